@@ -6,8 +6,8 @@ import dev.mallard.app.cli.CompletionCommand;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.ExitHook;
 import dev.mallard.app.cli.HelpCommand;
+import dev.mallard.app.cli.HttpOptions;
 import dev.mallard.app.cli.PrintableWriter;
-import dev.mallard.app.cli.RpcCaOption;
 import dev.mallard.app.cli.Terminal;
 import dev.mallard.app.cli.UserPath;
 import dev.mallard.app.cli.admin.ConnectCommand;
@@ -125,7 +125,7 @@ public final class Mallard extends CommandGroup {
         .filter(one -> !List.of(extraCommands).contains(one.<Object>getCommand()))
         .forEach(one -> {
           addHelpOptions(one);
-          RpcCaOption.addTo(one);
+          HttpOptions.addTo(one);
         });
     setVersionProvider(mallard);
     EnumValues.register(mallard);
@@ -175,7 +175,7 @@ public final class Mallard extends CommandGroup {
     }
     warnOfFileUrls(named.getLast());
     UserPath.warnOfLiterals(named.getLast());
-    RpcCaOption.apply(named.getLast(), System.getenv());
+    HttpOptions.apply(named.getLast(), System.getenv());
     ChainArguments chains = new ChainArguments(named.getLast(), Terminal.ofProcess());
     try {
       chains.resolve();

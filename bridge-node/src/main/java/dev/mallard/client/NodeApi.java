@@ -6,30 +6,20 @@ import dev.mallard.api.json.PeersJson;
 import dev.mallard.api.json.StatusJson;
 import dev.mallard.bundle.BundlePage;
 import dev.mallard.bundle.BundleSource;
-import dev.mallard.chain.http.AddressFailover;
-import dev.mallard.chain.http.ConnectionFailure;
-import dev.mallard.chain.http.HostRoute;
 import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.chain.http.HttpStatusException;
+import dev.mallard.chain.http.NoResponseException;
 import dev.mallard.config.ApiToken;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import javax.net.ssl.SSLException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -40,10 +30,15 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class NodeApi implements BundleSource {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
-  private static final int OK = 200;
+
+  /**
+   * How long a request waits for a busy node, which asks for a pause of one second. A node that is
+   * not ready asks for five, and that response is returned at once.
+   */
+  private static final Duration THROTTLED_MAX = Duration.ofSeconds(4);
+
   private static final int UNAUTHORIZED = 401;
   private static final int NOT_FOUND = 404;
-  private static final int TOO_MANY_REQUESTS = 429;
   private static final Duration BUNDLES_TIMEOUT = Duration.ofSeconds(30);
   private static final int BUNDLES_BYTES_MAX = 4 << 20;
 
@@ -62,20 +57,18 @@ public final class NodeApi implements BundleSource {
   private static final List<String> WILDCARD_HOSTS = List.of("0.0.0.0", "::");
 
   private final String url;
-  private final String token;
-  private final HttpClient http;
+  private final HttpEndpoint node;
 
-  /**
-   * Creates a client, without a token, for the node at a base URL. The HTTP client may be shared.
-   */
-  public NodeApi(String url, HttpClient http) {
-    this(url, "", http);
+  /** Creates a client, without a token, for the node at a base URL. */
+  public NodeApi(String url) {
+    this(url, "");
   }
 
-  private NodeApi(String url, String token, HttpClient http) {
+  private NodeApi(String url, String token) {
     this.url = url;
-    this.token = token;
-    this.http = http;
+    HttpEndpoint plain = new HttpEndpoint(URI.create(url), TIMEOUT, RESPONSE_BYTES_MAX);
+    this.node =
+        token.isEmpty() ? plain : plain.withHeader(HttpEndpoint.AUTHORIZATION, "Bearer " + token);
   }
 
   /**
@@ -83,12 +76,11 @@ public final class NodeApi implements BundleSource {
    *
    * @throws IOException if the node's token file cannot be read
    */
-  public static NodeApi of(NodeConfig.Api api, HttpClient http) throws IOException {
+  public static NodeApi of(NodeConfig.Api api) throws IOException {
     boolean isWildcard = WILDCARD_HOSTS.contains(api.host());
     String host = api.host().contains(":") ? "[" + api.host() + "]" : api.host();
     String token = api.tokenFile().isPresent() ? ApiToken.read(api.tokenFile().get()).text() : "";
-    return new NodeApi(
-        "http://" + (isWildcard ? "127.0.0.1" : host) + ":" + api.port(), token, http);
+    return new NodeApi("http://" + (isWildcard ? "127.0.0.1" : host) + ":" + api.port(), token);
   }
 
   @Override
@@ -99,11 +91,6 @@ public final class NodeApi implements BundleSource {
   /** Returns {@code /v1/status} as human-readable text, or empty if the request fails. */
   public Optional<String> statusText() {
     return body("/v1/status", "text/plain");
-  }
-
-  /** Returns a new HTTP client that can be shared among many {@code NodeApi} instances. */
-  public static HttpClient newHttpClient() {
-    return HttpEndpoint.client(TIMEOUT).build();
   }
 
   /** Returns the response of {@code /v1/status}, or empty if the request fails. */
@@ -127,14 +114,12 @@ public final class NodeApi implements BundleSource {
    *     "the node"
    */
   public JsonNode read(String path) throws IOException {
-    HttpResponse<String> response =
-        send(request(path, JSON_MEDIA_TYPE), TIMEOUT, RESPONSE_BYTES_MAX);
-    return switch (response.statusCode()) {
-      case OK ->
-          parse(response.body()).orElseThrow(() -> new IOException("sends a malformed response"));
-      case UNAUTHORIZED -> throw new UnauthorizedException();
-      default -> throw new IOException("responds with status " + response.statusCode());
-    };
+    try {
+      return parse(send(node, path, JSON_MEDIA_TYPE))
+          .orElseThrow(() -> new IOException("sends a malformed response"));
+    } catch (HttpStatusException refusal) {
+      throw refusal.status() == UNAUTHORIZED ? new UnauthorizedException() : describe(refusal);
+    }
   }
 
   /**
@@ -154,14 +139,14 @@ public final class NodeApi implements BundleSource {
    * Returns one line that explains why the node is not ready, or the empty string if it is ready.
    */
   public String notReadyReason() {
-    Optional<HttpResponse<String>> response = get("/health/ready", JSON_MEDIA_TYPE);
-    if (response.isEmpty()) {
+    try {
+      String _ = send(node, "/health/ready", JSON_MEDIA_TYPE);
+      return "";
+    } catch (HttpStatusException refusal) {
+      return parse(refusal.body()).map(NodeApi::reasons).orElse("responds with invalid JSON");
+    } catch (IOException unreachable) {
       return "does not respond";
     }
-    if (response.get().statusCode() == OK) {
-      return "";
-    }
-    return parse(response.get().body()).map(NodeApi::reasons).orElse("responds with invalid JSON");
   }
 
   private static String reasons(JsonNode problem) {
@@ -240,64 +225,50 @@ public final class NodeApi implements BundleSource {
    */
   @Override
   public BundlePage bundles(StreamId stream, long from) throws IOException {
-    HttpRequest request =
-        request("/v1/bundles?stream=" + stream + "&from=" + from, JSON_MEDIA_TYPE);
-    HttpResponse<String> response = send(request, BUNDLES_TIMEOUT, BUNDLES_BYTES_MAX);
-    return switch (response.statusCode()) {
-      case OK ->
-          BundlesJson.read(stream, response.body())
-              .orElseThrow(() -> new IOException("sends a malformed response"));
-      case UNAUTHORIZED ->
-          throw new IOException("needs a token: api.public is not enabled on that node");
-      case NOT_FOUND ->
-          throw new IOException(
-              "serves no bundles of stream "
-                  + stream
-                  + ": another bridge's node, or an old version");
-      case TOO_MANY_REQUESTS ->
-          throw new IOException("is rate limiting requests: run this command again");
-      default -> throw new IOException("responds with status " + response.statusCode());
-    };
-  }
-
-  private static HttpResponse.BodyHandler<String> text(int bytesMax) {
-    return HttpResponse.BodyHandlers.limiting(
-        HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8), bytesMax);
-  }
-
-  /**
-   * Sends a request with a timeout that includes reading the body. An {@code HttpRequest}'s own
-   * timeout ends when the headers arrive.
-   */
-  private HttpResponse<String> send(HttpRequest request, Duration timeout, int bytesMax)
-      throws IOException {
-    return new AddressFailover(URI.create(url), http, timeout)
-        .call(route -> send(route, request, timeout, bytesMax));
-  }
-
-  private static HttpResponse<String> send(
-      HostRoute route, HttpRequest request, Duration timeout, int bytesMax) throws IOException {
-    CompletableFuture<HttpResponse<String>> response =
-        route.client().sendAsync(route.request(request), text(bytesMax));
+    HttpEndpoint limited = node.withLimits(BUNDLES_TIMEOUT, BUNDLES_BYTES_MAX);
     try {
-      return response.get(timeout.toSeconds(), TimeUnit.SECONDS);
-    } catch (ExecutionException | TimeoutException failed) {
-      String otherwise =
-          switch (failed.getCause()) {
-            case ConnectException _ -> "does not respond";
-            case SSLException _ -> "cannot be used: its TLS connection failed";
-            case null, default -> "sends no complete response within the time and size limits";
+      String page =
+          send(limited, "/v1/bundles?stream=" + stream + "&from=" + from, JSON_MEDIA_TYPE);
+      return BundlesJson.read(stream, page)
+          .orElseThrow(() -> new IOException("sends a malformed response"));
+    } catch (HttpStatusException refusal) {
+      throw switch (refusal.status()) {
+        case UNAUTHORIZED ->
+            new IOException("needs a token: api.public is not enabled on that node");
+        case NOT_FOUND ->
+            new IOException(
+                "serves no bundles of stream "
+                    + stream
+                    + ": another bridge's node, or an old version");
+        default -> describe(refusal);
+      };
+    }
+  }
+
+  private static IOException describe(HttpStatusException refusal) {
+    return new IOException(
+        refusal.status() == HttpStatusException.TOO_MANY_REQUESTS
+            ? "is rate limiting requests: run this command again"
+            : "responds with status " + refusal.status());
+  }
+
+  /** Each request has its own throttle, because a node's refusal concerns only one route. */
+  private static String send(HttpEndpoint node, String path, String accept) throws IOException {
+    try {
+      byte[] body = node.withHeader("accept", accept).throttled(THROTTLED_MAX).getOrThrow(path);
+      return new String(body, StandardCharsets.UTF_8);
+    } catch (NoResponseException failure) {
+      String problem =
+          switch (failure.reason()) {
+            case MISCONFIGURED, TLS -> "cannot be used: ";
+            case NOT_CONNECTED -> "does not respond: ";
+            case TIMEOUT, DROPPED -> "sends no complete response: ";
           };
-      throw new IOException(
-          ConnectionFailure.misconfiguration(failed, "--rpc-ca-file")
-              .map(why -> "cannot be used: " + why)
-              .orElse(otherwise),
-          failed);
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
+      throw new IOException(problem + failure.getMessage(), failure);
+    } catch (HttpEndpoint.TooLongException failure) {
+      throw new IOException("sends no complete response: " + failure.getMessage(), failure);
+    } catch (InterruptedIOException stopped) {
       throw new InterruptedIOException("was interrupted");
-    } finally {
-      response.cancel(true);
     }
   }
 
@@ -314,24 +285,9 @@ public final class NodeApi implements BundleSource {
   }
 
   private Optional<String> body(String path, String accept) {
-    return get(path, accept)
-        .filter(response -> response.statusCode() == OK)
-        .map(HttpResponse::body);
-  }
-
-  private HttpRequest request(String path, String accept) {
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(url + path)).timeout(TIMEOUT).header("accept", accept);
-    if (!token.isEmpty()) {
-      request.header("authorization", "Bearer " + token);
-    }
-    return request.build();
-  }
-
-  private Optional<HttpResponse<String>> get(String path, String accept) {
     try {
-      return Optional.of(send(request(path, accept), TIMEOUT, RESPONSE_BYTES_MAX));
-    } catch (IOException unreachable) {
+      return Optional.of(send(node, path, accept));
+    } catch (IOException failed) {
       return Optional.empty();
     }
   }

@@ -81,7 +81,8 @@ public final class ConfigFile {
         layers.remotes().stream()
             .map(settings -> new TomlFields(settings, echo, "", base, errors, warnings))
             .toList();
-    Optional<NodeConfig> config = new ConfigReader(fields, remotes, errors).read(families);
+    Optional<NodeConfig> config =
+        new ConfigReader(fields, remotes, errors).read(families, environment);
     if (!errors.isEmpty() || config.isEmpty()) {
       return new ConfigResult.Invalid(errors);
     }

@@ -47,6 +47,9 @@ final class ConfigKey {
   static final String API_ALLOWED_ORIGINS = key("api.allowed-origins");
   static final String API_CHAIN_FILES = key("api.chain-files");
 
+  static final String HTTP_PROXY = key("http.proxy", Echo.WITHOUT_CREDENTIALS);
+  static final String HTTP_HEADERS_FILE = key("http.headers-file", Echo.NEVER);
+
   static final String C3B_WINDOW_BUNDLES = key("c3b.window-bundles");
   static final String C3B_WINDOW_BYTES = key("c3b.window-bytes");
   static final String C3B_PHI_BITS = key("c3b.phi-bits");

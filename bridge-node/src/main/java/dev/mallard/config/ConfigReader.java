@@ -56,7 +56,8 @@ final class ConfigReader {
   }
 
   /** Returns the configuration, or empty if any error was recorded. */
-  Optional<NodeConfig> read(Map<String, ConnectorProvider> families) {
+  Optional<NodeConfig> read(
+      Map<String, ConnectorProvider> families, Map<String, String> environment) {
     Optional<Path> dataFolder = fields.path(ConfigKey.DATA_FOLDER, "the node's data folder");
     Optional<NodeConfig.Identity> identity = identity();
     Optional<NodeConfig.Chain> chain = new ChainReader(fields, families).read();
@@ -65,6 +66,7 @@ final class ConfigReader {
     Optional<NodeConfig.Api> api = api();
     Optional<C3bParameters> c3b = new C3bReader(fields).read();
     NodeConfig.Delivery delivery = delivery();
+    HttpSettings http = HttpSettings.read(fields, environment);
     checkRelations();
     if (!errors.isEmpty()) {
       return Optional.empty();
@@ -78,7 +80,8 @@ final class ConfigReader {
             api.orElseThrow(),
             dataFolder.orElseThrow(),
             c3b.orElseThrow(),
-            delivery));
+            delivery,
+            http));
   }
 
   private Optional<NodeConfig.Identity> identity() {

@@ -55,7 +55,7 @@ public sealed interface KeyLocation {
      * signing request.
      */
     public RemoteKey open(SignatureScheme scheme, Duration timeout) {
-      return new RemoteKey(url, publicKey, scheme, timeout, new SignerTransport(url, ca, timeout));
+      return new RemoteKey(url, publicKey, scheme, new SignerTransport(url, ca, timeout));
     }
   }
 }

@@ -32,12 +32,26 @@ public record NodeConfig(
     Api api,
     Path dataFolder,
     C3bParameters c3b,
-    Delivery delivery) {
+    Delivery delivery,
+    HttpSettings http) {
   /** The maximum number of remote chains that one node can serve. */
   public static final int REMOTES_MAX = Introduction.DOMAINS_MAX - 1;
 
   public NodeConfig {
     remotes = List.copyOf(remotes);
+  }
+
+  /** Creates a configuration without an {@code [http]} table. */
+  public NodeConfig(
+      Identity identity,
+      Chain chain,
+      List<Remote> remotes,
+      Net net,
+      Api api,
+      Path dataFolder,
+      C3bParameters c3b,
+      Delivery delivery) {
+    this(identity, chain, remotes, net, api, dataFolder, c3b, delivery, HttpSettings.NONE);
   }
 
   /**

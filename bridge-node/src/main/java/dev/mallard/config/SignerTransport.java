@@ -1,55 +1,45 @@
 package dev.mallard.config;
 
-import dev.mallard.chain.http.AddressFailover;
 import dev.mallard.chain.http.CaFile;
-import dev.mallard.chain.http.ConnectionFailure;
 import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.chain.http.HttpStatusException;
+import dev.mallard.chain.http.HttpTransport;
 import dev.mallard.chain.http.ServerTrust;
 import dev.mallard.keys.RemoteKey;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 
-/**
- * Sends requests to a remote signer, failing over between the IP addresses of its host. The CA
- * certificates configured for RPC endpoints are not trusted for the signer.
- */
+/** Sends requests to a remote signer. The CAs of RPC endpoints are not trusted for it. */
 final class SignerTransport implements RemoteKey.Transport {
-  /**
-   * The timeout for connecting to one IP address of the remote signer. It is shorter than the
-   * default timeout of a signing request, to leave time to try another address.
-   */
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
+  private static final int RESPONSE_BYTES_MAX = 1024;
+  private static final int NOT_FOUND = 404;
 
-  private final AddressFailover addresses;
+  private final HttpEndpoint signer;
 
-  SignerTransport(URI signer, Optional<CaFile> ca, Duration responseTimeout) {
-    HttpClient client =
-        HttpEndpoint.client(CONNECT_TIMEOUT).sslContext(ServerTrust.only(ca)).build();
-    this.addresses = new AddressFailover(signer, client, responseTimeout);
+  SignerTransport(URI url, Optional<CaFile> ca, Duration timeout) {
+    HttpTransport transport =
+        HttpTransport.trusting(() -> ServerTrust.only(ca), ConfigKey.IDENTITY_SIGNER_CA_FILE);
+    this.signer = new HttpEndpoint(url, transport, timeout, RESPONSE_BYTES_MAX).throttled(timeout);
   }
 
   @Override
-  public HttpResponse<byte[]> send(HttpRequest request, HttpResponse.BodyHandler<byte[]> body)
-      throws IOException {
+  public String post(String path, String json) throws IOException {
     try {
-      return addresses.call(route -> {
-        try {
-          return route.client().send(route.request(request), body);
-        } catch (InterruptedException stopped) {
-          Thread.currentThread().interrupt();
-          throw new InterruptedIOException("interrupted");
-        }
-      });
-    } catch (IOException failed) {
-      throw ConnectionFailure.misconfiguration(failed, ConfigKey.IDENTITY_SIGNER_CA_FILE)
-          .map(why -> new IOException(why, failed))
-          .orElse(failed);
+      // Signing the same data again is harmless.
+      byte[] body = signer.post(path, json.getBytes(StandardCharsets.US_ASCII));
+      return new String(body, StandardCharsets.US_ASCII);
+    } catch (HttpStatusException refusal) {
+      throw new IOException(
+          refusal.status() == NOT_FOUND
+              ? "unknown key; set identity.signer-key to one of the keys listed at the signer's"
+                  + " /api/v1/eth1/publicKeys"
+              : "responded with status "
+                  + refusal.status()
+                  + " and no signature; check the signer's log",
+          refusal);
     }
   }
 }

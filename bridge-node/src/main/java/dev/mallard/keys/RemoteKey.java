@@ -7,8 +7,6 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.internal.Backoff;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -33,7 +31,6 @@ public final class RemoteKey implements BridgeSigner {
   private static final byte[] PROBE_MESSAGE =
       "Mallard asks whether its signer is there".getBytes(StandardCharsets.US_ASCII);
 
-  private static final int RESPONSE_BYTES_MAX = 1024;
   private static final long PAUSE_NANOS_MIN = Duration.ofMillis(100).toNanos();
   private static final long PAUSE_NANOS_MAX = Duration.ofSeconds(5).toNanos();
 
@@ -44,7 +41,7 @@ public final class RemoteKey implements BridgeSigner {
   private static final int PARITY_BIT = 0x80;
 
   private final URI signer;
-  private final HttpRequest.Builder request;
+  private final String path;
   private final BridgeAddress address;
   private final SignatureScheme scheme;
   private final Transport http;
@@ -53,11 +50,10 @@ public final class RemoteKey implements BridgeSigner {
   /** Sends requests to the signer. */
   public interface Transport {
     /**
-     * Sends a request and returns the response, whatever its status. An interrupt fails the call,
-     * and the thread's interrupt flag stays set.
+     * Posts JSON to a path below the signer's URL, and returns the body of a successful response.
+     * An interrupt fails the call, and the thread's interrupt flag stays set.
      */
-    HttpResponse<byte[]> send(HttpRequest request, HttpResponse.BodyHandler<byte[]> body)
-        throws IOException;
+    String post(String path, String json) throws IOException;
   }
 
   /**
@@ -72,19 +68,13 @@ public final class RemoteKey implements BridgeSigner {
    *
    * @param signer the signer's base URL, such as {@code http://127.0.0.1:9000}
    * @param publicKey the 64-byte public key by which the signer identifies the key
-   * @param timeout the timeout for one signing request
    */
-  public RemoteKey(
-      URI signer, Bytes publicKey, SignatureScheme scheme, Duration timeout, Transport http) {
+  public RemoteKey(URI signer, Bytes publicKey, SignatureScheme scheme, Transport http) {
     this.signer = signer;
     this.scheme = scheme;
     this.address = BridgeAddress.of(KeccakAccumulator.keccak(publicKey.toArray()).toBytes(), 12);
     this.http = http;
-    String base = signer.toString().replaceFirst("/+$", "");
-    this.request =
-        HttpRequest.newBuilder(URI.create(base + "/api/v1/eth1/sign/" + publicKey.toHexString()))
-            .header("Content-Type", "application/json")
-            .timeout(timeout);
+    this.path = "/api/v1/eth1/sign/" + publicKey.toHexString();
   }
 
   @Override
@@ -99,7 +89,7 @@ public final class RemoteKey implements BridgeSigner {
       LockSupport.parkNanos(before.sinceNanos() + before.pauseNanos() - System.nanoTime());
     }
     try {
-      HttpResponse<byte[]> response = http.send(signRequest(text), bodyHandler());
+      String response = http.post(path, "{\"data\":\"0x" + HexFormat.of().formatHex(text) + "\"}");
       Signature signature = parseSignature(response, KeccakAccumulator.keccak(text));
       state = new SignerState(Optional.empty(), 0, System.nanoTime());
       return signature;
@@ -110,33 +100,14 @@ public final class RemoteKey implements BridgeSigner {
     }
   }
 
-  private HttpRequest signRequest(byte[] text) {
-    String body = "{\"data\":\"0x" + HexFormat.of().formatHex(text) + "\"}";
-    return request.copy().POST(HttpRequest.BodyPublishers.ofString(body)).build();
-  }
-
-  private static HttpResponse.BodyHandler<byte[]> bodyHandler() {
-    return HttpResponse.BodyHandlers.limiting(
-        HttpResponse.BodyHandlers.ofByteArray(), RESPONSE_BYTES_MAX);
-  }
-
   /**
    * Parses and verifies the signature in a response. Both parities are tried, because signers
    * encode v in different ways.
    */
-  private Signature parseSignature(HttpResponse<byte[]> response, Hash32 digest)
-      throws IOException {
-    if (response.statusCode() == 404) {
-      throw new IOException(
-          "unknown key; set identity.signer-key to one of the keys listed at the signer's"
-              + " /api/v1/eth1/publicKeys");
-    }
-    String hex = new String(response.body(), StandardCharsets.US_ASCII).strip();
-    if (response.statusCode() != 200 || !SIGNATURE.matcher(hex).matches()) {
-      throw new IOException(
-          "responded with status "
-              + response.statusCode()
-              + " and no signature; check the signer's log");
+  private Signature parseSignature(String response, Hash32 digest) throws IOException {
+    String hex = response.strip();
+    if (!SIGNATURE.matcher(hex).matches()) {
+      throw new IOException("responded with status 200 and no signature; check the signer's log");
     }
     byte[] compact = HexFormat.of().parseHex(hex, 2, 2 + 2 * Signature.BYTES);
     for (int parity : new int[] {0, PARITY_BIT}) {

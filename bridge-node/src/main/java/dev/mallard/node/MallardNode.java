@@ -3,6 +3,7 @@ package dev.mallard.node;
 import dev.mallard.api.ApiServer;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ValidatorList;
+import dev.mallard.chain.http.internal.VertxSetup;
 import dev.mallard.chain.spi.NodeService;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.family.ConfiguredChains;
@@ -147,13 +148,14 @@ public final class MallardNode implements AutoCloseable {
   }
 
   private static Vertx startVertx() {
-    return Vertx.vertx(
-        new VertxOptions()
-            .setEventLoopPoolSize(EVENT_LOOPS)
-            .setWorkerPoolSize(EVENT_LOOPS)
-            .setInternalBlockingPoolSize(EVENT_LOOPS)
-            .setBlockedThreadCheckInterval(BLOCKED_CHECK_MILLIS)
-            .setPreferNativeTransport(true));
+    return VertxSetup.builder(
+            new VertxOptions()
+                .setEventLoopPoolSize(EVENT_LOOPS)
+                .setWorkerPoolSize(EVENT_LOOPS)
+                .setInternalBlockingPoolSize(EVENT_LOOPS)
+                .setBlockedThreadCheckInterval(BLOCKED_CHECK_MILLIS)
+                .setPreferNativeTransport(true))
+        .build();
   }
 
   private static List<StreamId> streams(NodeConfig config) {

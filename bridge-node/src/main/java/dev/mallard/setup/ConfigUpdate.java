@@ -121,6 +121,17 @@ public final class ConfigUpdate {
     set(option, section + ".", key, root -> table(root, section));
   }
 
+  /** Like {@link #adopt}, but adds the section if the file lacks it. */
+  public void adoptOptional(String option, String section, String key) throws IOException {
+    if (parse(text).contains(section)) {
+      adopt(option, section, key);
+      return;
+    }
+    Object value = Objects.requireNonNull(table(wanted, section).get(key));
+    text += "\n[" + section + "]\n" + key + " = " + format(value) + "\n";
+    changes.add(section + "." + key + " from " + option);
+  }
+
   /** Adopts a remote chain's RPC URL. */
   public void adoptRemoteRpc(RsmId chain) throws IOException {
     set("--remote-rpc", "remote.", "rpc-urls", root -> remote(root, chain.value()));

@@ -9,7 +9,6 @@ import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.client.NodeApi;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -18,14 +17,13 @@ import org.junit.jupiter.api.Test;
 
 /** Tests {@code /v1/bundles} through the client that {@code mallard deliver} uses. */
 final class BundleRoutesTest {
-  @AutoClose private final HttpClient http = NodeApi.newHttpClient();
   @AutoClose private final RestFixture rest = new RestFixture();
   private final NodeApi node = client(rest);
 
   BundleRoutesTest() throws IOException {}
 
   private NodeApi client(RestFixture server) {
-    return new NodeApi("http://127.0.0.1:" + server.port(), http);
+    return new NodeApi("http://127.0.0.1:" + server.port());
   }
 
   @Test

@@ -43,6 +43,14 @@ final class ConfigUpdateTest {
   }
 
   @Test
+  void aMissingOptionalTableIsAdded() throws IOException {
+    ConfigUpdate update = update("[chain]\nid = 1");
+    update.adoptOptional("--port", "net", "port");
+    update.adoptOptional("--endpoint", "net", "endpoint");
+    assertEquals("[chain]\nid = 1\n[net]\nendpoint = \"b:2\"\nport = 2\n", update.text());
+  }
+
+  @Test
   void aListeningPortBehindNatIsKept() throws IOException {
     ConfigUpdate update = update("[net]\nendpoint = \"a:1\"\nport = 9\n");
     update.adoptEndpoint();

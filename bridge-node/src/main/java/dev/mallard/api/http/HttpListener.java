@@ -1,10 +1,10 @@
 package dev.mallard.api.http;
 
+import dev.mallard.chain.http.internal.VertxSetup;
 import dev.mallard.config.ApiToken;
 import dev.mallard.config.NodeConfig;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
-import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
@@ -23,16 +23,13 @@ import java.util.concurrent.TimeUnit;
 public final class HttpListener implements AutoCloseable {
   private final SingleThreadTransport transport = new SingleThreadTransport();
   private final Vertx vertx =
-      Vertx.builder()
-          .withTransport(transport)
-          .with(
+      VertxSetup.builder(
               new VertxOptions()
                   .setUseDaemonThread(true)
                   // Vert.x's blocked-thread checker watches only Vert.x's own threads, and
                   // this server runs on none of them, so the check can be rare.
-                  .setBlockedThreadCheckIntervalUnit(TimeUnit.DAYS)
-                  .setFileSystemOptions(
-                      new FileSystemOptions().setClassPathResolvingEnabled(false)))
+                  .setBlockedThreadCheckIntervalUnit(TimeUnit.DAYS))
+          .withTransport(transport)
           .build();
 
   /** Returns the event loop that runs all handlers. */

@@ -57,8 +57,9 @@ public final class ConfigOptions extends CommandSupport {
   }
 
   /**
-   * Prints a valid configuration's warnings, adds its RPC certificate authorities to the trusted
-   * ones, and returns it. For an invalid configuration, prints the errors and returns empty.
+   * Prints a valid configuration's warnings, applies its certificate authorities and its {@code
+   * [http]} table to the process, and returns it. For an invalid configuration, prints the errors
+   * and returns empty.
    */
   public Optional<NodeConfig> report(ConfigResult reading) {
     return report(this, file, reading);
@@ -71,6 +72,8 @@ public final class ConfigOptions extends CommandSupport {
       case ConfigResult.Valid valid -> {
         valid.warnings().forEach(command::warn);
         valid.config().chain().rpcCa().ifPresent(ServerTrust::addRpcCas);
+        valid.config().http().apply();
+        HttpOptions.applyFlags(command.command());
         yield Optional.of(valid.config());
       }
       case ConfigResult.Invalid invalid -> {

@@ -11,7 +11,6 @@ import dev.mallard.replica.source.SourceStatus;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,14 +43,12 @@ public record HaltReports(List<StreamFault> faults, List<String> failures, List<
       throws IOException {
     HaltReports all = empty();
     boolean isChosen = options.isChosen();
-    try (HttpClient http = NodeApi.newHttpClient()) {
-      List<IoFuture<HaltReports>> reports =
-          nodes(options, folder, http).stream()
-              .map(node -> IoFuture.start(() -> queryNode(node, isChosen, first, second)))
-              .toList();
-      for (IoFuture<HaltReports> report : reports) {
-        all.addAll(report.get());
-      }
+    List<IoFuture<HaltReports>> reports =
+        nodes(options, folder).stream()
+            .map(node -> IoFuture.start(() -> queryNode(node, isChosen, first, second)))
+            .toList();
+    for (IoFuture<HaltReports> report : reports) {
+      all.addAll(report.get());
     }
     return all;
   }
@@ -60,10 +57,9 @@ public record HaltReports(List<StreamFault> faults, List<String> failures, List<
     return new HaltReports(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
   }
 
-  private static List<Node> nodes(NodeUrlOptions options, Path folder, HttpClient http)
-      throws IOException {
+  private static List<Node> nodes(NodeUrlOptions options, Path folder) throws IOException {
     try {
-      return options.nodesWithChains(folder, http);
+      return options.nodesWithChains(folder);
     } catch (IOException unusable) {
       if (options.isChosen()) {
         throw unusable;

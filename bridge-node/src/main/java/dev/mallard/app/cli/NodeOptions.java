@@ -5,7 +5,6 @@ import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,10 +41,10 @@ public final class NodeOptions {
    * @param folder the folder in which to look for node configurations if {@code --config} was not
    *     given
    */
-  public Map<String, NodeApi> nodes(Path folder, HttpClient http) throws IOException {
+  public Map<String, NodeApi> nodes(Path folder) throws IOException {
     Map<String, NodeApi> nodes = new TreeMap<>();
     for (Map.Entry<String, NodeConfig> node : configs(folder).entrySet()) {
-      nodes.put(node.getKey(), NodeApi.of(node.getValue().api(), http));
+      nodes.put(node.getKey(), NodeApi.of(node.getValue().api()));
     }
     return nodes;
   }

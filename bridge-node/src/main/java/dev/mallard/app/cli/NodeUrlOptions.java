@@ -4,7 +4,6 @@ import dev.mallard.client.NodeApi;
 import dev.mallard.config.NodeConfig;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,16 +46,16 @@ public final class NodeUrlOptions extends CommandSupport {
    *
    * @param folder the folder in which to look for node configurations if no option selects a node
    */
-  public List<NodeApi> nodes(Path folder, HttpClient http) throws IOException {
-    return nodesWithChains(folder, http).stream().map(Node::api).toList();
+  public List<NodeApi> nodes(Path folder) throws IOException {
+    return nodesWithChains(folder).stream().map(Node::api).toList();
   }
 
   /** Like {@link #nodes}, but also returns the settings from their configuration files. */
-  List<Node> nodesWithChains(Path folder, HttpClient http) throws IOException {
+  List<Node> nodesWithChains(Path folder) throws IOException {
     List<Node> nodes = new ArrayList<>();
     if (urls.isEmpty()) {
       for (NodeConfig config : configured.configs(folder).values()) {
-        nodes.add(new Node(NodeApi.of(config.api(), http), Optional.of(config.chain())));
+        nodes.add(new Node(NodeApi.of(config.api()), Optional.of(config.chain())));
       }
       return nodes;
     }
@@ -65,7 +64,7 @@ public final class NodeUrlOptions extends CommandSupport {
       require(
           url.getRawQuery() == null && url.getRawUserInfo() == null,
           "--node takes a URL without user, password and query: http://HOST:PORT");
-      NodeApi api = new NodeApi(url.toString().replaceAll("/+$", ""), http);
+      NodeApi api = new NodeApi(url.toString().replaceAll("/+$", ""));
       nodes.add(new Node(api, Optional.empty()));
     }
     return nodes;

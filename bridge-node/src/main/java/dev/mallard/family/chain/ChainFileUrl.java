@@ -80,7 +80,9 @@ public record ChainFileUrl(URI location, Optional<Fingerprint> fingerprint) {
 
   private byte[] get(int redirectsLeft) throws IOException {
     try {
-      return new HttpEndpoint(location, RESPONSE_TIMEOUT, TextFile.BYTES_MAX).getOrThrow("");
+      return new HttpEndpoint(location, RESPONSE_TIMEOUT, TextFile.BYTES_MAX)
+          .throttled(RESPONSE_TIMEOUT)
+          .getOrThrow("");
     } catch (HttpStatusException response) {
       String target = response.redirectLocation().orElseThrow(() -> response);
       if (redirectsLeft == 0) {

@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.apache.tuweni.bytes.Bytes;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -37,6 +39,13 @@ final class CometResponseParser {
               .streamReadConstraints(
                   StreamReadConstraints.builder().maxTokenCount(TOKENS_MAX).build())
               .build());
+
+  private final UnaryOperator<String> redactor;
+
+  /** Creates a parser that masks secrets with {@code redactor} in the text that it quotes. */
+  CometResponseParser(UnaryOperator<String> redactor) {
+    this.redactor = redactor;
+  }
 
   /** One page of a validator set, with the size of the whole set. */
   record Page(List<CometValidator> validators, int total) {}
@@ -107,11 +116,14 @@ final class CometResponseParser {
         throw new IOException("error response: " + truncate(error.toString()));
       }
       return parser.parse(root.required("result"));
+    } catch (StreamReadException e) {
+      // Its message may quote a part of a secret, which the redactor would not find.
+      throw new IOException("malformed response: not valid JSON");
     } catch (JacksonException
         | IllegalArgumentException
         | ArithmeticException
         | DateTimeException e) {
-      throw new IOException("malformed response: " + truncate(String.valueOf(e.getMessage())), e);
+      throw new IOException("malformed response: " + truncate(String.valueOf(e.getMessage())));
     }
   }
 
@@ -156,7 +168,7 @@ final class CometResponseParser {
         signature.isNull() ? Bytes.EMPTY : base64(signature));
   }
 
-  private static CometValidator validator(JsonNode validator) throws IOException {
+  private CometValidator validator(JsonNode validator) throws IOException {
     JsonNode key = validator.required("pub_key");
     if (!text(key, "type").equals(KEY_TYPE)) {
       throw new IOException(
@@ -212,7 +224,7 @@ final class CometResponseParser {
     return value.stringValue();
   }
 
-  private static String truncate(String text) {
-    return Printable.cut(text, SHOWN_CHARS_MAX);
+  private String truncate(String text) {
+    return Printable.of(Printable.cut(redactor.apply(text), SHOWN_CHARS_MAX));
   }
 }

@@ -1,6 +1,7 @@
 package dev.mallard.chain.cometbft;
 
 import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.chain.http.HttpStatusException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -16,21 +17,24 @@ import org.apache.tuweni.bytes.Bytes;
 final class CometRpc implements BlockSource {
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(3);
   private static final int RESPONSE_BYTES_MAX = 4 << 20;
+  private static final int INTERNAL_ERROR = 500;
   private static final int PAGE_VALIDATORS = 100;
 
   /** The maximum size of a validator set ([G-4]). CometBFT has the same limit. */
   private static final int VALIDATORS_MAX = 10_000;
 
   private final HttpEndpoint http;
-  private final CometResponseParser parser = new CometResponseParser();
+  private final CometResponseParser parser;
 
   CometRpc(URI url) {
-    this.http = new HttpEndpoint(url, RESPONSE_TIMEOUT, RESPONSE_BYTES_MAX);
+    this.http =
+        new HttpEndpoint(url, RESPONSE_TIMEOUT, RESPONSE_BYTES_MAX).throttled(RESPONSE_TIMEOUT);
+    this.parser = new CometResponseParser(http::redact);
   }
 
   @Override
   public SignedHeader signedHeader(long height) throws IOException {
-    return parser.signedHeader(http.get("/commit?height=" + height));
+    return parser.signedHeader(get("/commit?height=" + height));
   }
 
   @Override
@@ -38,7 +42,7 @@ final class CometRpc implements BlockSource {
     List<CometValidator> validators = new ArrayList<>();
     for (int page = 1; ; page++) {
       String query = "height=" + height + "&page=" + page + "&per_page=" + PAGE_VALIDATORS;
-      CometResponseParser.Page next = parser.validators(http.get("/validators?" + query));
+      CometResponseParser.Page next = parser.validators(get("/validators?" + query));
       validators.addAll(next.validators());
       if (validators.size() >= next.total()) {
         return validators;
@@ -54,12 +58,12 @@ final class CometRpc implements BlockSource {
 
   /** Returns the latest block height that the node claims to have. */
   long height() throws IOException {
-    return parser.height(http.get("/status"));
+    return parser.height(get("/status"));
   }
 
   StateProof proof(Bytes appHash, String key) throws IOException {
     return parser.proof(
-        http.get("/abci_query?prove=true&path=%22" + key + "%22&data=" + appHash.toHexString()));
+        get("/abci_query?prove=true&path=%22" + key + "%22&data=" + appHash.toHexString()));
   }
 
   CometResponseParser.Admission broadcast(Bytes transaction) throws IOException {
@@ -67,7 +71,27 @@ final class CometRpc implements BlockSource {
         "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"broadcast_tx_sync\",\"params\":[\""
             + transaction.toBase64String()
             + "\"]}";
-    return parser.admission(http.post(call.getBytes(StandardCharsets.US_ASCII)));
+    try {
+      return parser.admission(http.post(call.getBytes(StandardCharsets.US_ASCII)));
+    } catch (HttpStatusException refusal) {
+      return parser.admission(errorBody(refusal));
+    }
+  }
+
+  private byte[] get(String path) throws IOException {
+    try {
+      return http.getOrThrow(path);
+    } catch (HttpStatusException refusal) {
+      return errorBody(refusal);
+    }
+  }
+
+  /** CometBFT sends its JSON-RPC errors with status 500. Other refusals come from a gateway. */
+  private static byte[] errorBody(HttpStatusException refusal) throws IOException {
+    if (refusal.status() != INTERNAL_ERROR || !refusal.body().stripLeading().startsWith("{")) {
+      throw new IOException(refusal.describe(), refusal);
+    }
+    return refusal.body().getBytes(StandardCharsets.UTF_8);
   }
 
   /** Returns the endpoint's URL without credentials. */

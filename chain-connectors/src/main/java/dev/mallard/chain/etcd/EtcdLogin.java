@@ -2,6 +2,7 @@ package dev.mallard.chain.etcd;
 
 import dev.mallard.chain.generated.etcd.AuthenticateRequest;
 import dev.mallard.chain.generated.etcd.AuthenticateResponse;
+import dev.mallard.chain.http.internal.ClientLoop;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -43,10 +44,10 @@ final class EtcdLogin {
   String token(GrpcConnection connection) throws IOException {
     try {
       if (!lock.tryLock(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-        throw GrpcLoop.toIoException(new IOException("timeout"));
+        throw GrpcResults.toIoException(new IOException("timeout"));
       }
     } catch (InterruptedException e) {
-      throw GrpcLoop.interrupted();
+      throw ClientLoop.interrupted();
     }
     try {
       Token token = current.get();

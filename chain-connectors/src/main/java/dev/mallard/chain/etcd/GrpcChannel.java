@@ -1,6 +1,7 @@
 package dev.mallard.chain.etcd;
 
 import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.chain.http.internal.ClientLoop;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -95,10 +96,10 @@ final class GrpcChannel implements AutoCloseable {
   private GrpcConnection acquireConnection() throws IOException {
     try {
       if (!connectLock.tryLock(CONNECT_LOCK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-        throw GrpcLoop.toIoException(new IOException("timeout"));
+        throw GrpcResults.toIoException(new IOException("timeout"));
       }
     } catch (InterruptedException e) {
-      throw GrpcLoop.interrupted();
+      throw ClientLoop.interrupted();
     }
     try {
       if (connections.isEmpty() || !connections.getLast().tryAcquire()) {

@@ -1,5 +1,6 @@
 package dev.mallard.chain.etcd;
 
+import dev.mallard.chain.http.internal.ClientLoop;
 import io.vertx.core.Expectation;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
@@ -100,7 +101,7 @@ final class GrpcConnection {
   private static final class SizeLimitedClient extends GrpcClientImpl {
     SizeLimitedClient(HttpClientConnection http) {
       super(
-          GrpcLoop.vertx(),
+          ClientLoop.vertx(),
           new GrpcClientOptions().setMaxMessageSize(RESPONSE_BYTES_MAX),
           http,
           false);
@@ -120,8 +121,8 @@ final class GrpcConnection {
             .setPort(address.getPort());
     CompletableFuture<GrpcConnection> opened = new CompletableFuture<>();
     Promise<Void> cancelled = Promise.promise();
-    GrpcLoop.run(() -> {
-      HttpClientAgent agent = GrpcLoop.vertx().createHttpClient(options(tls));
+    ClientLoop.run(() -> {
+      HttpClientAgent agent = ClientLoop.vertx().createHttpClient(options(tls));
       cancelled.future().onSuccess(_ -> agent.close());
       agent
           .connect(server)
@@ -130,9 +131,9 @@ final class GrpcConnection {
           .onComplete(opened::complete, opened::completeExceptionally);
     });
     try {
-      return GrpcLoop.await(opened, HANDSHAKE_TIMEOUT);
+      return GrpcResults.await(opened, HANDSHAKE_TIMEOUT);
     } catch (IOException e) {
-      GrpcLoop.run(cancelled::complete);
+      ClientLoop.run(cancelled::complete);
       throw e;
     }
   }
@@ -186,7 +187,7 @@ final class GrpcConnection {
   }
 
   private void scheduleKeepAlive() {
-    GrpcLoop.vertx().setTimer(PING_INTERVAL.toMillis(), _ -> keepAlive());
+    ClientLoop.vertx().setTimer(PING_INTERVAL.toMillis(), _ -> keepAlive());
   }
 
   /**
@@ -213,7 +214,7 @@ final class GrpcConnection {
     Buffer message = Buffer.buffer(request);
     CompletableFuture<Buffer> result = new CompletableFuture<>();
     Promise<Void> cancelled = Promise.promise();
-    GrpcLoop.run(() ->
+    ClientLoop.run(() ->
         grpc.request()
             .compose(call -> {
               cancelled.future().onSuccess(_ -> call.cancel());
@@ -221,9 +222,9 @@ final class GrpcConnection {
             })
             .onFailure(result::completeExceptionally));
     try {
-      return GrpcLoop.await(result, timeout).getBytes();
+      return GrpcResults.await(result, timeout).getBytes();
     } catch (IOException e) {
-      GrpcLoop.run(cancelled::complete);
+      ClientLoop.run(cancelled::complete);
       retireAfter(e);
       throw e;
     } finally {
@@ -271,7 +272,7 @@ final class GrpcConnection {
       throws IOException {
     GrpcStream responses = new GrpcStream(this::release);
     try {
-      GrpcLoop.await(responses.start(http, method, request, token), timeout);
+      GrpcResults.await(responses.start(http, method, request, token), timeout);
       return responses;
     } catch (IOException e) {
       retireAfter(e);
@@ -313,7 +314,7 @@ final class GrpcConnection {
     isRetired = true;
     if (!isClosed) {
       isClosed = true;
-      GrpcLoop.run(agent::close);
+      ClientLoop.run(agent::close);
     }
   }
 }

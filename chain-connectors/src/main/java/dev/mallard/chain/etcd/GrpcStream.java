@@ -1,5 +1,6 @@
 package dev.mallard.chain.etcd;
 
+import dev.mallard.chain.http.internal.ClientLoop;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -58,7 +59,7 @@ final class GrpcStream extends InputStream {
       HttpClientConnection http, String method, byte[] request, String token) {
     Buffer body =
         Buffer.buffer().appendByte((byte) 0).appendInt(request.length).appendBytes(request);
-    GrpcLoop.run(() ->
+    ClientLoop.run(() ->
         http.request()
             .compose(call -> send(call, method, body, token))
             .onFailure(response::completeExceptionally));
@@ -122,17 +123,17 @@ final class GrpcStream extends InputStream {
     while (position == frame.length()) {
       Throwable reason = endReason.get();
       if (reason != null && frame == endOfStream) {
-        throw GrpcLoop.toIoException(reason);
+        throw GrpcResults.toIoException(reason);
       }
       try {
         frame = frames.take();
       } catch (InterruptedException e) {
-        throw GrpcLoop.interrupted();
+        throw ClientLoop.interrupted();
       }
       position = 0;
       if (frame != endOfStream && ++framesTaken == FRAMES_MAX / 2) {
         framesTaken = 0;
-        GrpcLoop.run(() -> response.resultNow().fetch(FRAMES_MAX / 2));
+        ClientLoop.run(() -> response.resultNow().fetch(FRAMES_MAX / 2));
       }
     }
   }
@@ -141,7 +142,7 @@ final class GrpcStream extends InputStream {
   public void close() {
     if (!isClosed.getAndSet(true)) {
       endWith(new EtcdException("the watch is closed"));
-      GrpcLoop.run(cancelled::complete);
+      ClientLoop.run(cancelled::complete);
       onClosed.run();
     }
   }

@@ -1,14 +1,15 @@
 package dev.mallard.chain.etcd;
 
 import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.chain.http.HttpTransport;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
 
 /**
  * An etcd member's {@code /metrics} page, which supplies values that the gRPC API does not expose.
@@ -23,11 +24,10 @@ record MemberMetrics(String page) {
    * serves its metrics on another port or does not respond in time.
    */
   static MemberMetrics fetch(String origin, EtcdAccess access) throws IOException {
-    HttpClient.Builder client = HttpEndpoint.client(TIMEOUT).proxy(HttpClient.Builder.NO_PROXY);
-    if (origin.startsWith("https:")) {
-      client.sslContext(access.tls().context());
-    }
-    try (HttpClient http = client.build()) {
+    Optional<SSLContext> tls =
+        origin.startsWith("https:") ? Optional.of(access.tls().context()) : Optional.empty();
+    // The gRPC connections to the same member do not use a proxy either.
+    try (HttpTransport http = HttpTransport.trusting(tls::orElseThrow, "cacert").withoutProxy()) {
       HttpEndpoint member = new HttpEndpoint(URI.create(origin), http, TIMEOUT, PAGE_BYTES_MAX);
       return new MemberMetrics(new String(member.get("/metrics"), StandardCharsets.UTF_8));
     } catch (IOException unavailable) {

@@ -59,7 +59,7 @@ public interface RpcEnvironment extends AutoCloseable {
     void sleep(Duration duration) throws InterruptedException;
   }
 
-  /** Returns an environment with HTTP, real time and a small thread pool. */
+  /** Returns an environment with HTTP, real time and virtual threads. */
   static RpcEnvironment system(RpcLimits limits) {
     return new HttpEnvironment(limits, InstantSource.system());
   }

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tries the IP addresses of a URL's host name in turn, and keeps using the first one that responds.
  * Thread-safe.
+ *
+ * @deprecated use {@link HttpEndpoint}, which tries the addresses itself
  */
+@Deprecated
 public final class AddressFailover {
   /** The maximum number of a host name's addresses that are tried. */
   private static final int ADDRESSES_MAX = 16;

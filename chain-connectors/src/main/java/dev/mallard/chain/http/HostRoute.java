@@ -18,7 +18,10 @@ import javax.net.ssl.SSLParameters;
  * <p>The JDK's client connects only to the first address of a name. To reach another address, this
  * class substitutes it for the host in the URL. The {@code Host} header, SNI and certificate
  * verification keep the name.
+ *
+ * @deprecated use {@link HttpEndpoint}, which tries the addresses itself
  */
+@Deprecated
 public final class HostRoute {
   private static final String HOST = "host";
   private static final String ALLOWED_HEADERS = "jdk.httpclient.allowRestrictedHeaders";

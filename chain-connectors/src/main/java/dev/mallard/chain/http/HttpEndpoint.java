@@ -1,101 +1,157 @@
 package dev.mallard.chain.http;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
+import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP client for one URL of a chain node. Credentials in the URL ({@code
- * https://user:password@host}) are sent as basic authentication. The duration and size of a
- * response are bounded ([G-4]). Exceptions describe the failure but not the endpoint, which {@link
- * #name} identifies. Thread-safe.
- *
- * <p>To reach every address of a host name, this class adds {@code host} to the system property
- * {@code jdk.httpclient.allowRestrictedHeaders}. A program that uses the JDK's HTTP client before
- * this class is loaded must set that property itself; otherwise only the first address is tried.
+ * An HTTP client for one URL. Credentials in the URL ({@code https://user:password@host}) are sent
+ * as basic authentication. The process's {@link ProxySetting} and {@link HeadersFile} apply. The
+ * duration of an exchange, and the size of its response after decompression, are bounded ([G-4]).
+ * Exceptions describe the failure but not the endpoint, which {@link #name} identifies, and hold no
+ * secret. Thread-safe.
  */
 public final class HttpEndpoint {
   /** The name of the header that carries credentials. */
   public static final String AUTHORIZATION = "authorization";
 
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
-  private static final int HTTP_OK = 200;
-  private static final int KEY_CHARS_MIN = 6;
+  private static final String ACCEPT = "accept";
+  private static final int PROXY_AUTHENTICATION_REQUIRED = 407;
 
   static {
-    HostRoute.allowHostHeader();
+    allowHostHeader();
   }
 
-  /** Holds the shared client, which is created on first use because it is slow to start. */
-  private static final class Shared {
-    /**
-     * The client for endpoints that are not given one. They share it because each client has its
-     * own thread.
-     */
-    static final HttpClient CLIENT = client(CONNECT_TIMEOUT).build();
+  private final Server server;
+  private final Limits limits;
+  private final Map<String, String> headers;
+  private final Optional<RateLimit> rateLimit;
+
+  /**
+   * The parts that derived endpoints share.
+   *
+   * @param bare the URL without credentials
+   */
+  private record Server(URI url, URI bare, Origin origin, Sender sender) {
+    static Server of(URI url, Function<Origin, Sender> sender) {
+      Origin origin = Origin.of(url);
+      URI ascii = URI.create(url.toASCIIString());
+      URI bare = URI.create(ascii.toString().replace("//" + ascii.getRawUserInfo() + "@", "//"));
+      return new Server(url, bare, origin, sender.apply(origin));
+    }
   }
 
-  private final String name;
-  private final HttpRequest template;
-  private final AddressFailover addresses;
-  private final Duration responseTimeout;
-  private final int responseBytesMax;
+  private record Limits(Duration timeout, int responseBytesMax) {}
+
+  private record RateLimit(Throttle throttle, Duration waitMax) {}
 
   /**
    * Creates an endpoint without connecting to it.
    *
-   * @param responseTimeout the time allowed from sending a request to receiving the last byte of
-   *     its response
+   * @param responseTimeout the time allowed from starting a request to receiving the last byte of
+   *     its response, including the name's look-up, connecting and retries
+   * @throws IllegalArgumentException if the URL has no valid scheme and host
    */
-  public HttpEndpoint(URI url, HttpClient http, Duration responseTimeout, int responseBytesMax) {
-    this.name = name(url);
-    this.addresses = new AddressFailover(url, http, responseTimeout);
-    this.responseTimeout = responseTimeout;
-    this.responseBytesMax = responseBytesMax;
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(
-                URI.create(url.toString().replace("//" + url.getRawUserInfo() + "@", "//")))
-            .timeout(responseTimeout);
-    authorization(url).ifPresent(value -> request.header(AUTHORIZATION, value));
-    this.template = request.build();
+  public HttpEndpoint(
+      URI url, HttpTransport transport, Duration responseTimeout, int responseBytesMax) {
+    this(
+        Server.of(url, origin -> new FailoverSender(origin, transport)),
+        new Limits(responseTimeout, responseBytesMax));
   }
 
-  /** Creates an endpoint that uses the process-wide shared HTTP client. */
+  /** Creates an endpoint that uses the process's shared transport for RPCs. */
   public HttpEndpoint(URI url, Duration responseTimeout, int responseBytesMax) {
-    this(url, Shared.CLIENT, responseTimeout, responseBytesMax);
-  }
-
-  private HttpEndpoint(HttpEndpoint base, HttpRequest template) {
-    this.name = base.name;
-    this.addresses = base.addresses;
-    this.responseTimeout = base.responseTimeout;
-    this.responseBytesMax = base.responseBytesMax;
-    this.template = template;
-  }
-
-  /** Returns an endpoint that also sends the given header with every request. */
-  public HttpEndpoint withHeader(String header, String value) {
-    return new HttpEndpoint(
-        this, HttpRequest.newBuilder(template, (k, v) -> true).header(header, value).build());
+    this(url, HttpTransport.SHARED, responseTimeout, responseBytesMax);
   }
 
   /**
-   * Returns a builder for an RPC client. The client trusts the JVM's CAs and those added with
-   * {@link ServerTrust#addRpcCas}.
+   * Creates an endpoint that sends with a JDK client. To reach every address of a host name, this
+   * class adds {@code host} to the system property {@code jdk.httpclient.allowRestrictedHeaders}. A
+   * program that uses the JDK's client before this class is loaded must set that property itself.
+   *
+   * @deprecated pass an {@link HttpTransport}, which also supports proxy passwords, gzip, {@link
+   *     #postOnce} and WebSockets
    */
+  @Deprecated
+  public HttpEndpoint(URI url, HttpClient http, Duration responseTimeout, int responseBytesMax) {
+    this(
+        Server.of(url, _ -> new JdkSender(url, http, responseTimeout)),
+        new Limits(responseTimeout, responseBytesMax));
+  }
+
+  private HttpEndpoint(Server server, Limits limits) {
+    this(
+        server,
+        limits,
+        authorization(server.url()).map(value -> Map.of(AUTHORIZATION, value)).orElse(Map.of()),
+        Optional.empty());
+  }
+
+  private HttpEndpoint(
+      Server server, Limits limits, Map<String, String> headers, Optional<RateLimit> rateLimit) {
+    this.server = server;
+    this.limits = limits;
+    this.headers = headers;
+    this.rateLimit = rateLimit;
+  }
+
+  @SuppressWarnings("deprecation")
+  private static void allowHostHeader() {
+    HostRoute.allowHostHeader();
+  }
+
+  /**
+   * Returns an endpoint that also sends the given header with every request. Except for {@code
+   * Accept}, its value is treated as a secret.
+   *
+   * @throws IllegalArgumentException if HTTP does not allow the header; the message does not quote
+   *     it
+   */
+  public HttpEndpoint withHeader(String header, String value) {
+    if (!header.matches("[!-9;-~]+") || !value.matches("[\\t -~\\x80-\\xff]*")) {
+      throw new IllegalArgumentException("a header's name or value has an invalid character");
+    }
+    Map<String, String> more = new HashMap<>(headers);
+    more.merge(header.toLowerCase(Locale.ROOT), value.strip(), (old, added) -> old + ", " + added);
+    return new HttpEndpoint(server, limits, more, rateLimit);
+  }
+
+  /** Returns an endpoint with other limits, which shares this one's address and rate limit. */
+  public HttpEndpoint withLimits(Duration responseTimeout, int responseBytesMax) {
+    return new HttpEndpoint(
+        server, new Limits(responseTimeout, responseBytesMax), headers, rateLimit);
+  }
+
+  /**
+   * Returns an endpoint that obeys the server's rate limit: after a {@linkplain
+   * HttpStatusException#rateLimit refusal}, all its requests pause, and the refused one is sent
+   * again. A request that would wait longer than {@code waitMax} fails at once, with the refusal or
+   * with a {@link Throttle.RateLimitedException}.
+   */
+  public HttpEndpoint throttled(Duration waitMax) {
+    Throttle throttle = new Throttle(name(), System::nanoTime, Thread::sleep);
+    return new HttpEndpoint(server, limits, headers, Optional.of(new RateLimit(throttle, waitMax)));
+  }
+
+  /**
+   * Returns a builder for a JDK client that trusts the JVM's CAs and those added with {@link
+   * ServerTrust#addRpcCas}.
+   *
+   * @deprecated use {@link HttpTransport#forRpcs}
+   */
+  @Deprecated
   public static HttpClient.Builder client(Duration connectTimeout) {
     return HttpClient.newBuilder()
         .version(HttpClient.Version.HTTP_1_1)
@@ -109,9 +165,11 @@ public final class HttpEndpoint {
    * empty if it has none.
    */
   public static Optional<String> authorization(URI url) {
-    return Optional.ofNullable(url.getUserInfo())
-        .map(info -> Base64.getEncoder().encodeToString(info.getBytes(StandardCharsets.UTF_8)))
-        .map(credentials -> "Basic " + credentials);
+    return Optional.ofNullable(url.getUserInfo()).map(HttpEndpoint::basic);
+  }
+
+  static String basic(String login) {
+    return "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
   }
 
   /**
@@ -128,20 +186,24 @@ public final class HttpEndpoint {
 
   /** Returns this endpoint's URL for display, without credentials, path or query. */
   public String name() {
-    return name;
+    return name(server.url());
   }
 
   /**
-   * Masks access keys in a server's text, because error pages may echo the URL. Every part of this
-   * URL's path and query that has at least six characters is treated as a key.
+   * Masks this endpoint's secrets in a server's text, which may echo the request: passwords, header
+   * values, and every part of the URL's path and query that has at least six characters. A caller
+   * must apply it to any text that it quotes from a returned body, before it shortens that text.
    */
   public String redact(String text) {
-    URI url = template.uri();
-    String redacted = text;
-    for (String part : (url.getRawPath() + "?" + url.getRawQuery()).split("[/?&=]", -1)) {
-      redacted = part.length() < KEY_CHARS_MIN ? redacted : redacted.replace(part, "…");
-    }
-    return redacted;
+    Stream<String> sent =
+        Stream.concat(
+                headers.entrySet().stream().filter(header -> !header.getKey().equals(ACCEPT)),
+                configuredHeaders().entrySet().stream())
+            .flatMap(header -> Secrets.ofHeader(header.getValue()));
+    Stream<String> ofProxy =
+        server.sender().proxy().flatMap(Proxy::login).stream().flatMap(Secrets::ofLogin);
+    return Secrets.mask(
+        text, Stream.concat(Secrets.of(server.url()), Stream.concat(sent, ofProxy)));
   }
 
   /**
@@ -150,6 +212,7 @@ public final class HttpEndpoint {
    *
    * @throws TooLongException if the response exceeds the size limit
    * @throws HttpStatusException if the status is not 200
+   * @throws NoResponseException if no complete response arrives
    */
   public byte[] post(byte[] json) throws IOException {
     return post("", json);
@@ -165,12 +228,21 @@ public final class HttpEndpoint {
 
   /** Posts an idempotent request of any content type. Fails as {@link #post(byte[])} does. */
   public byte[] post(String path, String contentType, byte[] body) throws IOException {
-    return send(
-        HttpRequest.newBuilder(template, (k, v) -> true)
-            .uri(resolve(path))
-            .header("content-type", contentType)
-            .POST(HttpRequest.BodyPublishers.ofByteArray(body))
-            .build());
+    return post(Request.Kind.REPEATABLE, path, contentType, body);
+  }
+
+  /**
+   * Posts a request that is not idempotent: it is sent again only if the server cannot have
+   * processed it. Fails as {@link #post(byte[])} does.
+   */
+  public byte[] postOnce(String path, String contentType, byte[] body) throws IOException {
+    return post(Request.Kind.ONCE, path, contentType, body);
+  }
+
+  private byte[] post(Request.Kind kind, String path, String contentType, byte[] body)
+      throws IOException {
+    Map<String, String> type = Map.of("content-type", contentType);
+    return bodyOrThrow(send(request(kind, path, type, Optional.of(Bytes.wrap(body)))));
   }
 
   /**
@@ -178,22 +250,7 @@ public final class HttpEndpoint {
    * {@link #post(byte[])} does.
    */
   public byte[] getOrThrow(String path) throws IOException {
-    return send(HttpRequest.newBuilder(template, (k, v) -> true).uri(resolve(path)).build());
-  }
-
-  private byte[] send(HttpRequest request) throws IOException {
-    HttpResponse<byte[]> response =
-        addresses.call(route -> {
-          try {
-            return exchange(route, request);
-          } catch (DroppedException first) {
-            return exchange(route, request);
-          }
-        });
-    if (response.statusCode() != HTTP_OK) {
-      throw new HttpStatusException(response);
-    }
-    return response.body();
+    return bodyOrThrow(send(request(Request.Kind.REPEATABLE, path, Map.of(), Optional.empty())));
   }
 
   /**
@@ -201,9 +258,36 @@ public final class HttpEndpoint {
    * regardless of the status.
    */
   public byte[] get(String path) throws IOException {
-    HttpRequest request =
-        HttpRequest.newBuilder(template, (k, v) -> true).uri(resolve(path)).build();
-    return addresses.call(route -> exchange(route, request)).body();
+    return send(request(Request.Kind.REPEATABLE, path, Map.of(), Optional.empty()))
+        .body()
+        .toArrayUnsafe();
+  }
+
+  /**
+   * Opens a WebSocket at the endpoint's URL. The size limit applies to each message. Fails as
+   * {@link #post(byte[])} does.
+   */
+  public WebSocketConnection openWebSocket() throws IOException {
+    Request request =
+        request(Request.Kind.UPGRADE, "", WebSocketConnection.handshakeHeaders(), Optional.empty());
+    Response response = send(request);
+    if (response.upgraded().isEmpty()) {
+      throw refusal(response);
+    }
+    return WebSocketConnection.accept(request, response);
+  }
+
+  private Request request(
+      Request.Kind kind, String path, Map<String, String> own, Optional<Bytes> body) {
+    Map<String, String> all = new HashMap<>(headers);
+    all.putAll(configuredHeaders());
+    all.putAll(own);
+    return new Request(
+        kind, resolve(path), all, body, limits.timeout(), limits.responseBytesMax(), this::redact);
+  }
+
+  private Map<String, String> configuredHeaders() {
+    return HeadersFile.current().headersFor(server.origin(), server.bare());
   }
 
   /**
@@ -211,7 +295,7 @@ public final class HttpEndpoint {
    * query is kept, because it may hold an access key.
    */
   private URI resolve(String path) {
-    URI url = template.uri();
+    URI url = server.bare();
     if (path.isEmpty()) {
       return url;
     }
@@ -222,65 +306,59 @@ public final class HttpEndpoint {
     return URI.create(base + (isDouble ? path.substring(1) : path) + query);
   }
 
-  /**
-   * Sends a request and waits for the whole response. The request's own timeout covers only the
-   * headers, so this method applies one that covers the body too.
-   */
-  private HttpResponse<byte[]> exchange(HostRoute route, HttpRequest request) throws IOException {
-    CompletableFuture<HttpResponse<byte[]>> exchange =
-        route
-            .client()
-            .sendAsync(
-                route.request(request),
-                HttpResponse.BodyHandlers.limiting(
-                    HttpResponse.BodyHandlers.ofByteArray(), responseBytesMax));
-    try {
-      return exchange.get(responseTimeout.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (TimeoutException e) {
-      exchange.cancel(true);
-      throw new IOException(
-          "unreachable: no complete response within " + responseTimeout.toMillis() + " ms", e);
-    } catch (InterruptedException e) {
-      exchange.cancel(true);
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted");
-    } catch (ExecutionException e) {
-      throw toIoException(e.getCause() == null ? e : e.getCause());
+  private Response send(Request request) throws IOException {
+    if (rateLimit.isEmpty()) {
+      return server.sender().send(request);
+    }
+    Throttle throttle = rateLimit.get().throttle();
+    long deadline = System.nanoTime() + rateLimit.get().waitMax().toNanos();
+    @Nullable HttpStatusException refusal = null;
+    while (true) {
+      try {
+        throttle.await(deadline);
+      } catch (Throttle.RateLimitedException tooLong) {
+        throw refusal == null ? tooLong : refusal;
+      }
+      Response response = server.sender().send(request);
+      refusal = response.status() == Response.OK ? null : refusal(response);
+      Optional<Duration> pause =
+          refusal == null ? Optional.empty() : refusal.rateLimit(Instant.now());
+      if (refusal == null || pause.isEmpty()) {
+        throttle.resetBackoff();
+        return response;
+      }
+      throttle.onLimited(pause.get(), refusal.describe());
+      if (request.kind() == Request.Kind.ONCE
+          && refusal.status() != HttpStatusException.TOO_MANY_REQUESTS) {
+        throw refusal;
+      }
     }
   }
 
-  private IOException toIoException(Throwable cause) {
-    Optional<String> misconfiguration =
-        ConnectionFailure.misconfiguration(cause, ConnectionFailure.RPC_CA_SETTING);
-    if (misconfiguration.isPresent()) {
-      return new IOException(misconfiguration.get(), cause);
+  private byte[] bodyOrThrow(Response response) throws IOException {
+    if (response.status() == PROXY_AUTHENTICATION_REQUIRED) {
+      throw ConnectionFailure.proxyLoginRefused();
     }
-    String why = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
-    return switch (cause) {
-      case ConnectException e -> new IOException(ConnectionFailure.notConnected(e), e);
-      case HttpTimeoutException e -> new IOException("unreachable: " + why, e);
-      case IOException e when why.contains("exceed") -> new TooLongException(responseBytesMax);
-      case IOException e -> new DroppedException("unreachable: " + why, e);
-      default -> new IOException("request failed: " + cause, cause);
-    };
+    if (response.status() != Response.OK) {
+      throw refusal(response);
+    }
+    return response.body().toArrayUnsafe();
+  }
+
+  private HttpStatusException refusal(Response response) {
+    return new HttpStatusException(
+        response.status(),
+        response.header().apply("retry-after").orElse("").strip(),
+        redact(new String(response.body().toArrayUnsafe(), StandardCharsets.UTF_8)),
+        response.header().apply("location").orElse(""));
   }
 
   /** Thrown when a response exceeds the size limit. */
   public static final class TooLongException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    private TooLongException(int bytesMax) {
+    TooLongException(int bytesMax) {
       super("the response is longer than " + bytesMax + " bytes");
-    }
-  }
-
-  /**
-   * Thrown when a connection closes unexpectedly. A pooled connection may have died unnoticed long
-   * before, so a retry can succeed.
-   */
-  private static final class DroppedException extends IOException {
-    private DroppedException(String message, IOException cause) {
-      super(message, cause);
     }
   }
 }

@@ -1,8 +1,7 @@
 package dev.mallard.chain.http;
 
+import dev.mallard.chain.Printable;
 import java.io.IOException;
-import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -12,20 +11,17 @@ import java.util.Set;
 
 /** Thrown when a server responds with a status other than 200. */
 public final class HttpStatusException extends IOException {
+  /** The status of a rate limit, which some providers also use as a JSON-RPC error code. */
+  public static final int TOO_MANY_REQUESTS = 429;
+
+  private static final int REASON_CHARS_MAX = 300;
+  private static final int BAD_REQUEST = 400;
   private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
 
   private final int status;
   private final String retryAfter;
   private final String body;
   private final String location;
-
-  HttpStatusException(HttpResponse<byte[]> response) {
-    this(
-        response.statusCode(),
-        response.headers().firstValue("retry-after").orElse("").strip(),
-        new String(response.body(), StandardCharsets.UTF_8),
-        response.headers().firstValue("location").orElse(""));
-  }
 
   /**
    * Creates the exception for a response with the given status, {@code Retry-After} header (empty
@@ -35,7 +31,7 @@ public final class HttpStatusException extends IOException {
     this(status, retryAfter, body, "");
   }
 
-  private HttpStatusException(int status, String retryAfter, String body, String location) {
+  HttpStatusException(int status, String retryAfter, String body, String location) {
     super("HTTP status " + status);
     this.status = status;
     this.retryAfter = retryAfter;
@@ -54,9 +50,25 @@ public final class HttpStatusException extends IOException {
         : Optional.empty();
   }
 
-  /** Returns the response body, which is untrusted text. */
+  /** Returns the response body, which is untrusted text. An endpoint has masked its secrets. */
   public String body() {
     return body;
+  }
+
+  /** Returns the status and the start of the body, safe for logs and terminals. */
+  public String describe() {
+    String reason = Printable.of(Printable.cut(body.strip(), REASON_CHARS_MAX));
+    return getMessage() + (reason.isEmpty() ? "" : ": " + reason);
+  }
+
+  /**
+   * Returns the pause that the server requests, if the response signals a rate limit: by status
+   * 429, or by any error status with {@code Retry-After}. The pause is zero if it names none.
+   */
+  public Optional<Duration> rateLimit(Instant now) {
+    return retryAfter(now)
+        .filter(_ -> status >= BAD_REQUEST)
+        .or(() -> Optional.of(Duration.ZERO).filter(_ -> status == TOO_MANY_REQUESTS));
   }
 
   /**

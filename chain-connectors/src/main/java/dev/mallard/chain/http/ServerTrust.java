@@ -28,7 +28,7 @@ public final class ServerTrust {
 
   /**
    * Trusts the file's CAs for RPC endpoints, in addition to {@link JavaStores#trusted}. This
-   * applies to every new connection of a {@link HttpEndpoint#client}, including clients that
+   * applies to every new connection of {@link HttpTransport#forRpcs}, including transports that
    * already exist.
    */
   public static synchronized void addRpcCas(CaFile file) {

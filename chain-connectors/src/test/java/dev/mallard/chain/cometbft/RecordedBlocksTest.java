@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * (CometBFT 0.39 with four validators).
  */
 final class RecordedBlocksTest {
-  static final CometResponseParser PARSER = new CometResponseParser();
+  static final CometResponseParser PARSER = new CometResponseParser(text -> text);
   private static final BlockVerifier VERIFIER = new BlockVerifier(Duration.ofDays(14));
   static final byte[] LATER = recorded("commit-later");
   private static final VerifiedBlock FIRST = first();

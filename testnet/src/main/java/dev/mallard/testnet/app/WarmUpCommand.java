@@ -42,7 +42,7 @@ final class WarmUpCommand implements Callable<Integer> {
       }
       MallardNode node = MallardNode.start(valid.config());
       try {
-        exerciseApi(new NodeApi("http://127.0.0.1:" + ports.get(1), NodeApi.newHttpClient()));
+        exerciseApi(new NodeApi("http://127.0.0.1:" + ports.get(1)));
       } finally {
         node.close();
       }

@@ -7,6 +7,7 @@ import dev.mallard.chain.etcd.KeyValue;
 import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.chain.etcd.share.Sharing;
 import dev.mallard.chain.etcd.share.SharingStatus;
+import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.testnet.demo.monitor.ProcessUsage;
 import dev.mallard.testnet.localnet.LocalNetwork;
@@ -15,9 +16,9 @@ import dev.mallard.testnet.localnet.node.JavaCommand;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -144,14 +145,14 @@ final class EtcdCluster implements AutoCloseable {
    */
   double walBytes() throws IOException {
     String metric = "etcd_disk_wal_write_bytes_total ";
-    try (InputStream page = URI.create("http://" + address() + "/metrics").toURL().openStream()) {
-      return new String(page.readAllBytes(), StandardCharsets.UTF_8)
-          .lines()
-          .filter(line -> line.startsWith(metric))
-          .mapToDouble(line -> Double.parseDouble(line.substring(metric.length())))
-          .findAny()
-          .orElseThrow(() -> new IOException("etcd has no metric " + metric.strip()));
-    }
+    HttpEndpoint member =
+        new HttpEndpoint(URI.create("http://" + address()), Duration.ofSeconds(30), 4 << 20);
+    return new String(member.getOrThrow("/metrics"), StandardCharsets.UTF_8)
+        .lines()
+        .filter(line -> line.startsWith(metric))
+        .mapToDouble(line -> Double.parseDouble(line.substring(metric.length())))
+        .findAny()
+        .orElseThrow(() -> new IOException("etcd has no metric " + metric.strip()));
   }
 
   /**

@@ -23,7 +23,6 @@ import dev.mallard.testnet.localnet.state.NetworkState.Side;
 import dev.mallard.testnet.localnet.state.NetworkStateFile;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -42,7 +41,6 @@ public final class LocalNetwork implements AutoCloseable {
   private static final Duration WAIT_TIMEOUT = Duration.ofMinutes(3);
 
   private final NetworkFolder folder;
-  private final HttpClient http = NodeApi.newHttpClient();
   private final AtomicBoolean closed = new AtomicBoolean();
 
   /**
@@ -168,7 +166,7 @@ public final class LocalNetwork implements AutoCloseable {
 
   /** Returns a client for a node's REST API. */
   public NodeApi api(Node node) {
-    return new NodeApi(node.restUrl(), http);
+    return new NodeApi(node.restUrl());
   }
 
   /**
@@ -416,6 +414,5 @@ public final class LocalNetwork implements AutoCloseable {
       started.values().forEach(process -> all.put(process.pid(), process));
     }
     NetworkShutdown.stop(state(), List.copyOf(all.values()));
-    http.close();
   }
 }

@@ -26,7 +26,6 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,7 +62,6 @@ final class AlgorandRestTest {
   private static final long GAS = 200_001;
   private static final Bytes PAYLOAD = Bytes.of(1, 2, 0xff);
 
-  private final HttpClient http = NodeApi.newHttpClient();
   private final List<NodeConfig> configs = new ArrayList<>();
   private final List<NodeApi> nodes = new ArrayList<>();
   private final List<AutoCloseable> started = new ArrayList<>();
@@ -84,7 +82,7 @@ final class AlgorandRestTest {
     configs.add(ValidatorHomes.join(temp.resolve("evm"), evm.file(), algorand.chain.file()));
     for (NodeConfig config : configs) {
       started.add(MallardNode.start(config));
-      nodes.add(NodeApi.of(config.api(), http));
+      nodes.add(NodeApi.of(config.api()));
     }
     assertTrue(warnings(IN, "").contains("not-connected"));
     assertEquals(List.of("not-connected"), warnings(OUT, ""));
@@ -102,7 +100,6 @@ final class AlgorandRestTest {
 
   @AfterAll
   void stop() throws Exception {
-    http.shutdownNow();
     for (AutoCloseable part : started.reversed()) {
       part.close();
     }

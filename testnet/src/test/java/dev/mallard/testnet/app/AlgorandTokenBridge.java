@@ -13,7 +13,6 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -135,10 +134,9 @@ final class AlgorandTokenBridge implements AutoCloseable {
 
   /** Starts one node on each chain, and waits until both are ready. */
   void startNodes() throws Exception {
-    HttpClient http = NodeApi.newHttpClient();
     for (NodeConfig config : configs) {
       closers.add(MallardNode.start(config)::close);
-      nodes.add(NodeApi.of(config.api(), http));
+      nodes.add(NodeApi.of(config.api()));
     }
     closers.add(http::shutdownNow);
     await(() -> nodes.stream().allMatch(NodeApi::isReady));

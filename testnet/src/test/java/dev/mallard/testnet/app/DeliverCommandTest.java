@@ -28,7 +28,6 @@ import dev.mallard.testnet.app.HolderChains.Result;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -121,34 +120,32 @@ final class DeliverCommandTest extends HolderTestBase {
   @Test
   void aLostRaceIsNoError() throws Exception {
     String id = v2.transfer("--amount 1");
-    try (HttpClient http = NodeApi.newHttpClient()) {
-      ChainClient chain = chains.b.client;
-      WritableChain end =
-          new WritableChain(ChainFile.read(v2.b.file()), chain, Wallet.open(chain, OTHER));
-      NodeApi node = new NodeApi(v2.node.url(), http);
-      AtomicInteger requests = new AtomicInteger();
-      BundleSource overtaken =
-          new BundleSource() {
-            @Override
-            public String url() {
-              return node.url();
-            }
+    ChainClient chain = chains.b.client;
+    WritableChain end =
+        new WritableChain(ChainFile.read(v2.b.file()), chain, Wallet.open(chain, OTHER));
+    NodeApi node = new NodeApi(v2.node.url());
+    AtomicInteger requests = new AtomicInteger();
+    BundleSource overtaken =
+        new BundleSource() {
+          @Override
+          public String url() {
+            return node.url();
+          }
 
-            @Override
-            public BundlePage bundles(StreamId stream, long from) throws IOException {
-              if (requests.incrementAndGet() == 2) {
-                // Request 1 only plans the delivery. Request 2 precedes the transaction, so
-                // another account delivers the message now and wins the race.
-                v2.deliver(id).expect(0);
-              }
-              return node.bundles(stream, from);
+          @Override
+          public BundlePage bundles(StreamId stream, long from) throws IOException {
+            if (requests.incrementAndGet() == 2) {
+              // Request 1 only plans the delivery. Request 2 precedes the transaction, so
+              // another account delivers the message now and wins the race.
+              v2.deliver(id).expect(0);
             }
-          };
+            return node.bundles(stream, from);
+          }
+        };
 
-      new EvmDelivery(end, MessageId.parse(id).orElseThrow(), List.of(overtaken))
-          .plan()
-          .execute(step -> {});
-    }
+    new EvmDelivery(end, MessageId.parse(id).orElseThrow(), List.of(overtaken))
+        .plan()
+        .execute(step -> {});
     assertEquals(tokens(1), wrappedBalance(v2));
     assertEquals(BigInteger.ONE, chains.b.nonce(HOLDER));
     assertEquals(BigInteger.ZERO, chains.b.nonce(OTHER));

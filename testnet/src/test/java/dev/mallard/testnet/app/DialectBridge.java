@@ -21,7 +21,6 @@ import dev.mallard.testnet.localnet.chain.AnvilProcess;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -57,7 +56,6 @@ final class DialectBridge implements AutoCloseable {
   private final List<AnvilProcess> chains = new ArrayList<>();
   private final MallardNode[] nodes = new MallardNode[2];
   private final ScheduledExecutorService miner = Executors.newSingleThreadScheduledExecutor();
-  private final HttpClient http = NodeApi.newHttpClient();
   private final String key;
   private List<Integer> ports;
   private DialectProxy proxy;
@@ -176,7 +174,7 @@ final class DialectBridge implements AutoCloseable {
   }
 
   NodeApi api(int side) {
-    return new NodeApi("http://127.0.0.1:" + ports.get(2 + side), http);
+    return new NodeApi("http://127.0.0.1:" + ports.get(2 + side));
   }
 
   String[] transfer(int from, boolean isAwaited) {
@@ -281,7 +279,6 @@ final class DialectBridge implements AutoCloseable {
     miner.shutdownNow();
     stop(A);
     stop(B);
-    http.shutdownNow();
     chains.forEach(AnvilProcess::close);
     if (proxy != null) {
       proxy.close();

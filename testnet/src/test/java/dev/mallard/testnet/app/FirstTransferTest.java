@@ -18,7 +18,6 @@ import dev.mallard.testnet.localnet.state.NetworkPlan;
 import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,20 +72,18 @@ final class FirstTransferTest {
   }
 
   private static void assertTheNodeReadsBothChainsGovernance(NetworkState.Node node) {
-    try (HttpClient http = NodeApi.newHttpClient()) {
-      NodeApi api = new NodeApi(node.restUrl(), http);
-      Supplier<String> status = () -> api.statusText().orElse("");
-      Pattern both = Pattern.compile("(?s)(governance 3133[78] +nothing is pending.*){2}");
-      waitForProcess(
-          () -> "the status to show both chains' governance\n" + status.get(),
-          Duration.ofMinutes(2),
-          () -> both.matcher(status.get()).find());
-      Pattern fees = Pattern.compile("fees 31338-31337 +no recent delivery carried a message");
-      waitForProcess(
-          () -> "the status to show the fees\n" + status.get(),
-          Duration.ofMinutes(2),
-          () -> fees.matcher(status.get()).find());
-    }
+    NodeApi api = new NodeApi(node.restUrl());
+    Supplier<String> status = () -> api.statusText().orElse("");
+    Pattern both = Pattern.compile("(?s)(governance 3133[78] +nothing is pending.*){2}");
+    waitForProcess(
+        () -> "the status to show both chains' governance\n" + status.get(),
+        Duration.ofMinutes(2),
+        () -> both.matcher(status.get()).find());
+    Pattern fees = Pattern.compile("fees 31338-31337 +no recent delivery carried a message");
+    waitForProcess(
+        () -> "the status to show the fees\n" + status.get(),
+        Duration.ofMinutes(2),
+        () -> fees.matcher(status.get()).find());
   }
 
   private static void assertARepeatedDeliveryLosesTheRace(

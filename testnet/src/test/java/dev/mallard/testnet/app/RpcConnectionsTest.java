@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.Mallard;
 import dev.mallard.chain.http.CaFile;
+import dev.mallard.client.NodeApi;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.fixture.ScriptedServer;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.mirror.CertificateAuthority;
 import dev.mallard.testnet.signer.FakeSigner;
@@ -193,7 +195,7 @@ final class RpcConnectionsTest {
    * Runs {@code init}, and returns the path of the configuration. The remote chain's file points to
    * the local chain's RPC.
    */
-  private static Path init(String name) throws Exception {
+  private static Path init(String name, String... options) throws Exception {
     String url = "https://" + rpc.authority("rpc.test");
     String own = chain.file().withRpc(URI.create(url)).toToml();
     Files.writeString(folder.resolve("own.toml"), own);
@@ -202,7 +204,8 @@ final class RpcConnectionsTest {
     run(
         0,
         ("init --chain own.toml --remote remote.toml --listen-host 127.0.0.1 --dir=~/" + name)
-            + (" --endpoint 127.0.0.1:" + ports.get(0) + " --api-port " + ports.get(1) + CA));
+            + (" --endpoint 127.0.0.1:" + ports.get(0) + " --api-port " + ports.get(1) + CA)
+            + String.join("", options));
     return folder.resolve(name).resolve("node.toml");
   }
 
@@ -225,9 +228,59 @@ final class RpcConnectionsTest {
     }
   }
 
-  private static void runUntil(String arguments, Path log, Callable<Boolean> condition)
+  @Test
+  void aCommandAndANodeUseTheirProxyAndHeaders() throws Exception {
+    try (TlsProxy front = new TlsProxy(ca, "hidden.test", plain);
+        ScriptedServer proxy =
+            new ScriptedServer(request -> {
+              if (request.header("proxy-authorization").equals("Basic Ym9iOnNlY3JldA==")) {
+                request.write("HTTP/1.1 200 OK\r\n\r\n");
+                request.tunnelTo(URI.create("//" + front.authority("any")).getPort());
+              } else {
+                request.respond(407, "");
+              }
+            })) {
+      String url = "https://hidden.test";
+      String probe = "probe --rpc " + url + CA;
+      String login = "http://bob:secret@127.0.0.1:" + proxy.port();
+      Map<String, String> variables = Map.of("https_proxy", login, "no_proxy", "none");
+      assertContains(run(1, probe, variables), "does not resolve", "HTTPS_PROXY is set");
+      run(0, probe + " --proxy env", variables);
+      run(
+          0,
+          probe,
+          "-Dhttps.proxyHost=127.0.0.1",
+          "-Dhttps.proxyPort=" + proxy.port(),
+          "-Dhttps.proxyUser=bob",
+          "-Dhttps.proxyPassword=secret");
+
+      Files.writeString(folder.resolve("headers"), url + " X-API-Key: 0123");
+      Path config = init("proxied", " --headers-file headers --proxy " + login);
+      runUntil(
+          "run --config " + config + " --set chain.rpc-urls=" + url,
+          folder.resolve("proxied.log"),
+          () -> front.headers.contains("x-api-key: 0123"));
+    }
+  }
+
+  @Test
+  void aNodeRunsWithoutAWritableTemporaryFolder() throws Exception {
+    Path config = init("read-only");
+    Path log = folder.resolve("read-only.log");
+    int port = FreePorts.pick(1).getFirst();
+    runUntil(
+        "run --config " + config + " --set api.port=" + port,
+        log,
+        new NodeApi("http://127.0.0.1:" + port)::isLive,
+        // Not even root can write below a regular file.
+        "-Djava.io.tmpdir=" + folder.resolve("hosts/tmp"));
+    assertFalse(Files.readString(log).contains("\tat "), Files.readString(log));
+  }
+
+  private static void runUntil(
+      String arguments, Path log, Callable<Boolean> condition, String... jvmOptions)
       throws Exception {
-    Process node = mallard(arguments, log).start();
+    Process node = mallard(arguments, log, jvmOptions).start();
     try {
       long deadline = System.nanoTime() + TIMEOUT.toNanos();
       while (!condition.call()) {

@@ -224,7 +224,7 @@ final class SetupCommandsTest {
    */
   private void assertRecoversFromSignerOutage(int apiPort, List<String> files, String key)
       throws IOException {
-    NodeApi node = new NodeApi("http://127.0.0.1:" + apiPort, NodeApi.newHttpClient());
+    NodeApi node = new NodeApi("http://127.0.0.1:" + apiPort);
     FakeSigner signer = signers.getFirst();
     signer.close();
     waitForProcess(

@@ -11,7 +11,6 @@ import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -31,7 +30,6 @@ final class BridgeNodes implements AutoCloseable {
   private final int firstPort;
   private final List<ValidatorKeys> keys = ValidatorKeys.generate(COUNT, new SecureRandom());
   private final Map<Integer, ChildProcess> processes = new TreeMap<>();
-  private final HttpClient http = NodeApi.newHttpClient();
 
   BridgeNodes(RsmId chain, Path folder) throws IOException {
     this.chain = chain;
@@ -126,7 +124,7 @@ final class BridgeNodes implements AutoCloseable {
   }
 
   private NodeApi api(int node) {
-    return new NodeApi("http://127.0.0.1:" + apiPort(node), http);
+    return new NodeApi("http://127.0.0.1:" + apiPort(node));
   }
 
   private int apiPort(int node) {
@@ -143,7 +141,6 @@ final class BridgeNodes implements AutoCloseable {
 
   @Override
   public void close() {
-    http.shutdownNow();
     processes.values().forEach(ChildProcess::requestStop);
     processes.values().forEach(ChildProcess::close);
   }

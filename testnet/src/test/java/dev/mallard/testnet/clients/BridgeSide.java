@@ -18,7 +18,6 @@ import dev.mallard.testnet.localnet.process.Parallel;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -46,7 +45,6 @@ final class BridgeSide implements AutoCloseable {
   private final List<ValidatorKeys> bridgeKeys =
       ValidatorKeys.generate(VALIDATORS.size(), new SecureRandom());
   private final List<ChildProcess> nodes = new ArrayList<>();
-  private final HttpClient http = NodeApi.newHttpClient();
 
   BridgeSide(ClientNetwork network) throws IOException {
     this.network = network;
@@ -163,7 +161,7 @@ final class BridgeSide implements AutoCloseable {
   }
 
   NodeApi api(int validator) {
-    return new NodeApi("http://127.0.0.1:" + apiPort(validator), http);
+    return new NodeApi("http://127.0.0.1:" + apiPort(validator));
   }
 
   /** Returns the weights that the chain's client reports, by the validators' bridge keys. */
@@ -188,7 +186,6 @@ final class BridgeSide implements AutoCloseable {
 
   @Override
   public void close() {
-    http.shutdownNow();
     nodes.forEach(ChildProcess::requestStop);
     nodes.forEach(ChildProcess::close);
   }

@@ -20,7 +20,6 @@ import dev.mallard.testnet.localnet.toolchain.GoProgram;
 import dev.mallard.testnet.upgrade.ReleasedProgram;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -57,7 +56,6 @@ final class Site implements AutoCloseable {
   private final CertificateAuthority.Identity clientIdentity;
   private final List<Host> hosts = new ArrayList<>();
   private final Map<String, ChildProcess> processes = new HashMap<>();
-  private final HttpClient http = NodeApi.newHttpClient();
   private final EtcdClient client;
 
   /**
@@ -130,7 +128,7 @@ final class Site implements AutoCloseable {
     }
 
     void awaitReady() {
-      NodeApi api = new NodeApi("http://127.0.0.1:" + (port + 3), http);
+      NodeApi api = new NodeApi("http://127.0.0.1:" + (port + 3));
       eventually(
           node + " is ready",
           () -> assertEquals("", api.notReadyReason(), processes.get(node)::logTail));
@@ -313,7 +311,6 @@ final class Site implements AutoCloseable {
   public void close() {
     kill();
     client.close();
-    http.shutdownNow();
   }
 
   private String initialCluster() {

@@ -3,7 +3,9 @@ package dev.mallard.testnet.rules;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -19,7 +21,10 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.mallard.buffer.PooledBytes;
+import dev.mallard.chain.http.internal.VertxSetup;
+import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.net.URL;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.util.List;
@@ -151,15 +156,52 @@ final class ArchitectureTest {
             not(
                 resideInAnyPackage(
                     "dev.mallard.net..",
+                    "dev.mallard.chain.http..",
                     "dev.mallard.api.http",
                     "dev.mallard.app..",
                     "dev.mallard.node..",
                     "dev.mallard.testnet.bench..")))
         .and()
-        .haveNameNotMatching("dev\\.mallard\\.chain\\.etcd\\.Grpc(Connection|Loop|Stream)(\\$.*)?")
+        .haveNameNotMatching("dev\\.mallard\\.chain\\.etcd\\.Grpc(Connection|Stream)(\\$.*)?")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("io.vertx..")
+        .check(all);
+  }
+
+  /** The exempt classes serve the released, deprecated methods that expose the JDK's client. */
+  @Test
+  void thereIsOneHttpTransport() {
+    noClasses()
+        .that(not(resideInAnyPackage("dev.mallard.rest..")))
+        .and()
+        .haveNameNotMatching(
+            ".*[.]chain[.]http[.](AddressFailover|HostRoute|JdkSender|HttpEndpoint|ConnectionFailure)([$].*)?")
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching(
+            "java[.]net[.](http[.].*|HttpURLConnection)|okhttp3[.].*"
+                + "|org[.]web3j[.]protocol[.](http|websocket)[.][^.]*|io[.]vertx[.]ext[.]web[.]client[.].*")
+        .orShould()
+        .callMethod(URL.class, "openStream")
+        .check(all);
+    noClasses()
+        .that()
+        .haveNameNotMatching(".*[.]chain[.](http[.]Connection|etcd[.]GrpcConnection)")
+        .should()
+        .callMethodWhere(
+            target(nameMatching("createHttpClient|httpClientBuilder|createWebSocketClient")))
+        .check(all);
+  }
+
+  @Test
+  void oneClassConfiguresVertx() {
+    noClasses()
+        .that()
+        .doNotHaveFullyQualifiedName(VertxSetup.class.getName())
+        .should()
+        .callMethodWhere(
+            target(owner(type(Vertx.class))).and(target(nameMatching("vertx|builder"))))
         .check(all);
   }
 
@@ -289,7 +331,7 @@ final class ArchitectureTest {
                     "dev.mallard.algorand..",
                     "dev.mallard.provider..",
                     "dev.mallard.setup..")
-                .and(not(resideInAnyPackage("dev.mallard.chain.spi", "dev.mallard.chain.http"))))
+                .and(not(resideInAnyPackage("dev.mallard.chain.spi", "dev.mallard.chain.http.."))))
         .check(all);
   }
 

@@ -90,7 +90,7 @@ final class RemoteKeyTest {
   void aSlowSignerTimesOut() {
     signer.stall();
     String refusal = refusal(key(signer.url(), Duration.ofMillis(200)));
-    assertTrue(refusal.contains("timed out"), refusal);
+    assertTrue(refusal.contains("no complete response within 200 ms"), refusal);
   }
 
   @Test

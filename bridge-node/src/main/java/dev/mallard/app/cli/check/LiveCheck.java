@@ -15,7 +15,6 @@ import dev.mallard.stake.registry.Registry;
 import dev.mallard.text.Percent;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.net.http.HttpClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -181,8 +180,8 @@ final class LiveCheck {
    */
   private List<CheckRow> runningNode() {
     Optional<JsonNode> status;
-    try (HttpClient http = NodeApi.newHttpClient()) {
-      status = NodeApi.of(config.api(), http).status();
+    try {
+      status = NodeApi.of(config.api()).status();
     } catch (IOException noToken) {
       status = Optional.empty();
     }

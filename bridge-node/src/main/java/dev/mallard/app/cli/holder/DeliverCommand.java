@@ -13,7 +13,6 @@ import dev.mallard.family.deliver.SelfDelivery;
 import dev.mallard.family.message.MessageReader;
 import dev.mallard.keys.AccountKey;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -45,13 +44,11 @@ public final class DeliverCommand extends BaseCommand {
   public Integer call() throws IOException {
     MessageId id = messageId(text);
     ChainDescriptor destination = bridge.descriptor(id.stream().destination());
-    try (HttpClient http = NodeApi.newHttpClient()) {
-      List<NodeApi> nodes = nodeOptions.nodes(bridge.folder(), http);
-      AccountKey payer = options.openAccount(bridge.testUserKeystore());
-      try (SelfDelivery delivery =
-          Families.of(destination).deliveries().open(destination, payer, id, nodes)) {
-        return deliver(id, destination, delivery, !nodes.isEmpty());
-      }
+    List<NodeApi> nodes = nodeOptions.nodes(bridge.folder());
+    AccountKey payer = options.openAccount(bridge.testUserKeystore());
+    try (SelfDelivery delivery =
+        Families.of(destination).deliveries().open(destination, payer, id, nodes)) {
+      return deliver(id, destination, delivery, !nodes.isEmpty());
     }
   }
 

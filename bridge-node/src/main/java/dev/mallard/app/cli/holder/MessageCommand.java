@@ -17,7 +17,6 @@ import dev.mallard.family.message.Arrival;
 import dev.mallard.family.message.MessageReader;
 import dev.mallard.family.message.MessageTrace;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -64,12 +63,10 @@ public final class MessageCommand extends BaseCommand {
             + " explorer or /v1/messages?tx=; for a transfer, also `mallard transfer --follow`");
     MessageId id = messageId(text);
     boolean hasNodes;
-    try (HttpClient http = NodeApi.newHttpClient()) {
-      Map<String, NodeApi> apis = nodes.nodes(bridge.folder(), http);
-      hasNodes = !apis.isEmpty();
-      if (showFromNodes(id, apis) || showFromChains(id)) {
-        return ExitCode.OK;
-      }
+    Map<String, NodeApi> apis = nodes.nodes(bridge.folder());
+    hasNodes = !apis.isEmpty();
+    if (showFromNodes(id, apis) || showFromChains(id)) {
+      return ExitCode.OK;
     }
     String advice =
         !hasNodes && bridge.findDescriptors().isEmpty()

@@ -8,7 +8,6 @@ import dev.mallard.app.cli.NodeOptions;
 import dev.mallard.client.Diagnosis;
 import dev.mallard.client.NodeApi;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,19 +43,17 @@ public final class DoctorCommand extends BaseCommand {
   @Override
   public Integer call() throws IOException {
     warnOfUnused("here: doctor queries only nodes", "--chain");
-    try (HttpClient http = NodeApi.newHttpClient()) {
-      Map<String, NodeApi> clients = nodes.nodes(bridge.folder(), http);
-      if (clients.isEmpty()) {
-        throw new IOException(
-            "there is no node.toml here: name it with --config, or start a local network with"
-                + " `mallard testnet up`");
-      }
-      List<Node> rows = new ArrayList<>();
-      clients.forEach((name, node) -> rows.add(examine(name, node)));
-      boolean isReady = rows.stream().allMatch(Node::ready);
-      json.print(new Report(isReady, rows));
-      return isReady ? ExitCode.OK : ExitCode.FAILED;
+    Map<String, NodeApi> clients = nodes.nodes(bridge.folder());
+    if (clients.isEmpty()) {
+      throw new IOException(
+          "there is no node.toml here: name it with --config, or start a local network with"
+              + " `mallard testnet up`");
     }
+    List<Node> rows = new ArrayList<>();
+    clients.forEach((name, node) -> rows.add(examine(name, node)));
+    boolean isReady = rows.stream().allMatch(Node::ready);
+    json.print(new Report(isReady, rows));
+    return isReady ? ExitCode.OK : ExitCode.FAILED;
   }
 
   private Node examine(String name, NodeApi node) {

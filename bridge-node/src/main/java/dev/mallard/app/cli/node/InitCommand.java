@@ -58,6 +58,8 @@ public final class InitCommand extends BaseCommand {
             : node.config() + " already exists and was not changed.");
     if (!isNew) {
       warnOfUnused("on an existing node.toml: set chain.rpc-ca-file there", "--rpc-ca-file");
+      warnOfUnused("on an existing node.toml: set http.proxy there", "--proxy");
+      warnOfUnused("on an existing node.toml: set http.headers-file there", "--headers-file");
       warnOfUnused(
           "on an existing node.toml: set chain." + setup.urlsKey() + " there", "--rpc-token-file");
       warnOfUnused("on an existing node.toml: set remote.rpc-urls there", "--remote-rpc");

@@ -4,8 +4,8 @@ import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.ChainSource;
 import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.app.cli.Converters;
+import dev.mallard.app.cli.HttpOptions;
 import dev.mallard.app.cli.ListenOptions;
-import dev.mallard.app.cli.RpcCaOption;
 import dev.mallard.app.cli.RpcTokenOption;
 import dev.mallard.app.cli.Terminal;
 import dev.mallard.chain.http.TokenUrl;
@@ -165,12 +165,13 @@ public final class InitOptions extends CommandSupport {
             endpoint(),
             listen.host(),
             listen.apiPort(),
-            RpcCaOption.file(command(), System.getenv()));
+            HttpOptions.caFile(command(), System.getenv()));
     // Commands that read the copy need the token too.
     ChainDescriptor copy =
         TokenUrl.token(ownRpc).isPresent() ? local.withPrivateRpc(ownRpc) : local;
     List<Path> sources = Stream.concat(Stream.of(chain), withContracts.stream()).toList();
-    return new NodeFiles(listen.folder(), copy, remoteChains, config + ledgers, sources);
+    String http = HttpOptions.httpTable(command(), System.getenv());
+    return new NodeFiles(listen.folder(), copy, remoteChains, config + ledgers + http, sources);
   }
 
   /**
@@ -185,6 +186,11 @@ public final class InitOptions extends CommandSupport {
     }
     adopt(update, "--rpc", "chain", Families.of(files.local()).nodeSetup().urlsKey());
     adopt(update, "--rpc-ca-file", "chain", "rpc-ca-file");
+    for (String key : List.of("proxy", "headers-file")) {
+      if (isGiven("--" + key)) {
+        update.adoptOptional("--" + key, "http", key);
+      }
+    }
     adopt(update, "--listen-host", "net", "listen-host");
     adopt(update, "--api-port", "api", "port");
     for (RsmId remote : remoteUrls(files.remotes()).keySet()) {

@@ -15,7 +15,6 @@ import dev.mallard.family.message.MessageReader;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.TextTable;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,24 +59,22 @@ public final class StatusCommand extends BaseCommand {
   public Integer call() throws IOException {
 
     List<ChainDescriptor> chains = bridge.findDescriptors();
-    try (HttpClient http = NodeApi.newHttpClient()) {
-      Map<String, NodeApi> apis = nodes.nodes(bridge.folder(), http);
-      if (chains.size() < 2 && apis.isEmpty()) {
-        throw new IOException(
-            "found no node.toml here, and fewer than two chain files: name them with"
-                + " --config or --chain, or start a local network with `mallard testnet up`");
-      }
-      List<Traffic> streams = chains.size() > 1 ? showTraffic(chains) : List.of();
-      json.printText("");
-      if (apis.size() == 1 && !json.isChosen()) {
-        return showFullStatus(apis.values().iterator().next());
-      }
-      List<Node> rows = new ArrayList<>();
-      apis.forEach((name, node) -> rows.add(show(name, node)));
-      boolean isReady = rows.stream().allMatch(Node::ready);
-      json.print(new Report(isReady, streams, rows));
-      return isReady ? ExitCode.OK : ExitCode.FAILED;
+    Map<String, NodeApi> apis = nodes.nodes(bridge.folder());
+    if (chains.size() < 2 && apis.isEmpty()) {
+      throw new IOException(
+          "found no node.toml here, and fewer than two chain files: name them with"
+              + " --config or --chain, or start a local network with `mallard testnet up`");
     }
+    List<Traffic> streams = chains.size() > 1 ? showTraffic(chains) : List.of();
+    json.printText("");
+    if (apis.size() == 1 && !json.isChosen()) {
+      return showFullStatus(apis.values().iterator().next());
+    }
+    List<Node> rows = new ArrayList<>();
+    apis.forEach((name, node) -> rows.add(show(name, node)));
+    boolean isReady = rows.stream().allMatch(Node::ready);
+    json.print(new Report(isReady, streams, rows));
+    return isReady ? ExitCode.OK : ExitCode.FAILED;
   }
 
   /**

@@ -17,7 +17,6 @@ import dev.mallard.family.validator.Validators;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,10 +112,8 @@ final class ValidatorStatusCommand extends BaseCommand {
    * node's API gives no status, as when the node is not running.
    */
   private static long unexecutedBundles(NodeConfig node) throws IOException {
-    try (HttpClient http = NodeApi.newHttpClient()) {
-      List<NodeFigures.Destination> destinations =
-          NodeApi.of(node.api(), http).figures().map(NodeFigures::destinations).orElse(List.of());
-      return destinations.stream().mapToLong(d -> Math.max(0, d.held() - d.executed())).sum();
-    }
+    List<NodeFigures.Destination> destinations =
+        NodeApi.of(node.api()).figures().map(NodeFigures::destinations).orElse(List.of());
+    return destinations.stream().mapToLong(d -> Math.max(0, d.held() - d.executed())).sum();
   }
 }

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.bench.network;
 
+import dev.mallard.chain.http.internal.VertxSetup;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;
@@ -9,7 +10,8 @@ final class LoopbackHosts implements Hosts {
   /** With fewer event loops, the busiest connections share one, and a core stays idle. */
   private static final int EVENT_LOOPS = 2 * Runtime.getRuntime().availableProcessors() + 1;
 
-  private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(EVENT_LOOPS));
+  private final Vertx vertx =
+      VertxSetup.builder(new VertxOptions().setEventLoopPoolSize(EVENT_LOOPS)).build();
 
   @Override
   public String address(int number) {

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.bench.network;
 
+import dev.mallard.chain.http.internal.VertxSetup;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -74,7 +75,7 @@ final class NamespaceHosts implements Hosts {
       createSwitches(folder);
       for (int i = 0; i < hosts; i++) {
         createHost(i);
-        Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+        Vertx vertx = VertxSetup.builder(new VertxOptions().setEventLoopPoolSize(1)).build();
         loops.add(vertx);
         String namespace = "/run/netns/" + name(i);
         Executor loop = task -> vertx.runOnContext(_ -> task.run());

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.localnet.chain;
 
+import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.process.CommandResult;
@@ -147,13 +148,11 @@ public final class BftChain extends ContractChain {
     URI rpc = URI.create(node.rpcUrl());
     URI status =
         URI.create("http://127.0.0.1:" + (rpc.getPort() + CONSENSUS_RPC_PORT_OFFSET) + "/status");
-    try (var response = status.toURL().openStream()) {
-      JsonNode id =
-          JsonMapper.shared().readTree(response.readAllBytes()).at("/result/node_info/id");
-      if (!id.isString()) {
-        throw new IOException(status + " does not report the node's id");
-      }
-      return id.stringValue() + "@127.0.0.1:" + (rpc.getPort() + P2P_PORT_OFFSET);
+    byte[] response = new HttpEndpoint(status, Duration.ofSeconds(30), 1 << 20).getOrThrow("");
+    JsonNode id = JsonMapper.shared().readTree(response).at("/result/node_info/id");
+    if (!id.isString()) {
+      throw new IOException(status + " does not report the node's id");
     }
+    return id.stringValue() + "@127.0.0.1:" + (rpc.getPort() + P2P_PORT_OFFSET);
   }
 }

@@ -19,19 +19,17 @@ final class AlgodHttp {
   private static final int MESSAGE_CHARS_MAX = 1_000;
 
   private final HttpEndpoint endpoint;
-  private final String token;
 
   private interface Request {
     byte[] send() throws IOException;
   }
 
   AlgodHttp(URI url, String defaultToken, Duration timeout) {
-    this.token = TokenUrl.token(url).orElse(defaultToken);
-    // The JDK would quote an invalid header value in its exception.
+    String token = TokenUrl.token(url).orElse(defaultToken);
     if (!token.matches("[!-~]*")) {
       throw new IllegalArgumentException("the API token must be printable ASCII without spaces");
     }
-    HttpEndpoint plain = new HttpEndpoint(url, timeout, RESPONSE_BYTES_MAX);
+    HttpEndpoint plain = new HttpEndpoint(url, timeout, RESPONSE_BYTES_MAX).throttled(timeout);
     this.endpoint = token.isEmpty() ? plain : plain.withHeader("X-Algo-API-Token", token);
   }
 
@@ -53,7 +51,7 @@ final class AlgodHttp {
    * whole transaction before the reason.
    */
   String printable(String text) {
-    String safe = Printable.of(endpoint.redact(token.isEmpty() ? text : text.replace(token, "…")));
+    String safe = Printable.of(endpoint.redact(text));
     int half = MESSAGE_CHARS_MAX / 2;
     return safe.length() <= MESSAGE_CHARS_MAX
         ? safe
@@ -68,7 +66,6 @@ final class AlgodHttp {
     } catch (HttpEndpoint.TooLongException | IllegalArgumentException e) {
       throw new AlgodException.Malformed(describe("invalid response: " + e.getMessage()));
     } catch (IOException e) {
-      // The cause is dropped, because it may quote a response that echoes the token.
       throw new AlgodException.Unreachable(describe(String.valueOf(e.getMessage())));
     }
   }
@@ -77,8 +74,8 @@ final class AlgodHttp {
     String reason = reason(response);
     return switch (response.status()) {
       case 400 -> new AlgodException.Rejected(printable(reason));
-      case 401, 403 ->
-          new AlgodException.Unauthorized(describe("the API token is missing or wrong"));
+      // Algod itself refuses a token with 401. A gateway's 403 may also mean a spent quota.
+      case 401 -> new AlgodException.Unauthorized(describe("the API token is missing or wrong"));
       case 404 -> new AlgodException.NotFound(describe(reason));
       default ->
           new AlgodException.Unreachable(

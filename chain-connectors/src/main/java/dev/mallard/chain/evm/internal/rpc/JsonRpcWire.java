@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,9 @@ public final class JsonRpcWire {
   /** How many bytes of an unparsable response are quoted in the error message. */
   private static final int SHOWN_BYTES = 40;
 
+  /** How many bytes are searched for secrets first, so that the quote cuts none in two. */
+  private static final int REDACTED_BYTES = 16 << 10;
+
   private static final int ERROR_CHARS_MAX = 300;
 
   /**
@@ -48,6 +52,7 @@ public final class JsonRpcWire {
 
   private final JsonMapper json;
   private final Set<String> skippedFields;
+  private final UnaryOperator<String> redactor;
 
   /**
    * Creates a codec for a bridge node, which bounds the number of tokens and skips the contents of
@@ -61,6 +66,18 @@ public final class JsonRpcWire {
     this.skippedFields = skippedFields;
     StreamReadConstraints bounds = StreamReadConstraints.builder().maxTokenCount(tokensMax).build();
     this.json = new JsonMapper(JsonFactory.builder().streamReadConstraints(bounds).build());
+    this.redactor = UnaryOperator.identity();
+  }
+
+  private JsonRpcWire(JsonRpcWire base, UnaryOperator<String> redactor) {
+    this.skippedFields = base.skippedFields;
+    this.json = base.json;
+    this.redactor = redactor;
+  }
+
+  /** Returns a codec that masks an endpoint's secrets in the text that errors may quote. */
+  JsonRpcWire redacting(UnaryOperator<String> redactor) {
+    return new JsonRpcWire(this, redactor);
   }
 
   /**
@@ -78,7 +95,7 @@ public final class JsonRpcWire {
   Optional<RpcResponse.Failure> error(String body) {
     try {
       return Optional.ofNullable(parse(body.getBytes(StandardCharsets.UTF_8)).get("error"))
-          .map(JsonRpcWire::failure);
+          .map(this::failure);
     } catch (EndpointFaultException noJson) {
       return Optional.empty();
     }
@@ -135,23 +152,24 @@ public final class JsonRpcWire {
       }
       return root;
     } catch (JacksonException e) {
-      EndpointFaultException fault = malformed(body);
-      fault.addSuppressed(e);
-      throw fault;
+      // Jackson's exception is dropped, because it quotes the body.
+      throw malformed(body);
     }
   }
 
-  private static EndpointFaultException malformed(byte[] body) {
+  private EndpointFaultException malformed(byte[] body) {
+    String start =
+        redactor.apply(
+            new String(body, 0, Math.min(REDACTED_BYTES, body.length), StandardCharsets.US_ASCII));
     return new EndpointFaultException(
         "malformed response: "
             + body.length
             + " bytes that are not valid JSON, beginning with '"
-            + new String(body, 0, Math.min(SHOWN_BYTES, body.length), StandardCharsets.US_ASCII)
-                .replaceAll("[^ -~]", "?")
+            + start.substring(0, Math.min(SHOWN_BYTES, start.length())).replaceAll("[^ -~…]", "?")
             + "'");
   }
 
-  private static RpcResponse toResponse(JsonNode element) throws EndpointFaultException {
+  private RpcResponse toResponse(JsonNode element) throws EndpointFaultException {
     JsonNode error = element.get("error");
     if (error != null && !error.isNull()) {
       return failure(error);
@@ -160,10 +178,14 @@ public final class JsonRpcWire {
     if (result == null) {
       throw new EndpointFaultException("malformed response: neither result nor error");
     }
-    return new RpcResponse.Result(result);
+    // Some gateways put an error's sentence into the result. No valid value has a space.
+    return new RpcResponse.Result(
+        result.isString() && result.stringValue().indexOf(' ') >= 0
+            ? json.getNodeFactory().stringNode(redactor.apply(result.stringValue()))
+            : result);
   }
 
-  private static RpcResponse.Failure failure(JsonNode error) {
+  private RpcResponse.Failure failure(JsonNode error) {
     JsonNode code = error.get("code");
     String message = (error.isString() ? error : error.path("message")).stringValue("");
     // Chain nodes put the revert data either in error.data or in error.data.data.
@@ -173,10 +195,15 @@ public final class JsonRpcWire {
     // words.
     Matcher hex = REVERT_DATA.matcher(data);
     boolean isHex = hex.matches();
-    return new RpcResponse.Failure(
-        code != null && code.canConvertToLong() ? code.longValue() : 0,
-        sanitize(isHex || data.isEmpty() ? message : message + ": " + data),
-        isHex ? hex.group(1) : "");
+    long number = code != null && code.canConvertToLong() ? code.longValue() : 0;
+    String text = isHex || data.isEmpty() ? message : message + ": " + data;
+    RpcResponse.Failure plain =
+        new RpcResponse.Failure(number, sanitize(text), isHex ? hex.group(1) : "");
+    // A revert's text comes from the chain. Masking a word of the URL in it, such as "execution",
+    // would change how it is classified.
+    return plain.isRevert()
+        ? plain
+        : new RpcResponse.Failure(number, sanitize(redactor.apply(text)), plain.data());
   }
 
   /**

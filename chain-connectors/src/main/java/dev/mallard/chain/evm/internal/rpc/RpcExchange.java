@@ -3,6 +3,7 @@ package dev.mallard.chain.evm.internal.rpc;
 import dev.mallard.chain.evm.RpcEnvironment;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.chain.http.HttpStatusException;
+import dev.mallard.chain.http.Throttle;
 import dev.mallard.stake.internal.Backoff;
 import java.io.IOException;
 import java.time.Duration;
@@ -52,7 +53,7 @@ public final class RpcExchange {
   private final RpcEnvironment.Timer timer;
   private final Duration throttledMax;
   private final int attempts;
-  private final RpcThrottle throttle;
+  private final Throttle throttle;
 
   /**
    * Creates the sender of one endpoint's requests, without contacting the endpoint.
@@ -69,11 +70,11 @@ public final class RpcExchange {
       Duration throttledMax,
       int attempts) {
     this.transport = transport;
-    this.wire = wire;
+    this.wire = wire.redacting(transport::redact);
     this.timer = timer;
     this.throttledMax = throttledMax;
     this.attempts = attempts;
-    this.throttle = new RpcThrottle(name, timer);
+    this.throttle = new Throttle(name, timer::nanoTime, timer::sleep);
   }
 
   boolean retriesFailures() {
@@ -114,7 +115,7 @@ public final class RpcExchange {
         }
         return List.copyOf(responses.values());
       }
-      RpcThrottle.pause(timer, Duration.ofNanos(Backoff.delay(RETRY_PAUSE.toNanos(), attempt)));
+      RpcBackoff.pause(timer, Duration.ofNanos(Backoff.delay(RETRY_PAUSE.toNanos(), attempt)));
     }
   }
 
@@ -139,7 +140,7 @@ public final class RpcExchange {
     long deadline = timer.nanoTime() + throttledMax.toNanos();
     byte[] request = wire.encode(calls);
     for (int attempt = 1; ; attempt++) {
-      throttle.await(deadline);
+      awaitThrottle(deadline);
       Optional<List<RpcResponse>> responses = post(request, calls.size()).filter(this::isServed);
       if (responses.isPresent()) {
         return responses.get();
@@ -147,10 +148,20 @@ public final class RpcExchange {
       if (attempt > 1 && calls.size() > 1) {
         // The batch was rate-limited twice. The limit may count calls instead of HTTP requests, so
         // report a refusal, which makes the caller split the batch.
-        throttle.await(deadline);
+        awaitThrottle(deadline);
         throttle.resetBackoff();
         throw new EndpointFaultException.Refused("the batch exceeds a rate limit");
       }
+    }
+  }
+
+  private void awaitThrottle(long deadline) throws EndpointFaultException {
+    try {
+      throttle.await(deadline);
+    } catch (Throttle.RateLimitedException e) {
+      throw new EndpointFaultException.Unreachable(String.valueOf(e.getMessage()), e);
+    } catch (IOException interrupted) {
+      throw new EndpointFaultException("interrupted", interrupted);
     }
   }
 
@@ -191,9 +202,9 @@ public final class RpcExchange {
     String quoted =
         error.map(RpcResponse.Failure::toString).orElseGet(() -> JsonRpcWire.sanitize(body));
     String shown = status.getMessage() + (quoted.isEmpty() ? "" : ": " + quoted);
-    Optional<Duration> retryAfter = status.retryAfter(Instant.now());
-    if (status.status() == RpcThrottle.TOO_MANY_REQUESTS || retryAfter.isPresent()) {
-      throttle.onLimited(retryAfter.orElse(Duration.ZERO), shown);
+    Optional<Duration> pause = status.rateLimit(Instant.now());
+    if (pause.isPresent()) {
+      throttle.onLimited(pause.get(), shown);
       return Optional.empty();
     }
     if (calls == 1 && error.isPresent() && status.status() < BAD_GATEWAY) {

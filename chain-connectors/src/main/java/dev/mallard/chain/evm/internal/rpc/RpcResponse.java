@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm.internal.rpc;
 
+import dev.mallard.chain.http.HttpStatusException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -94,7 +95,8 @@ public sealed interface RpcResponse {
 
     boolean isRateLimit() {
       return !isRevert()
-          && (code == RpcThrottle.TOO_MANY_REQUESTS || RATE_LIMITED.matcher(message).find());
+          && (code == HttpStatusException.TOO_MANY_REQUESTS
+              || RATE_LIMITED.matcher(message).find());
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm.internal.rpc;
 
+import dev.mallard.chain.evm.RpcEnvironment;
 import dev.mallard.stake.internal.Backoff;
 import java.time.Duration;
 import java.util.function.Predicate;
@@ -47,7 +48,9 @@ public final class RpcRetry {
           throw fault;
         }
       }
-      RpcThrottle.pause(Duration.ofNanos(Backoff.delay(BACKOFF_MIN.toNanos(), retry)));
+      RpcBackoff.pause(
+          RpcEnvironment.Timer.SYSTEM,
+          Duration.ofNanos(Backoff.delay(BACKOFF_MIN.toNanos(), retry)));
     }
     return requests.run();
   }

@@ -88,12 +88,10 @@ final class AlgodFaultsTest {
             401,
             Unauthorized.class,
             403,
-            Unauthorized.class,
+            Unreachable.class,
             404,
             NotFound.class,
             408,
-            Unreachable.class,
-            429,
             Unreachable.class,
             500,
             Unreachable.class,
@@ -103,6 +101,13 @@ final class AlgodFaultsTest {
           respond("", status, error("no"));
           assertThrows(type, () -> algod.send(SIGNED));
         });
+  }
+
+  @Test
+  void aGatewaysReasonForARefusalIsShown() {
+    respond("", 403, "daily quota exceeded");
+    String message = assertThrows(Unreachable.class, algod::status).getMessage();
+    assertTrue(message.endsWith("HTTP status 403: daily quota exceeded"), message);
   }
 
   @Test

@@ -1,8 +1,6 @@
 package dev.mallard.chain.evm.internal.rpc;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.sun.net.httpserver.HttpServer;
@@ -11,7 +9,6 @@ import dev.mallard.chain.evm.RpcLimits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ProxySelector;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -22,8 +19,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 final class HttpEnvironmentTest {
   @Test
@@ -74,21 +69,5 @@ final class HttpEnvironmentTest {
     } finally {
       server.stop(0);
     }
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "http://127.0.0.1:8545, true",
-    "HTTP://user:password@[::1]/key, true",
-    "https://127.0.0.1, false",
-    "http://localhost, false",
-    "http://127.0.0.1.example, false",
-    "http://not_a_host, false"
-  })
-  void onlyRequestsThatCannotBlockSkipTheThreadPool(URI url, boolean isDirect) {
-    assertEquals(isDirect, HttpEnvironment.isDirect(url, null));
-    assertEquals(isDirect, HttpEnvironment.isDirect(url, ProxySelector.of(null)));
-    ProxySelector proxy = ProxySelector.of(InetSocketAddress.createUnresolved("proxy.example", 1));
-    assertFalse(HttpEnvironment.isDirect(url, proxy));
   }
 }

@@ -11,6 +11,7 @@ import dev.mallard.chain.evm.EvmOptions;
 import dev.mallard.chain.evm.RpcLimits;
 import dev.mallard.chain.evm.TcpRelay;
 import dev.mallard.chain.evm.TestBridge;
+import dev.mallard.chain.http.HttpTransport;
 import dev.mallard.stake.Hash32;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -20,7 +21,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -149,7 +149,7 @@ public final class NewHeadSubscriptionTest {
   @Test
   void credentialsInTheUrlAreSent() throws Exception {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        HttpClient http = HttpClient.newHttpClient()) {
+        HttpTransport http = HttpTransport.forRpcs(RpcLimits.DEFAULT.connectTimeout())) {
       URI url = URI.create("ws://ann:s%40cret@127.0.0.1:" + server.getLocalPort());
       NewHeadSubscription notifications =
           new NewHeadSubscription(url, http, RpcLimits.DEFAULT, block -> {});
@@ -172,7 +172,7 @@ public final class NewHeadSubscriptionTest {
   void refusedSubscriptionIsRetriedOnANewConnection() throws Exception {
     List<Optional<Hash32>> heads = new CopyOnWriteArrayList<>();
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        HttpClient http = HttpClient.newHttpClient();
+        HttpTransport http = HttpTransport.forRpcs(RpcLimits.DEFAULT.connectTimeout());
         NewHeadSubscription subscription =
             new NewHeadSubscription(
                 URI.create("ws://127.0.0.1:" + server.getLocalPort()),

@@ -1,19 +1,17 @@
-package dev.mallard.chain.evm.internal.rpc;
+package dev.mallard.chain.http;
 
-import dev.mallard.chain.evm.RpcEnvironment;
+import dev.mallard.chain.http.internal.ClientLoop;
 import dev.mallard.stake.internal.Backoff;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /** Delays all requests to an endpoint that has signalled a rate limit. Thread-safe. */
-final class RpcThrottle {
-  /** The HTTP status of a rate limit, which some providers also use as a JSON-RPC error code. */
-  static final int TOO_MANY_REQUESTS = 429;
-
+public final class Throttle {
   private static final long BACKOFF_MILLIS_MIN = 250;
   private static final int DOUBLINGS_MAX = 6;
 
@@ -26,38 +24,59 @@ final class RpcThrottle {
   /** The shortest pause that is logged at info level. Shorter pauses are routine. */
   private static final long LOGGED_MILLIS_MIN = 4_000;
 
-  private static final Logger LOG = LoggerFactory.getLogger(RpcThrottle.class);
+  private static final Logger LOG = LoggerFactory.getLogger(Throttle.class);
 
   private final String name;
-  private final RpcEnvironment.Timer timer;
+  private final LongSupplier nanoTime;
+  private final Sleeper sleeper;
   private long pausedUntilNanos;
   private int limitedInARow;
   private String reason = "";
 
-  RpcThrottle(String name, RpcEnvironment.Timer timer) {
-    this.name = name;
-    this.timer = timer;
-    this.pausedUntilNanos = timer.nanoTime();
+  /** Blocks a thread, like {@link Thread#sleep(Duration)}. */
+  @FunctionalInterface
+  public interface Sleeper {
+    void sleep(Duration duration) throws InterruptedException;
   }
 
-  /** Blocks until a request may be sent. Throws immediately if that would be after the deadline. */
-  void await(long deadlineNanos) throws EndpointFaultException {
-    for (long left = remainingNanos(deadlineNanos);
-        left > 0;
-        left = remainingNanos(deadlineNanos)) {
-      pause(timer, Duration.ofNanos(left));
+  /** Thrown when a rate limit lasts longer than a request may wait. */
+  public static final class RateLimitedException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    private RateLimitedException(long seconds, String reason) {
+      super("rate limited for another " + seconds + " s: " + reason);
     }
   }
 
-  private synchronized long remainingNanos(long deadlineNanos) throws EndpointFaultException {
-    long left = pausedUntilNanos - timer.nanoTime();
+  /** Creates the throttle of the endpoint with the given name, on a monotonic clock. */
+  public Throttle(String name, LongSupplier nanoTime, Sleeper sleeper) {
+    this.name = name;
+    this.nanoTime = nanoTime;
+    this.sleeper = sleeper;
+    this.pausedUntilNanos = nanoTime.getAsLong();
+  }
+
+  /**
+   * Blocks until a request may be sent.
+   *
+   * @throws RateLimitedException immediately, if that would be after the deadline
+   */
+  public void await(long deadlineNanos) throws IOException {
+    for (long left = remainingNanos(deadlineNanos);
+        left > 0;
+        left = remainingNanos(deadlineNanos)) {
+      try {
+        sleeper.sleep(Duration.ofNanos(left));
+      } catch (InterruptedException stopped) {
+        throw ClientLoop.interrupted();
+      }
+    }
+  }
+
+  private synchronized long remainingNanos(long deadlineNanos) throws RateLimitedException {
+    long left = pausedUntilNanos - nanoTime.getAsLong();
     if (left > 0 && pausedUntilNanos - deadlineNanos > 0) {
-      throw new EndpointFaultException.Unreachable(
-          "rate limited for another "
-              + (TimeUnit.NANOSECONDS.toSeconds(left) + 1)
-              + " s: "
-              + reason,
-          new TimeoutException());
+      throw new RateLimitedException(TimeUnit.NANOSECONDS.toSeconds(left) + 1, reason);
     }
     return left;
   }
@@ -66,8 +85,8 @@ final class RpcThrottle {
    * Pauses all requests after the endpoint has signalled a rate limit. The pause is {@code
    * retryAfter} or an exponential back-off, whichever is longer, and at most an hour.
    */
-  synchronized void onLimited(Duration retryAfter, String why) {
-    long now = timer.nanoTime();
+  public synchronized void onLimited(Duration retryAfter, String why) {
+    long now = nanoTime.getAsLong();
     // A refusal that arrives during a pause belongs to a request sent before the pause began, so it
     // does not increase the back-off again.
     boolean isNew = now - pausedUntilNanos >= 0;
@@ -81,20 +100,8 @@ final class RpcThrottle {
         .log("{} limits the request rate, waiting {} ms: {}", name, millis, why);
   }
 
-  synchronized void resetBackoff() {
+  /** Starts the back-off again from its minimum, after the endpoint has served a request. */
+  public synchronized void resetBackoff() {
     limitedInARow = 0;
-  }
-
-  static void pause(Duration time) throws EndpointFaultException {
-    pause(RpcEnvironment.Timer.SYSTEM, time);
-  }
-
-  static void pause(RpcEnvironment.Timer timer, Duration time) throws EndpointFaultException {
-    try {
-      timer.sleep(time);
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
-      throw new EndpointFaultException("interrupted", stopped);
-    }
   }
 }
