@@ -7,8 +7,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * A bounded search through the rounds {@code first} to {@code last}. Algod has no index of logs, so
@@ -20,6 +23,9 @@ record BlockSearch(RsmId chain, Blocks blocks, long first, long last, InstantSou
 
   static final Duration TIMEOUT = Duration.ofMinutes(1);
 
+  /** A sender waits for an age, and a lower bound serves it as well. */
+  private static final Duration AGE_TIMEOUT = Duration.ofSeconds(15);
+
   /** The blocks of one algod. */
   @FunctionalInterface
   interface Blocks {
@@ -29,7 +35,41 @@ record BlockSearch(RsmId chain, Blocks blocks, long first, long last, InstantSou
 
   <T> Lookup<T> find(Optional<Instant> near, Function<Block, Optional<T>> match)
       throws IOException {
-    Instant deadline = clock.instant().plus(TIMEOUT);
+    return scan(near, match, TIMEOUT);
+  }
+
+  /**
+   * Returns the age of an event that has happened, if that is at least {@code ageMin}. The search
+   * goes backwards, so an event whose block is pruned or out of reach is older than every block
+   * that was read, and gets the age of the oldest of them.
+   *
+   * @throws IOException also if those blocks are too young to tell
+   */
+  Optional<Duration> age(Predicate<Block> hasEvent, Duration ageMin) throws IOException {
+    List<Instant> times = new ArrayList<>();
+    Lookup<Block> event =
+        scan(
+            Optional.empty(),
+            block -> {
+              times.add(block.timestamp());
+              return Optional.of(block).filter(hasEvent);
+            },
+            AGE_TIMEOUT);
+    Duration age =
+        times.isEmpty() ? Duration.ZERO : Duration.between(times.getLast(), times.getFirst());
+    if (age.compareTo(ageMin) >= 0) {
+      return Optional.of(age);
+    }
+    if (event.obstacle().isPresent()) {
+      throw new IOException(event.obstacle().get());
+    }
+    return Optional.empty();
+  }
+
+  private <T> Lookup<T> scan(
+      Optional<Instant> near, Function<Block, Optional<T>> match, Duration timeout)
+      throws IOException {
+    Instant deadline = clock.instant().plus(timeout);
     long below = near.isPresent() ? firstRoundFrom(near.get()) : last;
     long above = below + 1;
     long oldest = first;

@@ -10,6 +10,7 @@ import dev.mallard.family.message.Arrival;
 import dev.mallard.family.message.ChainLocation;
 import dev.mallard.family.message.Lookup;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -24,13 +25,30 @@ public record EventSearch(AlgorandChain chain) {
       MessageId id, Optional<Instant> near, BiFunction<ChainLocation, AppEvent.Sent, T> read)
       throws IOException {
     return find(
-        near,
-        (location, event) ->
-            event instanceof AppEvent.Sent sent
-                    && sent.destination().equals(id.stream().destination())
-                    && sent.entry().index() == id.index()
-                ? Optional.of(read.apply(location, sent))
-                : Optional.empty());
+        near, (location, event) -> asSent(id, event).map(sent -> read.apply(location, sent)));
+  }
+
+  /**
+   * Returns the time since an entry was sent, if that is at least {@code ageMin}. It is a lower
+   * bound if the entry's block is pruned or out of reach.
+   */
+  public Optional<Duration> age(MessageId id, Duration ageMin) throws IOException {
+    try {
+      return search()
+          .age(
+              block -> eventsIn(block).stream().anyMatch(event -> asSent(id, event).isPresent()),
+              ageMin);
+    } catch (IllegalArgumentException malformed) {
+      throw malformed(malformed);
+    }
+  }
+
+  private static Optional<AppEvent.Sent> asSent(MessageId id, AppEvent event) {
+    return event instanceof AppEvent.Sent sent
+            && sent.destination().equals(id.stream().destination())
+            && sent.entry().index() == id.index()
+        ? Optional.of(sent)
+        : Optional.empty();
   }
 
   Lookup<Arrival> settled(MessageId id, Optional<Instant> near) throws IOException {
@@ -71,23 +89,26 @@ public record EventSearch(AlgorandChain chain) {
 
   private <T> Lookup<T> searchBlocks(Optional<Instant> near, Function<Block, Optional<T>> match)
       throws IOException {
-    BlockSearch search =
-        new BlockSearch(
-            chain.id(),
-            this::block,
-            chain.file().deploymentBlock(),
-            chain.algod().status().lastRound(),
-            InstantSource.system());
     try {
-      return search.find(near, match);
+      return search().find(near, match);
     } catch (IllegalArgumentException malformed) {
-      throw new IOException(
-          "algod at "
-              + chain.algod().name()
-              + " returned a malformed event: "
-              + malformed.getMessage(),
-          malformed);
+      throw malformed(malformed);
     }
+  }
+
+  private BlockSearch search() throws IOException {
+    return new BlockSearch(
+        chain.id(),
+        this::block,
+        chain.file().deploymentBlock(),
+        chain.algod().status().lastRound(),
+        InstantSource.system());
+  }
+
+  private IOException malformed(IllegalArgumentException cause) {
+    return new IOException(
+        "algod at " + chain.algod().name() + " returned a malformed event: " + cause.getMessage(),
+        cause);
   }
 
   private <T> Optional<T> firstIn(

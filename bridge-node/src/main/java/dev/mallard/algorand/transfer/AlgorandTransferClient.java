@@ -135,11 +135,7 @@ record AlgorandTransferClient(AlgorandChain chain, TokenReader tokens) implement
         .isEmpty()) {
       return Optional.empty();
     }
-    Lookup<Instant> sent =
-        new EventSearch(chain).sent(id, Optional.empty(), (location, _) -> location.at());
-    Instant sentAt = sent.found().orElseThrow(() -> new IOException(sent.obstacle().orElseThrow()));
-    return Optional.of(Duration.between(sentAt, chain.time()))
-        .filter(age -> age.compareTo(OVERDUE) >= 0);
+    return new EventSearch(chain).age(id, OVERDUE);
   }
 
   @Override

@@ -32,34 +32,72 @@ public final class OverdueCheck {
    */
   private static final long SEARCHED_BLOCKS = 10_000;
 
+  private static final long FIRST_SPAN_BLOCKS = 16;
+
   private OverdueCheck() {}
 
   /** Returns the message's age if it was sent and is overdue. The search may be slow. */
   public static Optional<Duration> age(DeployedChain source, MessageId id) throws IOException {
     PinnedChain head = PinnedChain.newest(source.file(), source.chain(), source.version());
     BigInteger destination = BigInteger.valueOf(id.stream().destination().value());
-    long next = id.index();
-    if (next > callView(head.outbox().stream(destination)).component1().longValueExact()) {
+    if (id.index() > callView(head.outbox().stream(destination)).component1().longValueExact()) {
       return Optional.empty();
     }
-    long first = Math.max(source.file().deploymentBlock(), head.block() - SEARCHED_BLOCKS);
-    Optional<Log> sent =
-        source
-            .events(source.outbox(), Outbox.SENT_EVENT, destination, BigInteger.valueOf(next))
-            .since(first)
-            .newest();
-    if (sent.isEmpty() && first == source.file().deploymentBlock()) {
-      throw new IOException("chain " + source.id() + " did not return the log of message " + next);
+    long now = Math.max(head.time().getEpochSecond(), Instant.now().getEpochSecond());
+    Search search = search(source, head, id);
+    long waited = now - search.sentBy().getEpochSecond();
+    long limit =
+        waited < OVERDUE_SECONDS
+            ? OVERDUE_SECONDS
+            : OVERDUE_SECONDS + 2 * finalityLag(source, head.time().getEpochSecond());
+    if (waited >= limit) {
+      return Optional.of(Duration.ofSeconds(search.isLogOmitted() ? limit : waited));
     }
-    long block = sent.map(log -> log.getBlockNumber().longValueExact()).orElse(first);
-    long newest = head.time().getEpochSecond();
-    long waited =
-        Math.max(newest, Instant.now().getEpochSecond())
-            - source.chain().block(block).getTimestamp().longValueExact();
-    if (waited < OVERDUE_SECONDS || waited < OVERDUE_SECONDS + 2 * finalityLag(source, newest)) {
-      return Optional.empty();
+    if (search.obstacle().isPresent()) {
+      throw search.obstacle().get();
     }
-    return Optional.of(Duration.ofSeconds(waited));
+    return Optional.empty();
+  }
+
+  /**
+   * The end of a search for a message's log.
+   *
+   * @param sentBy the time of the log's block, or else of the oldest searched block
+   * @param obstacle why the search has ended without the log
+   * @param isLogOmitted whether the RPC has served all blocks without the log, as some do after
+   *     pruning; it is then unknown how far back its logs reach
+   */
+  private record Search(Instant sentBy, Optional<IOException> obstacle, boolean isLogOmitted) {}
+
+  /** Doubles the searched range, so that the result stands as far back as the RPC keeps history. */
+  private static Search search(DeployedChain source, PinnedChain head, MessageId id) {
+    BigInteger destination = BigInteger.valueOf(id.stream().destination().value());
+    long deployed = source.file().deploymentBlock();
+    long oldest = Math.max(deployed, head.block() - SEARCHED_BLOCKS);
+    Instant sentBy = head.time();
+    long first = Long.MAX_VALUE;
+    for (long span = FIRST_SPAN_BLOCKS; first > oldest; span *= 2) {
+      first = Math.max(oldest, head.block() - span);
+      try {
+        Optional<Log> sent =
+            source
+                .events(
+                    source.outbox(), Outbox.SENT_EVENT, destination, BigInteger.valueOf(id.index()))
+                .since(first)
+                .newest();
+        if (sent.isPresent()) {
+          return new Search(
+              head.timeOf(sent.get().getBlockNumber().longValueExact()), Optional.empty(), false);
+        }
+        sentBy = head.timeOf(first);
+      } catch (IOException unserved) {
+        return new Search(sentBy, Optional.of(unserved), false);
+      }
+    }
+    IOException missing =
+        new IOException(
+            "chain " + source.id() + " did not return the log of message " + id.index());
+    return new Search(sentBy, Optional.of(missing), oldest == deployed);
   }
 
   /** Returns the seconds between the chain's finalized block and its newest block. */

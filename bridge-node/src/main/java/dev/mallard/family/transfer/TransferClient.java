@@ -40,7 +40,10 @@ public interface TransferClient extends AutoCloseable {
   /** Reads the payout of an incoming transfer that this chain has executed. */
   PayoutStatus payout(MessageId id, ChainLocation executed) throws IOException;
 
-  /** Returns the age of an undelivered message from this chain, if it exists and is overdue. */
+  /**
+   * Returns the age of an undelivered message from this chain, if it exists and is overdue. The age
+   * is a lower bound if the chain's node has pruned the message's block or log.
+   */
   Optional<Duration> overdue(MessageId id) throws IOException;
 
   @Override

@@ -1,12 +1,14 @@
 package dev.mallard.algorand.message;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.algorand.internal.algod.Block;
 import dev.mallard.family.message.Lookup;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -65,6 +67,34 @@ final class BlockSearchTest {
   void blamesADeploymentBlockThatIsTooLate() throws IOException {
     String why = find(30, 5, Optional.empty()).obstacle().orElseThrow();
     assertTrue(why.endsWith("check deployment-block"), why);
+  }
+
+  @Test
+  void anEventHasItsOwnAgeOrThatOfTheOldestBlockRead() throws IOException {
+    oldest = 4_000;
+    assertEquals(Optional.empty(), age(4_990));
+    assertEquals(Optional.of(Duration.ofSeconds(300)), age(4_900));
+    assertEquals(Optional.of(Duration.ofSeconds(3_000)), age(20));
+  }
+
+  @Test
+  void aSlowAlgodGivesALowerBoundInTime() throws IOException {
+    InstantSource clock = () -> Instant.ofEpochMilli(requested.size() * 500L);
+    assertEquals(
+        Optional.of(Duration.ofSeconds(90)),
+        new BlockSearch(new RsmId(7), this::block, 10, 5_000, clock)
+            .age(_ -> false, Duration.ofMinutes(1)));
+  }
+
+  @Test
+  void tooFewBlocksGiveNoAge() {
+    oldest = 4_990;
+    assertThrows(IOException.class, () -> age(20));
+  }
+
+  private Optional<Duration> age(long round) throws IOException {
+    return new BlockSearch(new RsmId(7), this::block, 10, 5_000, () -> Instant.EPOCH)
+        .age(block -> block.round() == round, Duration.ofMinutes(1));
   }
 
   private static Optional<Instant> near(long round) {

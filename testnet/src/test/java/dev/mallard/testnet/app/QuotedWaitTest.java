@@ -5,17 +5,22 @@ import static dev.mallard.testnet.app.HolderChains.tokens;
 import static dev.mallard.testnet.localnet.ReleasedContracts.VERSION_2_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.MessageId;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.transfer.QuoteService;
+import dev.mallard.family.Families;
+import dev.mallard.family.transfer.TransferClient;
 import dev.mallard.guide.QuoteRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.app.HolderChains.Result;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -142,5 +147,33 @@ final class QuotedWaitTest extends HolderTestBase {
     v2.deliver(late.find("sent ([0-9-]+)")).expect(0);
     String text = v2.run("transfer --amount 1").expect(0).text();
     assertFalse(text.contains("overdue"), text);
+  }
+
+  @Test
+  void aMessageIsOverdueAlsoAfterItsLogIsPruned() throws Exception {
+    chains.a.advanceTime(Duration.ofHours(2)); // Ahead of the wall clock, which then plays no part.
+    v2.transfer("--amount 1");
+    MessageId id = MessageId.parse(v2.a.lastMessageId(v2.b)).orElseThrow();
+    long oldest = chains.a.client.latestBlock() + 1;
+    chains.a.rpc.order("anvil_mine", 40, 12);
+    ChainFile file = ChainFile.read(v2.a.file());
+    try (DialectProxy proxy = new DialectProxy(file.rpc());
+        TransferClient client =
+            Families.of(file).transfers().open(file.withRpc(URI.create(proxy.url())))) {
+      proxy.setRules(
+          List.of(call ->
+              call.is("eth_getLogs") && call.logBlock("fromBlock") < oldest
+                  ? DialectProxy.error(4444, "pruned history unavailable")
+                  : null));
+      assertTrue(client.overdue(id).orElseThrow().toSeconds() >= 32 * 12);
+
+      proxy.setRules(List.of(DialectRules.result("eth_getLogs", List.of())));
+      assertTrue(client.overdue(id).isPresent());
+
+      proxy.setRules(List.of(DialectRules.lacks("eth_getLogs")));
+      assertThrows(IOException.class, () -> client.overdue(id));
+    } finally {
+      v2.deliver(id.toString()).expect(0);
+    }
   }
 }
