@@ -3,6 +3,8 @@ package dev.mallard.algorand.deploy;
 import dev.mallard.algorand.account.AlgodEndpoint;
 import dev.mallard.algorand.account.AlgorandAccounts;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.algod.BlockHistory;
+import dev.mallard.chain.algorand.internal.algod.MissingUpgrade;
 import dev.mallard.chain.algorand.internal.algod.NodeStatus;
 import dev.mallard.chain.algorand.internal.algod.Simulation;
 import dev.mallard.chain.algorand.internal.app.CompiledApp;
@@ -40,8 +42,7 @@ record NetworkProbe(AlgodEndpoint node) {
     NodeStatus status = node.algod().status();
     TransactionParams params = node.params();
     Optional<String> missing = missingFeature(params);
-    long oldest = node.inventory().oldestBlock(status.lastRound());
-    long kept = status.lastRound() - oldest + 1;
+    BlockHistory history = node.inventory().history(status.lastRound());
 
     Map<String, Setting> profile = new LinkedHashMap<>();
     profile.put("network", setting(node.network(), "the genesis id"));
@@ -56,9 +57,9 @@ record NetworkProbe(AlgodEndpoint node) {
     profile.put(
         "blocks-kept",
         setting(
-            kept,
-            oldest > 1
-                ? "from round " + oldest
+            history.kept(),
+            history.oldest() > 1
+                ? "from round " + history.oldest()
                 : "all so far; unless it is archival, algod keeps about 1,000"));
 
     List<String> problems = new ArrayList<>();
@@ -82,18 +83,18 @@ record NetworkProbe(AlgodEndpoint node) {
             "they bond ALGO in the StakeRegistry, because online stake is not locked",
             Optional.empty(),
             Optional.empty()),
-        warnings(status, params, oldest),
+        warnings(status, params, history),
         problems);
   }
 
-  private static List<String> warnings(NodeStatus status, TransactionParams params, long oldest) {
+  private static List<String> warnings(
+      NodeStatus status, TransactionParams params, BlockHistory history) {
     List<String> warnings = new ArrayList<>();
-    if (oldest > 1) {
-      warnings.add(
-          ("this algod has pruned the blocks before round " + oldest)
-              + ", and slashing, claims and recovery from a long outage need old blocks: set Archival"
-              + " or MaxBlockHistoryLookback in its config.json");
-    }
+    history.risk().ifPresent(risk -> warnings.add(risk + ": " + BlockHistory.REMEDY));
+    status
+        .missingUpgrade()
+        .ifPresent(upgrade ->
+            warnings.add("algod is outdated: " + upgrade.detail() + "; " + MissingUpgrade.REMEDY));
     if (status.sinceLastRound().compareTo(STALLED) > 0) {
       warnings.add(
           ("algod has seen no block for " + status.sinceLastRound().toSeconds() + " s")

@@ -1,6 +1,7 @@
 package dev.mallard.algorand.setup;
 
 import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.chain.algorand.internal.algod.BlockHistory;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.setup.NodeSetup;
 import java.net.URI;
@@ -68,7 +69,9 @@ public final class AlgorandNodeSetup implements NodeSetup {
 
   @Override
   public List<String> nextSteps() {
-    return List.of("Next: mallard validator join --bond ALGO --fund ALGO --key OWNER.json");
+    return List.of(
+        "Your algod must keep old blocks: " + BlockHistory.REMEDY + ".",
+        "Next: mallard validator join --bond ALGO --fund ALGO --key OWNER.json");
   }
 
   @Override

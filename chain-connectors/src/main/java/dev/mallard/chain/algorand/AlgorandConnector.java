@@ -61,6 +61,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /**
  * Connects an Algorand network through algod's REST API. Every block is final. The Inbox accepts
@@ -111,12 +112,12 @@ public final class AlgorandConnector implements ChainConnector {
     this.state = new BridgeState(pool, options.apps());
     this.blocks = new BlockReader(pool, state.apps());
     this.rounds = new RoundStates(state, blocks);
-    this.outbox = new OutboxReader(state, blocks, history, options.deploymentRound());
+    this.outbox = new OutboxReader(state, blocks, rounds, history, options.deploymentRound());
     this.registry = new RegistryReader(state);
     this.sender = new GroupSender(pool, state.apps(), key, signer);
     this.duties = new RegistryDuties(state, blocks, registry, sender);
     this.settlers = new Settlers(blocks, poll);
-    this.watcher = new HeadWatcher(pool, poll, this::onHead);
+    this.watcher = new HeadWatcher(pool, blocks, poll, this::onHead);
   }
 
   @Override
@@ -126,7 +127,11 @@ public final class AlgorandConnector implements ChainConnector {
 
   @Override
   public ChainHeads heads() throws ChainUnavailableException {
-    BlockHead head = rounds.captureLatest();
+    Optional<BlockHead> before = blocks.known();
+    BlockHead head = rounds.capture(watcher.latest());
+    if (!before.equals(Optional.of(head))) {
+      settlers.onHead(); // No notification has announced this block.
+    }
     return new ChainHeads(head, head);
   }
 
@@ -258,7 +263,8 @@ public final class AlgorandConnector implements ChainConnector {
   public DeliverySubmitter submitter(StreamId incoming) {
     Settler settler =
         settlers.of(
-            incoming, stream -> new Settler(state, sender, stream, stored, duties::turnsAhead));
+            incoming,
+            stream -> new Settler(state, blocks, sender, stream, stored, duties::turnsAhead));
     return new AlgorandSubmitter(state, blocks, sender, settler, incoming.source(), clock);
   }
 
@@ -269,7 +275,13 @@ public final class AlgorandConnector implements ChainConnector {
 
   /** Makes one pass with a time budget for each stream, as the settler's thread does. */
   void settle(Duration budget) throws ChainUnavailableException {
-    settlers.settle(budget);
+    settlers.settle(blocks.latest(), budget);
+  }
+
+  /** Handles the block after a round on the calling thread, as the connector's threads do. */
+  void onBlockAfter(long round) {
+    long _ = watcher.roundAfter(round);
+    blocks.known().ifPresent(head -> settlers.settle(head, Duration.ofNanos(Long.MAX_VALUE)));
   }
 
   // --- Validators ---
@@ -313,10 +325,11 @@ public final class AlgorandConnector implements ChainConnector {
 
   @Override
   public List<Warning> warnings() {
-    return rounds.newest().entrySet().stream()
-        .filter(each -> each.getValue().stream().reserve() < Deposits.KEPT_ENTRY)
-        .map(each -> emptyReserve(each.getKey()))
-        .toList();
+    Stream<Warning> reserves =
+        rounds.newest().entrySet().stream()
+            .filter(each -> each.getValue().stream().reserve() < Deposits.KEPT_ENTRY)
+            .map(each -> emptyReserve(each.getKey()));
+    return Stream.concat(pool.upgradeWarning().stream(), reserves).toList();
   }
 
   private Warning emptyReserve(RsmId remote) {

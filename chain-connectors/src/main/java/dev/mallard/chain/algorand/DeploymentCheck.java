@@ -3,13 +3,18 @@ package dev.mallard.chain.algorand;
 import dev.mallard.chain.Mistake;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.algod.AlgodInventory;
 import dev.mallard.chain.algorand.internal.algod.Application;
+import dev.mallard.chain.algorand.internal.algod.BlockHistory;
 import dev.mallard.chain.algorand.internal.algod.BoxNames;
+import dev.mallard.chain.algorand.internal.algod.MissingUpgrade;
 import dev.mallard.chain.algorand.internal.algod.NodeStatus;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.spi.HealthCheck;
 import dev.mallard.stake.RsmId;
+import java.net.URI;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
@@ -17,6 +22,8 @@ import org.apache.tuweni.bytes.Bytes32;
 
 /** Compares a connector's options with what the algods report. All methods block. */
 record DeploymentCheck(AlgorandOptions options) {
+  private static final String HISTORY = "algod history";
+
   /** Returns the settings that the applications contradict. */
   List<Mistake> mistakes(Algod algod, RsmId chain) throws AlgodException {
     Optional<Application> outbox =
@@ -47,9 +54,44 @@ record DeploymentCheck(AlgorandOptions options) {
     return mistakes;
   }
 
-  /** Returns one check for each algod. */
+  /** Returns one check for each algod, and then one of the blocks that the working ones keep. */
   List<HealthCheck> liveChecks() {
-    return options.algods().stream().map(this::check).toList();
+    List<HealthCheck> checks = new ArrayList<>();
+    List<BlockHistory> histories = new ArrayList<>();
+    for (URI url : options.algodUrls()) {
+      Algod algod = new Algod(url, options.token());
+      HealthCheck check = check(algod);
+      checks.add(check);
+      if (check.ok()) {
+        try {
+          histories.add(
+              new AlgodInventory(url, options.token()).history(algod.status().lastRound()));
+        } catch (AlgodException e) {
+          checks.add(
+              new HealthCheck(HISTORY, true, "not read: " + e.getMessage(), BlockHistory.REMEDY));
+        }
+      }
+    }
+    // The connector asks every algod for an old block, so the longest history counts.
+    histories.stream()
+        .max(Comparator.comparingLong(BlockHistory::kept))
+        .map(DeploymentCheck::describe)
+        .ifPresent(checks::add);
+    return checks;
+  }
+
+  private static HealthCheck describe(BlockHistory history) {
+    return history
+        .risk()
+        .map(risk ->
+            new HealthCheck(
+                HISTORY,
+                true,
+                risk,
+                BlockHistory.REMEDY + "; or add an archival algod to chain.algod-urls"))
+        .orElseGet(() ->
+            new HealthCheck(
+                HISTORY, true, "the blocks from round " + history.oldest() + " are kept", ""));
   }
 
   private HealthCheck check(Algod algod) {
@@ -82,6 +124,14 @@ record DeploymentCheck(AlgorandOptions options) {
             "correct chain.outbox-app");
       }
       BoxNames _ = algod.boxNames(options.inbox(), Bytes.of('s'), 1);
+      if (status.missingUpgrade().isPresent()) {
+        MissingUpgrade upgrade = status.missingUpgrade().get();
+        return new HealthCheck(
+            component,
+            status.lastRound() + 1 < upgrade.round(),
+            "round " + status.lastRound() + "; " + upgrade.detail(),
+            MissingUpgrade.REMEDY);
+      }
       return new HealthCheck(
           component,
           true,

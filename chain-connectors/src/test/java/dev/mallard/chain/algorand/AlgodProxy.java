@@ -8,11 +8,18 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.tuweni.bytes.Bytes;
 
 /** A loopback proxy for an algod, which a test can take down or make lose transactions. */
 final class AlgodProxy implements AutoCloseable {
+  private static final Pattern BLOCK = Pattern.compile("/v2/blocks/([0-9]+)");
+
   volatile boolean isDown;
+
+  /** Earlier blocks are hidden, as if algod had pruned them. */
+  volatile long oldestBlock;
 
   /** Whether all groups are refused for their fee. */
   volatile boolean isCongested;
@@ -41,9 +48,16 @@ final class AlgodProxy implements AutoCloseable {
     try (exchange) {
       String path = exchange.getRequestURI().toString();
       byte[] body = exchange.getRequestBody().readAllBytes();
+      Matcher block = BLOCK.matcher(path);
       try {
         if (isDown) {
           respond(exchange, 503, "down".getBytes(StandardCharsets.UTF_8));
+        } else if (block.lookingAt() && Long.parseLong(block.group(1)) < oldestBlock) {
+          respond(
+              exchange,
+              404,
+              "{\"message\":\"failed to retrieve information from the ledger\"}"
+                  .getBytes(StandardCharsets.UTF_8));
         } else if (path.equals("/v2/transactions") && isCongested) {
           respond(
               exchange,

@@ -138,7 +138,14 @@ final class ConnectorConsensusTest {
 
     Submission.Sent lost = submissions.sent(remote.delivery(65, 70));
     process.kill();
-    assertThrows(ChainUnavailableException.class, connector::heads);
+    // The first call may still return the last announced block.
+    assertThrows(
+        ChainUnavailableException.class,
+        () -> {
+          for (int i = 0; i < 3; i++) {
+            var _ = connector.heads();
+          }
+        });
     process.restart();
     int hintsBefore = hints.get();
     Eventually.is(

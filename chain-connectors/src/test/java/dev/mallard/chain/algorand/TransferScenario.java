@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The part of {@link ConnectorScenario} in which the connector carries token transfers. */
-abstract class TransferScenario extends RecordedScenario {
+abstract class TransferScenario extends OperationScenario {
   private static final long AMOUNT = 5 * TestBridge.ALGO;
 
   @Test

@@ -144,6 +144,7 @@ final class AlgorandDeployTest {
   void thePlanStatesTheCostAndASecondRunChangesNothing() throws IOException {
     String plan = TestCli.run(deploy("--dry-run"));
     assertContains(plan, "a notice of 30 days.", "at least 1 ALGO each", "within 300 rounds.");
+    assertContains(plan, "too young to show its setting", "MaxBlockHistoryLookback");
     assertFalse(plan.contains("test networks") || Files.exists(file), plan);
     assertEquals(Map.of(), created());
 

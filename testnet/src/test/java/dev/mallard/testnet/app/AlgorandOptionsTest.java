@@ -120,6 +120,7 @@ final class AlgorandOptionsTest {
     assertContains(
         TestCli.runFailing(command("probe")),
         "before round 4001",
+        "MaxBlockHistoryLookback",
         "needs consensus v42",
         "cannot be bridged");
     assertContains(TestCli.runFailing(deploy("--chain-id 7")), "Nothing was sent");

@@ -14,7 +14,12 @@ public final class AlgodInventory {
 
   /** Creates a client without connecting. The URL carries the API token, if one is needed. */
   public AlgodInventory(URI url) {
-    this.http = new AlgodHttp(url, "", TIMEOUT);
+    this(url, "");
+  }
+
+  /** Creates a client with an API token, which may be empty. One in the URL takes precedence. */
+  public AlgodInventory(URI url, String token) {
+    this.http = new AlgodHttp(url, token, TIMEOUT);
   }
 
   /** Returns algod's release, as in "5.0.0". Algod serves it without an API token. */
@@ -44,8 +49,8 @@ public final class AlgodInventory {
         });
   }
 
-  /** Returns the oldest round after genesis whose block algod still has, by binary search. */
-  public long oldestBlock(long lastRound) throws AlgodException {
+  /** Finds the oldest round after genesis whose block algod still has, by binary search. */
+  public BlockHistory history(long lastRound) throws AlgodException {
     long low = 1;
     long high = lastRound;
     while (low < high) {
@@ -56,7 +61,7 @@ public final class AlgodInventory {
         low = middle + 1;
       }
     }
-    return low;
+    return new BlockHistory(low, lastRound);
   }
 
   private boolean hasBlock(long round) throws AlgodException {

@@ -1,11 +1,13 @@
 package dev.mallard.chain.algorand.internal.read;
 
+import dev.mallard.chain.ChainConnector.Warning;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.Printable;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.algod.MissingUpgrade;
 import dev.mallard.chain.algorand.internal.algod.NodeStatus;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -24,12 +26,16 @@ import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes32;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The algods of one network, in order of preference. A request goes to the one in use, and to the
  * others if that fails. An algod of another network is never used. Thread-safe.
  */
 public final class AlgodPool {
+  private static final Logger LOG = LoggerFactory.getLogger(AlgodPool.class);
+
   /** How long a faulty algod is asked for the latest round only after the others. */
   private static final Duration FAULT_MEMORY = Duration.ofSeconds(30);
 
@@ -59,11 +65,15 @@ public final class AlgodPool {
     }
   }
 
+  /** The status with which an algod has just ended a wait for a new block. */
+  record Announcement(Algod algod, NodeStatus status) {}
+
   private record Condition(EndpointStatus.State state, String detail, Instant since) {}
 
   private static final class Member {
     private final Algod algod;
     private final AtomicLong failures = new AtomicLong();
+    private volatile Optional<MissingUpgrade> missingUpgrade = Optional.empty();
     private volatile Condition condition =
         new Condition(EndpointStatus.State.UNCHECKED, "", Instant.EPOCH);
 
@@ -130,12 +140,15 @@ public final class AlgodPool {
    * first algod that keeps up with the network, or else the one with the highest round.
    *
    * @param known a round that this node has seen; an algod that lacks it is not chosen
+   * @param announced saves asking its algod for the status
    */
-  <T> T atLastRound(long known, LongFunction<Request<T>> read) throws ChainUnavailableException {
+  <T> T atLastRound(long known, Optional<Announcement> announced, LongFunction<Request<T>> read)
+      throws ChainUnavailableException {
     List<String> problems = new ArrayList<>();
     Map<Member, Long> stalled = new LinkedHashMap<>();
     for (Member member : soundFirst()) {
-      Optional<NodeStatus> status = attempt(member, algod -> statusFrom(known, algod), problems);
+      Optional<NodeStatus> status =
+          attempt(member, _ -> statusFrom(known, member, announced), problems);
       if (status.filter(AlgodPool::isStalled).isPresent()) {
         stalled.put(member, status.get().lastRound());
       } else if (status.isPresent()) {
@@ -178,6 +191,24 @@ public final class AlgodPool {
                 member.failures.get(),
                 member.condition.detail()))
         .toList();
+  }
+
+  /**
+   * Returns a warning if the algod in use, or a preferred one, lacks an approved consensus upgrade.
+   * The others are not asked for their status. Never blocks.
+   */
+  public Optional<Warning> upgradeWarning() {
+    return members.subList(0, members.indexOf(inUse) + 1).stream()
+        .flatMap(member -> upgradeWarning(member).stream())
+        .findFirst();
+  }
+
+  private static Optional<Warning> upgradeWarning(Member member) {
+    return member.missingUpgrade.map(upgrade ->
+        new Warning(
+            "consensus",
+            "algod at " + member.algod.name() + ": " + upgrade.detail(),
+            MissingUpgrade.REMEDY));
   }
 
   /** Returns an exception that names this chain and a problem. */
@@ -246,8 +277,22 @@ public final class AlgodPool {
             + ": correct chain.algod-urls or chain.genesis-hash");
   }
 
-  private static NodeStatus statusFrom(long known, Algod algod) throws IOException {
-    NodeStatus status = algod.status();
+  private NodeStatus statusFrom(long known, Member member, Optional<Announcement> announced)
+      throws IOException {
+    Algod algod = member.algod;
+    // Another thread may have found a later round since the announcement.
+    Optional<NodeStatus> offered =
+        announced
+            .filter(each -> each.algod().equals(algod))
+            .map(Announcement::status)
+            .filter(each -> each.lastRound() >= known);
+    NodeStatus status = offered.isPresent() ? offered.get() : algod.status();
+    if (!status.missingUpgrade().equals(member.missingUpgrade)) {
+      member.missingUpgrade = status.missingUpgrade();
+      upgradeWarning(member)
+          .ifPresent(warning ->
+              LOG.warn("chain {}: {}. To do: {}", chain, warning.detail(), warning.remedy()));
+    }
     if (status.lastRound() < known) {
       throw new FaultException(
           EndpointStatus.State.BEHIND,

@@ -7,6 +7,7 @@ import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.Block;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -21,7 +22,7 @@ public final class BlockReader {
   private final BridgeApps apps;
   private final NavigableMap<Long, BridgeBlock> recent = new TreeMap<>();
   private final Object following = new Object();
-  private @Nullable BlockHead head;
+  private volatile @Nullable BlockHead head;
   private volatile long tokenBridge;
 
   public BlockReader(AlgodPool pool, BridgeApps apps) {
@@ -31,14 +32,37 @@ public final class BlockReader {
 
   /** Returns the newest block, which never moves back. */
   public BlockHead latest() throws ChainUnavailableException {
+    return latest(Optional.empty());
+  }
+
+  BlockHead latest(Optional<AlgodPool.Announcement> announced) throws ChainUnavailableException {
     // Several threads ask after each new block, and only the first downloads it.
     synchronized (following) {
       Optional<BlockHead> known = Optional.ofNullable(head);
       long knownRound = known.map(last -> last.ref().number()).orElse(0L);
-      BlockHead found = pool.atLastRound(knownRound, round -> algod -> follow(algod, known, round));
+      BlockHead found =
+          pool.atLastRound(knownRound, announced, round -> algod -> follow(algod, known, round));
       head = found;
       return found;
     }
+  }
+
+  /** Returns the last result of {@link #latest}. Never blocks. */
+  public Optional<BlockHead> known() {
+    return Optional.ofNullable(head);
+  }
+
+  /**
+   * Returns whether the cached blocks show that the applications' state after round {@code to} is
+   * that after round {@code from}. They reach back {@link #RECENT_BLOCKS} rounds, so a caller that
+   * relies on this reads the state that often, and a wrong response does not last. Never blocks.
+   */
+  public synchronized boolean isQuiet(long from, long to) {
+    if (to < from) {
+      return false;
+    }
+    Collection<BridgeBlock> between = recent.subMap(from, false, to, true).values();
+    return between.size() == to - from && between.stream().noneMatch(BridgeBlock::hasBridgeCalls);
   }
 
   /** Returns a block, or empty if it is pruned or does not exist yet. */

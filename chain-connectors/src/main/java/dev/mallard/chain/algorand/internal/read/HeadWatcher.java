@@ -1,16 +1,27 @@
 package dev.mallard.chain.algorand.internal.read;
 
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.algod.NodeStatus;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Waits for new blocks by long polling, on a thread of its own, and notifies a listener. */
+/**
+ * Waits for new blocks by long polling, on a thread of its own. It reads each new block, and then
+ * notifies a listener, which therefore needs no request to learn the head.
+ */
 public final class HeadWatcher implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HeadWatcher.class);
 
   private final AlgodPool pool;
+  private final BlockReader blocks;
+  private final AtomicBoolean isHeadFresh = new AtomicBoolean();
   private final Duration pause;
   private final Runnable listener;
   private final Thread thread =
@@ -22,14 +33,23 @@ public final class HeadWatcher implements AutoCloseable {
    *
    * @param pause the time between requests that bring no new block
    */
-  public HeadWatcher(AlgodPool pool, Duration pause, Runnable listener) {
+  public HeadWatcher(AlgodPool pool, BlockReader blocks, Duration pause, Runnable listener) {
     this.pool = pool;
+    this.blocks = blocks;
     this.pause = pause;
     this.listener = listener;
   }
 
   public void start() {
     thread.start();
+  }
+
+  /**
+   * Returns the newest block. The first call after a notification takes the announced one. Any
+   * other asks algod, so a poll still finds a block whose notification is lost.
+   */
+  public BlockHead latest() throws ChainUnavailableException {
+    return isHeadFresh.getAndSet(false) ? blocks.known().orElseThrow() : blocks.latest();
   }
 
   @Override
@@ -57,13 +77,32 @@ public final class HeadWatcher implements AutoCloseable {
     }
   }
 
-  private long roundAfter(long round) {
+  /** Waits for a later round and reads its block. Returns the last round, which may be the same. */
+  public long roundAfter(long round) {
+    Algod algod = pool.inUse();
+    NodeStatus status;
     try {
       // A failure does not count against the algod: a proxy may end long requests.
-      return pool.inUse().waitForBlockAfter(round).lastRound();
+      status = algod.waitForBlockAfter(round);
     } catch (AlgodException e) {
       LOG.debug("chain {}: no new-head notification: {}", pool.chain(), e.getMessage());
+      isHeadFresh.set(false);
       return round;
+    }
+    if (status.lastRound() > round) {
+      isHeadFresh.set(follow(new AlgodPool.Announcement(algod, status)));
+    }
+    return status.lastRound();
+  }
+
+  private boolean follow(AlgodPool.Announcement announced) {
+    try {
+      BlockHead _ = blocks.latest(Optional.of(announced));
+      return true;
+    } catch (ChainUnavailableException e) {
+      // The listener's own read repeats the attempt, and reports the failure.
+      LOG.debug("the announced block was not read: {}", e.getMessage());
+      return false;
     }
   }
 }

@@ -35,6 +35,7 @@ public final class OutboxReader {
 
   private final BridgeState state;
   private final BlockReader blocks;
+  private final RoundStates rounds;
   private final SentHistory history;
   private final long deploymentRound;
   private final Map<StreamId, FailedSearch> failedSearches = new ConcurrentHashMap<>();
@@ -42,9 +43,14 @@ public final class OutboxReader {
   private record FailedSearch(long index, long round) {}
 
   public OutboxReader(
-      BridgeState state, BlockReader blocks, SentHistory history, long deploymentRound) {
+      BridgeState state,
+      BlockReader blocks,
+      RoundStates rounds,
+      SentHistory history,
+      long deploymentRound) {
     this.state = state;
     this.blocks = blocks;
+    this.rounds = rounds;
     this.history = history;
     this.deploymentRound = deploymentRound;
   }
@@ -72,7 +78,7 @@ public final class OutboxReader {
     if (next.isPresent() && differs(cursor.block(), next.get().parent())) {
       return new OutboxRead.FinalityBroken(cursor.block(), next.get().parent());
     }
-    At<StreamBox> outbox = state.stream(stream.destination());
+    At<StreamBox> outbox = outboxAfter(stream, cursor, finalized.ref());
     if (outbox.round() < last || outbox.value().count() < cursor.count()) {
       return new OutboxRead.Suspect(
           "algod's Outbox has "
@@ -131,6 +137,22 @@ public final class OutboxReader {
    */
   public void recall(StreamId stream, long index, long fromRound) throws ChainUnavailableException {
     var _ = searchBackwards(stream, index, fromRound);
+  }
+
+  /**
+   * Returns the Outbox's state at a block or later. The remembered state serves only if both it and
+   * the blocks since the cursor show that nothing was sent.
+   */
+  private At<StreamBox> outboxAfter(StreamId stream, OutboxCursor cursor, BlockRef block)
+      throws ChainUnavailableException {
+    Optional<StreamBox> unchanged =
+        rounds
+            .cached(stream.destination(), block)
+            .map(RoundStates.Connection::stream)
+            .filter(box -> box.count() == cursor.count() && box.acc().equals(cursor.acc()));
+    return unchanged.isPresent() && blocks.isQuiet(cursor.block().number(), block.number())
+        ? new At<>(block.number(), unchanged.get())
+        : state.stream(stream.destination());
   }
 
   private OutboxRead scan(

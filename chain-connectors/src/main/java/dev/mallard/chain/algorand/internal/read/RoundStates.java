@@ -38,7 +38,7 @@ public final class RoundStates {
   private final BridgeState state;
   private final BlockReader blocks;
   private final SequencedMap<Key, Connection> cache = new LinkedHashMap<>();
-  private volatile long capturedRound = -1;
+  private volatile Optional<Capture> captured = Optional.empty();
 
   /**
    * Both streams with one chain, after one round.
@@ -49,14 +49,20 @@ public final class RoundStates {
 
   private record Key(RsmId remote, long round) {}
 
+  /** The last round for which all connections were read from algod. */
+  private record Capture(long round, List<RsmId> remotes) {}
+
   public RoundStates(BridgeState state, BlockReader blocks) {
     this.state = state;
     this.blocks = blocks;
   }
 
-  /** Returns the newest block, and tries to remember every connection's state after it. */
-  public BlockHead captureLatest() throws ChainUnavailableException {
-    BlockHead head = blocks.latest();
+  /**
+   * Tries to remember every connection's state after the newest block, and returns that block. It
+   * is a later one than {@code latest} if algod has moved on.
+   */
+  public BlockHead capture(BlockHead latest) throws ChainUnavailableException {
+    BlockHead head = latest;
     for (int i = 1; i < ATTEMPTS_MAX && isOutdatedAfterCapture(head.ref().number()); i++) {
       head = blocks.latest();
     }
@@ -100,16 +106,25 @@ public final class RoundStates {
 
   /** Returns whether algod had already left the round. */
   private boolean isOutdatedAfterCapture(long round) {
-    if (round == capturedRound) {
+    Optional<Capture> current = captured.filter(each -> blocks.isQuiet(each.round(), round));
+    if (current.isPresent()) {
+      Capture last = current.get();
+      for (RsmId remote : last.remotes()) {
+        Key key = new Key(remote, round);
+        cached(key)
+            .or(() -> cached(new Key(remote, last.round())))
+            .ifPresent(same -> remember(key, same));
+      }
       return false;
     }
     try {
-      for (RsmId remote : state.sources()) {
+      List<RsmId> remotes = state.sources();
+      for (RsmId remote : remotes) {
         if (cached(new Key(remote, round)).isEmpty() && readNow(remote).round() > round) {
           return true;
         }
       }
-      capturedRound = round;
+      captured = Optional.of(new Capture(round, remotes));
     } catch (ChainUnavailableException e) {
       // The caller that needs the state reads it again, and gets the failure then.
       LOG.debug("the state of round {} was not read: {}", round, e.getMessage());

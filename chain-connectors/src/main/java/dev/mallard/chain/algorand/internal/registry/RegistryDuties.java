@@ -1,20 +1,25 @@
 package dev.mallard.chain.algorand.internal.registry;
 
+import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.ValidatorDuties;
 import dev.mallard.chain.algorand.internal.app.Bond;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.RegistryState;
 import dev.mallard.chain.algorand.internal.app.SourceBox;
+import dev.mallard.chain.algorand.internal.app.StoredTable;
 import dev.mallard.chain.algorand.internal.plan.Plan;
 import dev.mallard.chain.algorand.internal.read.BlockReader;
 import dev.mallard.chain.algorand.internal.read.BridgeState;
+import dev.mallard.chain.algorand.internal.read.CachedRead;
 import dev.mallard.chain.algorand.internal.send.GroupSender;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -38,6 +43,11 @@ public final class RegistryDuties implements ValidatorDuties {
   private final RegistryReader registry;
   private final GroupSender sender;
   private final RegistryCalls calls;
+  private final CachedRead<Optional<Bond>> bond;
+  private final CachedRead<Optional<Long>> lastHeartbeat;
+  private final CachedRead<RegistryState> registryState;
+  private final CachedRead<Map<RsmId, SourceBox>> sources;
+  private final CachedRead<Optional<StoredTable>> oldestUnusedSet;
   private volatile int turnsAhead;
   private boolean isSlashingLogged;
 
@@ -53,6 +63,11 @@ public final class RegistryDuties implements ValidatorDuties {
     this.registry = registry;
     this.sender = sender;
     this.calls = new RegistryCalls(sender);
+    this.bond = new CachedRead<>(blocks, () -> registry.bond(sender.key()));
+    this.lastHeartbeat = new CachedRead<>(blocks, this::readLastHeartbeat);
+    this.registryState = new CachedRead<>(blocks, registry::activeState);
+    this.sources = new CachedRead<>(blocks, this::readSources);
+    this.oldestUnusedSet = new CachedRead<>(blocks, this::readOldestUnusedSet);
   }
 
   /**
@@ -66,21 +81,24 @@ public final class RegistryDuties implements ValidatorDuties {
   @Override
   public synchronized void perform(int before) throws ChainUnavailableException {
     turnsAhead = before;
-    if (calls.isBusy() || isSlashed()) {
+    if (calls.isBusy()) {
       return;
     }
-    long now = blocks.latest().timestampSeconds();
+    BlockHead head = blocks.latest();
+    if (isSlashed(head)) {
+      return;
+    }
     // A duty that became due before this time was left undone by all earlier validators.
-    long overdue = now - before * TURN_SECONDS;
+    long overdue = head.timestampSeconds() - before * TURN_SECONDS;
     boolean _ =
-        sendHeartbeat(now)
-            || endEpoch(now, overdue)
-            || resumeStream(overdue)
-            || forgetTable(overdue);
+        sendHeartbeat(head)
+            || endEpoch(head, overdue)
+            || resumeStream(head, overdue)
+            || forgetTable(head, overdue);
   }
 
-  private boolean isSlashed() throws ChainUnavailableException {
-    boolean isSlashed = registry.bond(sender.key()).filter(Bond::isSlashed).isPresent();
+  private boolean isSlashed(BlockHead head) throws ChainUnavailableException {
+    boolean isSlashed = bond.get(head).filter(Bond::isSlashed).isPresent();
     if (isSlashed && !isSlashingLogged) {
       isSlashingLogged = true;
       LOG.error(
@@ -90,20 +108,28 @@ public final class RegistryDuties implements ValidatorDuties {
     return isSlashed;
   }
 
-  private boolean sendHeartbeat(long now) throws ChainUnavailableException {
+  private boolean sendHeartbeat(BlockHead head) throws ChainUnavailableException {
     boolean isDue =
-        state.read(BridgeReader::candidates).stream()
-            .flatMap(listed -> listed.value().stream())
-            .anyMatch(candidate ->
-                candidate.key().equals(sender.key())
-                    && now >= candidate.awakeAt() + HEARTBEAT_SECONDS);
+        lastHeartbeat
+            .get(head)
+            .filter(last -> head.timestampSeconds() >= last + HEARTBEAT_SECONDS)
+            .isPresent();
     return isDue
         && send(
             List.of(state.apps().registry().awake(sender.account(), sender.key())), "a heartbeat");
   }
 
-  private boolean endEpoch(long now, long overdue) throws ChainUnavailableException {
-    RegistryState current = registry.activeState();
+  /** Returns empty if this node's key is no candidate. */
+  private Optional<Long> readLastHeartbeat() throws ChainUnavailableException {
+    return state.read(BridgeReader::candidates).stream()
+        .flatMap(listed -> listed.value().stream())
+        .filter(candidate -> candidate.key().equals(sender.key()))
+        .map(candidate -> candidate.awakeAt())
+        .findFirst();
+  }
+
+  private boolean endEpoch(BlockHead head, long overdue) throws ChainUnavailableException {
+    RegistryState current = registryState.get(head);
     List<Transaction> end = state.apps().registry().endEpoch(sender.account(), current.listed());
     if (sender.plan(end) instanceof Plan.Failed) {
       endable = Optional.empty();
@@ -112,14 +138,15 @@ public final class RegistryDuties implements ValidatorDuties {
     endable =
         endable
             .filter(known -> known.epoch() == current.epoch())
-            .or(() -> Optional.of(new Endable(current.epoch(), now)));
+            .or(() -> Optional.of(new Endable(current.epoch(), head.timestampSeconds())));
     return endable.orElseThrow().since() <= overdue
         && send(end, "a call to end epoch " + current.epoch());
   }
 
-  private boolean resumeStream(long overdue) throws ChainUnavailableException {
-    for (RsmId source : state.sources()) {
-      SourceBox inbox = state.source(source).value();
+  private boolean resumeStream(BlockHead head, long overdue) throws ChainUnavailableException {
+    for (Map.Entry<RsmId, SourceBox> each : sources.get(head).entrySet()) {
+      RsmId source = each.getKey();
+      SourceBox inbox = each.getValue();
       if (inbox.stoppedRound() != 0 && inbox.pausedUntil() <= overdue) {
         return send(
             List.of(state.apps().inbox().resume(sender.account(), source)),
@@ -129,24 +156,37 @@ public final class RegistryDuties implements ValidatorDuties {
     return false;
   }
 
+  private Map<RsmId, SourceBox> readSources() throws ChainUnavailableException {
+    Map<RsmId, SourceBox> boxes = new LinkedHashMap<>();
+    for (RsmId source : state.sources()) {
+      boxes.put(source, state.source(source).value());
+    }
+    return boxes;
+  }
+
+  private boolean forgetTable(BlockHead head, long overdue) throws ChainUnavailableException {
+    Optional<Epoch> expired =
+        oldestUnusedSet
+            .get(head)
+            .filter(set -> set.end() < overdue)
+            .map(set -> set.table().epoch());
+    return expired.isPresent()
+        && send(
+            List.of(state.apps().registry().forgetTable(sender.account(), expired.get())),
+            "a call to delete the validator set of epoch " + expired.get().number());
+  }
+
   /** A node starts each outgoing stream from the set of its first epoch, so those sets are kept. */
-  private boolean forgetTable(long overdue) throws ChainUnavailableException {
+  private Optional<StoredTable> readOldestUnusedSet() throws ChainUnavailableException {
     List<Long> epochs = new ArrayList<>(state.storedEpochs());
     if (epochs.size() < 2) {
-      return false;
+      return Optional.empty();
     }
     epochs.removeLast();
     for (RsmId destination : state.destinations()) {
       epochs.remove(Long.valueOf(state.stream(destination).value().firstEpoch()));
     }
-    if (epochs.isEmpty()) {
-      return false;
-    }
-    Epoch oldest = new Epoch(epochs.getFirst());
-    return registry.stored(oldest).filter(table -> table.end() < overdue).isPresent()
-        && send(
-            List.of(state.apps().registry().forgetTable(sender.account(), oldest)),
-            "a call to delete the validator set of epoch " + oldest.number());
+    return epochs.isEmpty() ? Optional.empty() : registry.stored(new Epoch(epochs.getFirst()));
   }
 
   private boolean send(List<Transaction> group, String purpose) throws ChainUnavailableException {

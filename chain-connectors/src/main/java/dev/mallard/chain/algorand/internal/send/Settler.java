@@ -10,6 +10,7 @@ import dev.mallard.chain.algorand.internal.app.InboxClient;
 import dev.mallard.chain.algorand.internal.app.Page;
 import dev.mallard.chain.algorand.internal.app.SourceBox;
 import dev.mallard.chain.algorand.internal.plan.Plan;
+import dev.mallard.chain.algorand.internal.read.BlockReader;
 import dev.mallard.chain.algorand.internal.read.BridgeState;
 import dev.mallard.chain.algorand.internal.send.Executions.Candidate;
 import dev.mallard.chain.algorand.internal.send.Schedule.Pending;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.stream.Gatherers;
@@ -49,6 +51,7 @@ public final class Settler {
   private static final int LATE_ERRORS_MAX = 3;
 
   private final BridgeState state;
+  private final BlockReader blocks;
   private final GroupSender sender;
   private final StreamId stream;
   private final StoredEntries stored;
@@ -61,6 +64,9 @@ public final class Settler {
   private long scannedCount = -1;
   private long windowRounds;
 
+  /** The round of the last read of the Inbox, if no entry was pending then. */
+  private OptionalLong emptyRound = OptionalLong.empty();
+
   private record Range(long first, long last) {}
 
   private record Task(Pending pending, Candidate candidate) {}
@@ -72,11 +78,13 @@ public final class Settler {
    */
   public Settler(
       BridgeState state,
+      BlockReader blocks,
       GroupSender sender,
       StreamId stream,
       StoredEntries stored,
       IntSupplier turnsAhead) {
     this.state = state;
+    this.blocks = blocks;
     this.sender = sender;
     this.stream = stream;
     this.stored = stored;
@@ -97,8 +105,14 @@ public final class Settler {
    *     and the first retry are planned in any case
    */
   public void settle(BlockHead latest, Duration budget) throws IOException {
+    if (emptyRound.isPresent()
+        && schedule.size() == 0
+        && blocks.isQuiet(emptyRound.getAsLong(), latest.ref().number())) {
+      return;
+    }
     At<SourceBox> read = state.source(stream.source());
     SourceBox inbox = read.value();
+    emptyRound = inbox.pending() == 0 ? OptionalLong.of(read.round()) : OptionalLong.empty();
     if (inbox.stoppedRound() != 0 && latest.timestampSeconds() < inbox.pausedUntil()) {
       return;
     }

@@ -25,6 +25,9 @@ public final class Settlers implements AutoCloseable {
   /** The time for one stream in one pass, which is less than a round. */
   private static final Duration STREAM_BUDGET = Duration.ofSeconds(2);
 
+  /** The polls without a notification after which this thread asks algod for the head itself. */
+  private static final int SILENT_POLLS_MAX = 4;
+
   private final BlockReader blocks;
   private final Duration poll;
   private final Map<StreamId, Settler> settlers = new ConcurrentHashMap<>();
@@ -36,7 +39,7 @@ public final class Settlers implements AutoCloseable {
   /**
    * Creates the group, without starting its thread.
    *
-   * @param poll the interval at which it looks for a block while no notification arrives
+   * @param poll the interval at which it repeats a failed pass while no notification arrives
    */
   public Settlers(BlockReader blocks, Duration poll) {
     this.blocks = blocks;
@@ -65,8 +68,7 @@ public final class Settlers implements AutoCloseable {
   /**
    * Runs each settler that has not finished a pass for the newest block, each within the budget.
    */
-  public synchronized void settle(Duration budget) throws ChainUnavailableException {
-    BlockHead latest = blocks.latest();
+  public synchronized void settle(BlockHead latest, Duration budget) {
     long round = latest.ref().number();
     settlers.forEach((stream, settler) -> {
       try {
@@ -100,11 +102,15 @@ public final class Settlers implements AutoCloseable {
   }
 
   private void run() {
+    long silentPolls = 0;
     while (!isClosed) {
       try {
-        boolean _ = wake.tryAcquire(poll.toMillis(), TimeUnit.MILLISECONDS);
+        silentPolls = wake.tryAcquire(poll.toMillis(), TimeUnit.MILLISECONDS) ? 0 : silentPolls + 1;
         wake.drainPermits();
-        settle(STREAM_BUDGET);
+        Optional<BlockHead> known = blocks.known();
+        settle(
+            known.isPresent() && silentPolls < SILENT_POLLS_MAX ? known.get() : blocks.latest(),
+            STREAM_BUDGET);
       } catch (ChainUnavailableException e) {
         LOG.debug("pending entries were not settled, will retry: {}", e.getMessage());
       } catch (RuntimeException e) {

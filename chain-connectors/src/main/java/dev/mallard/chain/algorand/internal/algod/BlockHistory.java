@@ -1,0 +1,38 @@
+package dev.mallard.chain.algorand.internal.algod;
+
+import java.util.Optional;
+
+/** The rounds whose blocks an algod has. Algod does not report its settings, so this stands in. */
+public record BlockHistory(long oldest, long last) {
+  /** A month of rounds of 2.8 s, which covers the default trusting period. */
+  private static final long ROUNDS_ENOUGH = 1_000_000;
+
+  /**
+   * An algod with default settings has pruned by this round, even if it stores catchpoints, for
+   * which it keeps 20,000 blocks.
+   */
+  private static final long PRUNED_BY_ROUND = 25_000;
+
+  public static final String REMEDY =
+      "set \"MaxBlockHistoryLookback\": "
+          + ROUNDS_ENOUGH
+          + " (a month) or \"Archival\": true in algod's config.json, and restart algod";
+
+  public long kept() {
+    return last - oldest + 1;
+  }
+
+  /** Returns what the bridge risks with this algod, or empty if it is seen to keep enough. */
+  public Optional<String> risk() {
+    if (kept() >= (oldest > 1 ? ROUNDS_ENOUGH : PRUNED_BY_ROUND)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        (oldest > 1
+                ? "algod has pruned the blocks before round " + oldest + ", and keeps " + kept()
+                : "by default algod keeps only about 1,000 blocks (47 minutes), and this network is"
+                    + " too young to show its setting")
+            + ". A deposit whose block is pruned during an outage of the validators stays locked,"
+            + " and stops its stream; slashing and claims need old blocks too");
+  }
+}
