@@ -393,7 +393,7 @@ final class SettlerFaultsTest {
                   String box = Bytes.wrap(Base64.getDecoder().decode(value.group())).toHexString();
                   return Bytes.fromHexString(box.replace(first, shown)).toBase64String();
                 });
-    bridge.passRounds(1);
+    bridge.awake(List.of(Deployment.NODE)); // Only a call makes the connector read the state.
     var _ = connector.heads();
   }
 }
