@@ -8,7 +8,6 @@ import dev.mallard.stake.StreamId;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -24,7 +23,7 @@ final class InboxEventReader {
   private static final int SKIPPED_POLLS_MAX = 4;
 
   private final LinkListener listener;
-  private final Executor worker;
+  private final Consumer<Runnable> worker;
   private final AtomicBoolean isQueued = new AtomicBoolean();
   private final AtomicInteger pollsToSkip = new AtomicInteger();
   private volatile @Nullable Target target;
@@ -53,7 +52,11 @@ final class InboxEventReader {
    * @param worker runs its tasks one at a time
    */
   InboxEventReader(
-      ChainConnector chain, StreamId incoming, long from, LinkListener listener, Executor worker) {
+      ChainConnector chain,
+      StreamId incoming,
+      long from,
+      LinkListener listener,
+      Consumer<Runnable> worker) {
     this.listener = listener;
     this.worker = worker;
     this.latestEvents = new InboxEventCursor(chain, incoming, from, listener.hasRangeQueries());
@@ -72,7 +75,7 @@ final class InboxEventReader {
         && !wanted.equals(reached)
         && pollsToSkip.getAndUpdate(polls -> Math.max(0, polls - 1)) == 0
         && isQueued.compareAndSet(false, true)) {
-      worker.execute(this::run);
+      worker.accept(this::run);
     }
   }
 

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -110,7 +110,7 @@ public final class LinkFollower {
       long eventsFrom,
       LinkListener listener,
       OutboxRecovery recovery,
-      Executor eventWorker) {
+      Consumer<Runnable> eventWorker) {
     this.recovery = recovery;
     this.chain = chain;
     this.outgoing = outgoing;

@@ -27,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
@@ -98,7 +97,7 @@ public final class ChainMonitor implements ChainListener {
       BridgeReplica replica,
       Optional<ValidatorList> checkpoints,
       EventPosition events,
-      Executor eventWorker,
+      Consumer<Runnable> eventWorker,
       boolean isBetweenLedgers,
       Consumer<BelievedTable> onTrusted) {}
 
