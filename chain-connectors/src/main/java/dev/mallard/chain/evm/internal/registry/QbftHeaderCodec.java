@@ -7,6 +7,7 @@ import dev.mallard.chain.evm.internal.rpc.RpcObject;
 import dev.mallard.stake.BridgeAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -40,7 +41,12 @@ final class QbftHeaderCodec {
           "blobGasUsed",
           "excessBlobGas",
           "parentBeaconBlockRoot",
-          "requestsHash");
+          "requestsHash",
+          "blockAccessListHash",
+          "slotNumber");
+
+  /** Besu's JSON names of header fields, where they differ from the standard ones. */
+  private static final Map<String, String> BESU_NAMES = Map.of("blockAccessListHash", "balHash");
 
   private static final int REQUIRED_FIELDS = FIELDS.indexOf("nonce") + 1;
   private static final Set<String> QUANTITIES =
@@ -52,7 +58,8 @@ final class QbftHeaderCodec {
           "timestamp",
           "baseFeePerGas",
           "blobGasUsed",
-          "excessBlobGas");
+          "excessBlobGas",
+          "slotNumber");
 
   private QbftHeaderCodec() {}
 
@@ -73,7 +80,12 @@ final class QbftHeaderCodec {
       return Optional.empty();
     }
     List<Bytes> values = new ArrayList<>();
-    for (String field : FIELDS.stream().takeWhile(block::has).toList()) {
+    List<String> present =
+        FIELDS.stream()
+            .map(field -> block.has(field) ? field : BESU_NAMES.getOrDefault(field, field))
+            .takeWhile(block::has)
+            .toList();
+    for (String field : present) {
       values.add(field.equals("extraData") ? extra.get().unsealed() : value(block, field));
       // A node may report a later fork's field that the header lacks, so each length is tried.
       if (values.size() >= REQUIRED_FIELDS) {

@@ -32,7 +32,7 @@ abstract class EndpointWeb3jService extends Service {
       call.path("params")
           .forEach(param -> params.add(param.isString() ? param.stringValue() : param));
       RpcCall sent = new RpcCall(call.path("method").asString(""), params);
-      responses.add(json(call.path("id"), dispatch(sent).withMissingStateAsError(sent)));
+      responses.add(json(call.path("id"), dispatch(sent)));
     }
     return new ByteArrayInputStream(
         objectMapper.writeValueAsBytes(request.isArray() ? responses : responses.getFirst()));

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -154,7 +155,9 @@ public final class RpcEndpoint {
       int to = Math.min(calls.size(), responses.size() + batchCalls.value());
       responses.addAll(sendPrefix(calls.subList(responses.size(), to)));
     }
-    return responses;
+    return IntStream.range(0, calls.size())
+        .mapToObj(i -> responses.get(i).withMissingStateAsError(calls.get(i)))
+        .toList();
   }
 
   /**

@@ -77,9 +77,7 @@ public final class NonceCheck {
    */
   private boolean mayBeUsed(RpcEndpoint endpoint, long block) throws EndpointFaultException {
     RpcResponse count = endpoint.send(RpcCall.nonce(account, RpcCall.quantity(block)));
-    if (count instanceof RpcResponse.Failure
-        || count.value().isNull()
-        || count.object("the nonce").asNumber() == 0) {
+    if (count instanceof RpcResponse.Failure || count.object("the nonce").asNumber() == 0) {
       count = endpoint.send(RpcCall.nonce(account, "latest"));
     }
     return count.object("the nonce").asNumber() > nonce;

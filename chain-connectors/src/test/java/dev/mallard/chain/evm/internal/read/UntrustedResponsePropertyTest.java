@@ -8,6 +8,7 @@ import dev.mallard.chain.evm.internal.abi.AbiFuzzer;
 import dev.mallard.chain.evm.internal.abi.BridgeAbi;
 import dev.mallard.chain.evm.internal.abi.InboxSlots;
 import dev.mallard.chain.evm.internal.abi.SentLog;
+import dev.mallard.chain.evm.internal.probe.GasPrice;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.BlockReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
@@ -75,7 +76,7 @@ final class UntrustedResponsePropertyTest {
     assertNoCrash(() -> BlockReader.head(response, "x"));
     assertNoCrash(() -> LogRecord.read(response, CONTRACT, List.of(BridgeAbi.SENT), Hash32.ZERO));
     assertNoCrash(() -> InboxSlots.read(new RsmId(1), response));
-    assertNoCrash(() -> GasPrice.read(List.of(response, response), () -> response));
+    assertNoCrash(() -> GasPrice.read(List.of(response, response, response)));
   }
 
   @Provide

@@ -114,6 +114,26 @@ final class QbftHeaderCodecTest {
   }
 
   @Test
+  void amsterdamsFieldsAreEncodedUnderEitherName() throws Exception {
+    Bytes root = Bytes.repeat((byte) 1, 32);
+    List<Bytes> values =
+        List.of(Bytes.of(7), root, Bytes.EMPTY, Bytes.EMPTY, root, root, root, Bytes.of(9));
+    for (String accessList : List.of("blockAccessListHash", "balHash")) {
+      assertDecodes(
+          block(9, 2, 4, NO_VOTE, 0, values)
+              .put("baseFeePerGas", "0x7")
+              .put("withdrawalsRoot", root.toHexString())
+              .put("blobGasUsed", "0x0")
+              .put("excessBlobGas", "0x0")
+              .put("parentBeaconBlockRoot", root.toHexString())
+              .put("requestsHash", root.toHexString())
+              .put(accessList, root.toHexString())
+              .put("slotNumber", "0x9"),
+          validators(4));
+    }
+  }
+
+  @Test
   void aReportedFieldThatTheHeaderLacksIsLeftOut() throws Exception {
     assertEquals(
         decode(firstRecorded()).orElseThrow(),
