@@ -54,14 +54,19 @@ final class AlgorandHolds implements Holds {
     return new AlgorandPlan(chain.id().toString(), wallet, List.of(step));
   }
 
-  private static String length(AlgorandChain chain, RsmId remote) throws IOException {
-    Instant reported =
-        Instant.ofEpochSecond(
-            chain.reader().stream(remote).map(box -> box.value().holdReportedAt()).orElse(0L));
-    Instant renewable = reported.plus(SHARED_END);
-    return chain.time().isBefore(renewable)
-        ? ("until " + reported.plus(HOLD) + ": calls before " + renewable)
-            + " share the end of an earlier hold"
-        : "for 7 days";
+  private static String length(AlgorandChain chain, RsmId remote) {
+    try {
+      Instant reported =
+          Instant.ofEpochSecond(
+              chain.reader().stream(remote).map(box -> box.value().holdReportedAt()).orElse(0L));
+      Instant renewable = reported.plus(SHARED_END);
+      return chain.time().isBefore(renewable)
+          ? ("until " + reported.plus(HOLD) + ": calls before " + renewable)
+              + " share the end of an earlier hold"
+          : "for 7 days";
+    } catch (IOException unreadable) {
+      // The exact end is only a remark, and must not delay the hold.
+      return "for up to 7 days";
+    }
   }
 }

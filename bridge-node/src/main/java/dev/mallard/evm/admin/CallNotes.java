@@ -7,7 +7,6 @@ import dev.mallard.family.register.PermanentEffects;
 import dev.mallard.family.register.TokenSetup;
 import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
-import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,8 +50,7 @@ public record CallNotes(String amounts, List<String> permanentEffects) {
   }
 
   /** Like {@link #read}, and also lists the payouts that the call would cancel now. */
-  static CallNotes readForPlan(DeployedChain chain, String contract, byte[] data)
-      throws IOException {
+  static CallNotes readForPlan(DeployedChain chain, String contract, byte[] data) {
     CallNotes notes = read(chain, contract, data);
     List<String> effects = new ArrayList<>(notes.permanentEffects());
     Optional<CouncilCall.Invocation> invocation = CouncilCall.read(contract, data);

@@ -28,18 +28,25 @@ record Cancellation(List<String> effects, boolean coversFuture) {
     effects = List.copyOf(effects);
   }
 
-  /** Returns empty for any other call. */
-  static Optional<Cancellation> read(DeployedChain chain, Invocation invocation)
-      throws IOException {
+  /**
+   * Returns empty for any other call. A failure to read the payouts becomes the only effect, so
+   * that it does not keep an administrator from cancelling them.
+   */
+  static Optional<Cancellation> read(DeployedChain chain, Invocation invocation) {
     String name = invocation.call().name();
     if (!name.equals(CouncilCall.CANCEL) && !name.equals(CouncilCall.CANCEL_RANGE)) {
       return Optional.empty();
     }
     List<BigInteger> values = invocation.arguments().stream().map(BigInteger::new).toList();
-    return Optional.of(
-        name.equals(CouncilCall.CANCEL)
-            ? read(chain, Optional.empty(), values.getFirst(), values.getFirst())
-            : read(chain, Optional.of(values.getFirst()), values.get(1), values.getLast()));
+    try {
+      return Optional.of(
+          name.equals(CouncilCall.CANCEL)
+              ? read(chain, Optional.empty(), values.getFirst(), values.getFirst())
+              : read(chain, Optional.of(values.getFirst()), values.get(1), values.getLast()));
+    } catch (IOException unreadable) {
+      String effect = "it cancels payouts that could not be listed: " + unreadable.getMessage();
+      return Optional.of(new Cancellation(List.of(effect), /* coversFuture= */ false));
+    }
   }
 
   private static Cancellation read(

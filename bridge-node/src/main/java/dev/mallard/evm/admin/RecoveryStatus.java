@@ -237,10 +237,16 @@ public final class RecoveryStatus {
     }
     BigInteger sent = callView(destination.outbox().stream(source.number())).component1();
     String last = destination.id() + "-" + source.id() + "-" + sent;
-    return Optional.of(
+    String trust =
         ("Chain " + source.id() + " trusts the validator set of chain " + destination.id())
-            + (" until " + time(reverse.end()) + ": deliver its updates weekly")
-            + (sent.signum() == 0 ? "" : ", now with `mallard deliver " + last + " --node URL`"));
+            + (" until " + time(reverse.end()) + ": deliver its updates weekly");
+    if (refunds.inFlight() > 0 && !callView(source.bridge().isPaused(destination.number()))) {
+      return Optional.of(
+          (trust + ", but only after payouts on chain " + source.id() + " are paused,")
+              + " because that also delivers the forgers' refunds");
+    }
+    return Optional.of(
+        trust + (sent.signum() == 0 ? "" : ", now with `mallard deliver " + last + " --node URL`"));
   }
 
   private String renewalStep() throws IOException {
@@ -267,6 +273,7 @@ public final class RecoveryStatus {
       return pause;
     }
     return hasNoticePassed()
+            && arePayoutsDelayedPastNotice(/* isAnnounced= */ true, /* isPaused= */ false)
         ? "re-anchor at once, and pause only if that is not possible yet"
         : pause + ", although that restarts the notice";
   }

@@ -391,9 +391,14 @@ final class RecoverCommandsTest {
                 genuine.payload)),
         2);
     String pause = "council call TokenBridge.setPaused 93 true --at 94";
-    assertContains(runFailing("recover status --from 94"), "in flight to chain 94: 1", pause);
+    assertContains(
+        runFailing("recover status --from 94"),
+        "in flight to chain 94: 1",
+        pause,
+        "only after payouts on chain 94 are paused");
 
     run(pause + admin);
+    assertContains(runFailing("recover status --from 94"), "now with `mallard deliver 93-94-");
     Forger relay = new Forger(origin, source, List.of(origin.key(0), origin.key(1)));
     relay.deliver(relay.pending(), 3);
     run("recover report" + holder);

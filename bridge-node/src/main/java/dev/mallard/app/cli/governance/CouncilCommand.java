@@ -295,6 +295,17 @@ public final class CouncilCommand extends CommandGroup {
     }
   }
 
+  /** The transaction has succeeded, so a failure to describe it is only a warning. */
+  private void printExecuted(ChainDescriptor file, AccountKey key, CouncilClient council, long id) {
+    try {
+      council
+          .executedCall(id)
+          .ifPresent(made -> printPauseEnd(file, key, made.call(), made.arguments()));
+    } catch (IOException unreadable) {
+      warn("proposal " + id + " could not be read again: " + unreadable.getMessage());
+    }
+  }
+
   private int cancelPayout(List<String> what, ChainSelection at, TransactionOptions options)
       throws IOException {
     boolean isTransfer = what.size() == 2 && MessageId.parse(what.getLast()).isPresent();
@@ -440,11 +451,7 @@ public final class CouncilCommand extends CommandGroup {
       TransactionPlan plan = action.plan(chain, council, wallet);
       TransactionOptions.Result end = options.execute(plan);
       if (end.isDone()) {
-        if (proposal.isPresent()) {
-          council
-              .executedCall(proposal.getAsLong())
-              .ifPresent(made -> printPauseEnd(chain.file(), key, made.call(), made.arguments()));
-        }
+        proposal.ifPresent(id -> printExecuted(chain.file(), key, council, id));
         println("Follow the proposal with `mallard council show`.");
       }
       return end.exitCode();

@@ -126,12 +126,12 @@ final class PauseOptions extends CommandSupport {
   private void apply(boolean pauses, ChainDescriptor file, PauseSession session)
       throws IOException {
     List<PauseSwitch> changed = new ArrayList<>();
-    boolean isAnySelected = false;
+    List<PauseSwitch> selected = new ArrayList<>();
     for (PauseSwitch pauseSwitch : switches(pauses, session)) {
       if (!pauses && !pauseSwitch.isPaused()) {
         continue;
       }
-      isAnySelected = true;
+      selected.add(pauseSwitch);
       Optional<String> other = pauseSwitch.describeOtherGuardian(pauses);
       if (other.isPresent()) {
         hasOtherGuardian = true;
@@ -156,11 +156,11 @@ final class PauseOptions extends CommandSupport {
         fail(String.valueOf(refused.getMessage()));
       }
     }
-    if (!isAnySelected) {
+    if (selected.isEmpty()) {
       println("There is no pause to end on chain " + file.id() + ".");
     }
     if (!pauses) {
-      warnOfPayouts(file, changed.stream().filter(PauseSwitch::holdsPayouts).toList());
+      warnOfPayouts(file, selected.stream().filter(PauseSwitch::holdsPayouts).toList());
     }
     Plan plan = session.plan();
     if (pauses && !plan.descriptions().isEmpty()) {

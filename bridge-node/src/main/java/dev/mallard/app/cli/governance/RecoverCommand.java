@@ -103,7 +103,7 @@ public final class RecoverCommand extends CommandGroup {
       name = "status",
       description = {
         "Compare each Inbox with the Outbox that sends to it, and name the next step.",
-        "Exits with 1 while a recovery is unfinished."
+        "Exits with 1 while a recovery is unfinished, or a validator set has expired."
       },
       mixinStandardHelpOptions = true)
   int status(@Mixin Streams streams, @Mixin JsonOption json) throws IOException {
