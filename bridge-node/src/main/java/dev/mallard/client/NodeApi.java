@@ -8,6 +8,7 @@ import dev.mallard.bundle.BundlePage;
 import dev.mallard.bundle.BundleSource;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.chain.http.HttpStatusException;
+import dev.mallard.chain.http.HttpTransport;
 import dev.mallard.chain.http.NoResponseException;
 import dev.mallard.config.ApiToken;
 import dev.mallard.config.NodeConfig;
@@ -56,19 +57,20 @@ public final class NodeApi implements BundleSource {
   /** The wildcard listen addresses. A node that listens on one of them is reached at 127.0.0.1. */
   private static final List<String> WILDCARD_HOSTS = List.of("0.0.0.0", "::");
 
+  /** The transport for a node on this machine, whose token must not reach a proxy. */
+  private static final HttpTransport DIRECT = HttpTransport.forRpcs(TIMEOUT).withoutProxy();
+
   private final String url;
   private final HttpEndpoint node;
 
   /** Creates a client, without a token, for the node at a base URL. */
   public NodeApi(String url) {
-    this(url, "");
+    this(url, new HttpEndpoint(URI.create(url), TIMEOUT, RESPONSE_BYTES_MAX));
   }
 
-  private NodeApi(String url, String token) {
+  private NodeApi(String url, HttpEndpoint node) {
     this.url = url;
-    HttpEndpoint plain = new HttpEndpoint(URI.create(url), TIMEOUT, RESPONSE_BYTES_MAX);
-    this.node =
-        token.isEmpty() ? plain : plain.withHeader(HttpEndpoint.AUTHORIZATION, "Bearer " + token);
+    this.node = node;
   }
 
   /**
@@ -80,7 +82,11 @@ public final class NodeApi implements BundleSource {
     boolean isWildcard = WILDCARD_HOSTS.contains(api.host());
     String host = api.host().contains(":") ? "[" + api.host() + "]" : api.host();
     String token = api.tokenFile().isPresent() ? ApiToken.read(api.tokenFile().get()).text() : "";
-    return new NodeApi("http://" + (isWildcard ? "127.0.0.1" : host) + ":" + api.port(), token);
+    String url = "http://" + (isWildcard ? "127.0.0.1" : host) + ":" + api.port();
+    HttpEndpoint node = new HttpEndpoint(URI.create(url), DIRECT, TIMEOUT, RESPONSE_BYTES_MAX);
+    return new NodeApi(
+        url,
+        token.isEmpty() ? node : node.withHeader(HttpEndpoint.AUTHORIZATION, "Bearer " + token));
   }
 
   @Override

@@ -18,18 +18,21 @@ final class SignerTransport implements RemoteKey.Transport {
   private static final int NOT_FOUND = 404;
 
   private final HttpEndpoint signer;
+  private final Duration timeout;
 
   SignerTransport(URI url, Optional<CaFile> ca, Duration timeout) {
     HttpTransport transport =
         HttpTransport.trusting(() -> ServerTrust.only(ca), ConfigKey.IDENTITY_SIGNER_CA_FILE);
-    this.signer = new HttpEndpoint(url, transport, timeout, RESPONSE_BYTES_MAX).throttled(timeout);
+    this.signer = new HttpEndpoint(url, transport, timeout, RESPONSE_BYTES_MAX);
+    this.timeout = timeout;
   }
 
   @Override
   public String post(String path, String json) throws IOException {
     try {
-      // Signing the same data again is harmless.
-      byte[] body = signer.post(path, json.getBytes(StandardCharsets.US_ASCII));
+      // Signing the same data again is harmless. Each request has its own throttle, so that one
+      // long Retry-After cannot keep the node from signing; RemoteKey backs off between requests.
+      byte[] body = signer.throttled(timeout).post(path, json.getBytes(StandardCharsets.US_ASCII));
       return new String(body, StandardCharsets.US_ASCII);
     } catch (HttpStatusException refusal) {
       throw new IOException(

@@ -44,7 +44,7 @@ public record AlgorandOptions(
   }
 
   List<Algod> algods() {
-    return algodUrls.stream().map(url -> new Algod(url, token)).toList();
+    return algodUrls.stream().map(url -> new Algod(url, token, Algod.TIMEOUT)).toList();
   }
 
   BridgeApps apps() {

@@ -14,6 +14,7 @@ import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.chain.evm.internal.rpc.RpcRetry;
 import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.chain.http.Throttle;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -38,9 +39,6 @@ public final class EvmNode {
    */
   private static final int RESPONSE_BYTES_MAX = 1 << 28;
 
-  /** The longest time for which a request waits while the RPC endpoint is rate-limiting it. */
-  private static final Duration THROTTLED_MAX = Duration.ofMinutes(2);
-
   private final ChainProfile overrides;
   private final Duration throttledMax;
   private final HttpEndpoint http;
@@ -56,7 +54,10 @@ public final class EvmNode {
    * precedence over detected ones.
    */
   public EvmNode(URI url, ChainProfile overrides) {
-    this(new HttpEndpoint(url, REQUEST_TIMEOUT, RESPONSE_BYTES_MAX), THROTTLED_MAX, overrides);
+    this(
+        new HttpEndpoint(url, REQUEST_TIMEOUT, RESPONSE_BYTES_MAX),
+        Throttle.COMMAND_WAIT_MAX,
+        overrides);
   }
 
   /**

@@ -10,12 +10,13 @@ import io.vertx.core.net.ProxyOptions;
 import io.vertx.core.net.SocketAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
  * An HTTP/1.1 connection, confined to the {@link ClientLoop}. It has a Vert.x client of its own,
- * because only closing that client ends a connection that is still being opened, or whose server
- * has stopped reading.
+ * because only closing that client ends a connection whose server has stopped reading. While it is
+ * being opened, its own timeouts end it.
  */
 final class Connection {
   private static final int HEADER_BYTES_MAX = 64 << 10;
@@ -35,6 +36,9 @@ final class Connection {
             .createHttpClient(
                 new HttpClientOptions()
                     .setConnectTimeout((int) timeout.toMillis())
+                    // A new process also loads its TLS classes during the first handshake.
+                    .setSslHandshakeTimeout(2 * timeout.toMillis())
+                    .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS)
                     .setMaxHeaderSize(HEADER_BYTES_MAX)
                     .setSslEngineOptions(tls));
     this.opened = agent.connect(options(route, timeout));
@@ -44,7 +48,7 @@ final class Connection {
   private static HttpConnectOptions options(Route route, Duration timeout) {
     Origin server = route.server();
     HttpConnectOptions options =
-        new HttpConnectOptions().setHost(server.host()).setPort(server.port());
+        new HttpConnectOptions().setHost(server.name()).setPort(server.port());
     options.setSsl(server.isTls());
     if (route.isTunnel()) {
       Proxy proxy = route.proxy().orElseThrow();
@@ -68,6 +72,14 @@ final class Connection {
 
   Future<HttpClientConnection> opened() {
     return opened;
+  }
+
+  /**
+   * Closes the idle connection if it fails, as after bytes that no request asked for. This also
+   * drops the last exchange's handler, which would keep its response in memory.
+   */
+  void onIdle() {
+    opened.result().exceptionHandler(_ -> close());
   }
 
   boolean isClosed() {

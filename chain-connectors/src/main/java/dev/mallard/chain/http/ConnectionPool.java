@@ -63,6 +63,7 @@ final class ConnectionPool {
     if (connection.isClosed()) {
       return;
     }
+    connection.onIdle();
     idleSinceNanos.put(connection, System.nanoTime());
     if (idleSinceNanos.size() > IDLE_MAX) {
       idleSinceNanos.sequencedKeySet().getFirst().close();

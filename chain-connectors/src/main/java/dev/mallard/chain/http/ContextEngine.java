@@ -36,7 +36,10 @@ final class ContextEngine extends JdkSSLEngineOptions {
     return this::context;
   }
 
-  private synchronized SslContext context() {
+  /**
+   * Returns the context. The first call reads the trust store, so it should not run on the loop.
+   */
+  synchronized SslContext context() {
     if (context == null) {
       context = verifying(trust.get());
     }

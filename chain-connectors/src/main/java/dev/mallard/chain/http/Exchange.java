@@ -32,6 +32,9 @@ final class Exchange {
 
   private volatile boolean isConnected;
 
+  /** The writing of the request. A server may respond before it has ended. */
+  private Future<?> written = Future.failedFuture("not sent");
+
   private Exchange(ConnectionPool pool, Route route, Request request) {
     this.pool = pool;
     this.route = route;
@@ -104,9 +107,9 @@ final class Exchange {
     if (request.kind() == Request.Kind.UPGRADE) {
       var _ = sent.connect();
     } else if (request.body().isPresent()) {
-      var _ = sent.end(Buffer.buffer(request.body().get().toArrayUnsafe()));
+      written = sent.end(Buffer.buffer(request.body().get().toArrayUnsafe()));
     } else {
-      var _ = sent.end();
+      written = sent.end();
     }
     return received;
   }
@@ -156,7 +159,8 @@ final class Exchange {
   }
 
   private boolean isReusable(HttpClientResponse response) {
-    return request.kind() != Request.Kind.UPGRADE
+    return written.succeeded()
+        && response.statusCode() >= Response.OK
         && response.version() == HttpVersion.HTTP_1_1
         && !String.valueOf(response.getHeader(HttpHeaders.CONNECTION))
             .toLowerCase(Locale.ROOT)

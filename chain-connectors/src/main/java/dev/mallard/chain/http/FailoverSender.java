@@ -36,7 +36,7 @@ final class FailoverSender implements Sender {
   public Response send(Request request) throws IOException {
     Optional<Proxy> proxy = proxy();
     try {
-      return sendToAny(transport.connections(), proxy, request).decompressed(request);
+      return sendToAny(transport.connections(server), proxy, request).decompressed(request);
     } catch (NoResponseException failure) {
       throw proxy
           .map(used -> "through the proxy " + used)

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Secret headers, such as {@code X-API-Key}, each for the URLs below one prefix. A line of the file
@@ -103,6 +104,10 @@ public final class HeadersFile {
 
   static HeadersFile current() {
     return current;
+  }
+
+  Stream<String> valuesFor(Origin origin) {
+    return entries.stream().filter(entry -> entry.origin().equals(origin)).map(Entry::value);
   }
 
   /** Returns the headers for a URL, by name in lower case. A later line wins. */

@@ -64,7 +64,7 @@ final class HostAddresses {
     try {
       InetAddress[] found = InetAddress.getAllByName(origin.host());
       result.complete(update(Stream.of(found).distinct().limit(ADDRESSES_MAX).toList()));
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException | RuntimeException e) {
       result.completeExceptionally(e);
     }
   }
@@ -75,8 +75,12 @@ final class HostAddresses {
     return known;
   }
 
-  /** Makes the next address the first one to try, unless that has happened already. */
+  /**
+   * Makes the next address the first one to try, unless that has happened already. The next request
+   * also starts a look-up, because the host may have moved.
+   */
   synchronized void onFailed(InetAddress address) {
+    lookedUpNanos = System.nanoTime() - LIFETIME.toNanos();
     if (known.getFirst().equals(address)) {
       known = startingAt(known, 1);
     }

@@ -197,9 +197,11 @@ public final class HttpEndpoint {
   public String redact(String text) {
     Stream<String> sent =
         Stream.concat(
-                headers.entrySet().stream().filter(header -> !header.getKey().equals(ACCEPT)),
-                configuredHeaders().entrySet().stream())
-            .flatMap(header -> Secrets.ofHeader(header.getValue()));
+                headers.entrySet().stream()
+                    .filter(header -> !header.getKey().equals(ACCEPT))
+                    .map(Map.Entry::getValue),
+                HeadersFile.current().valuesFor(server.origin()))
+            .flatMap(Secrets::ofHeader);
     Stream<String> ofProxy =
         server.sender().proxy().flatMap(Proxy::login).stream().flatMap(Secrets::ofLogin);
     return Secrets.mask(
@@ -280,14 +282,11 @@ public final class HttpEndpoint {
   private Request request(
       Request.Kind kind, String path, Map<String, String> own, Optional<Bytes> body) {
     Map<String, String> all = new HashMap<>(headers);
-    all.putAll(configuredHeaders());
+    URI url = resolve(path);
+    all.putAll(HeadersFile.current().headersFor(server.origin(), url));
     all.putAll(own);
     return new Request(
-        kind, resolve(path), all, body, limits.timeout(), limits.responseBytesMax(), this::redact);
-  }
-
-  private Map<String, String> configuredHeaders() {
-    return HeadersFile.current().headersFor(server.origin(), server.bare());
+        kind, url, all, body, limits.timeout(), limits.responseBytesMax(), this::redact);
   }
 
   /**
@@ -336,7 +335,7 @@ public final class HttpEndpoint {
   }
 
   private byte[] bodyOrThrow(Response response) throws IOException {
-    if (response.status() == PROXY_AUTHENTICATION_REQUIRED) {
+    if (response.status() == PROXY_AUTHENTICATION_REQUIRED && server.sender().proxy().isPresent()) {
       throw ConnectionFailure.proxyLoginRefused();
     }
     if (response.status() != Response.OK) {

@@ -21,6 +21,7 @@ public final class HttpTransport implements AutoCloseable {
   static final HttpTransport SHARED = forRpcs(CONNECT_TIMEOUT);
 
   private final Supplier<SSLContext> trust;
+  private final ContextEngine tls;
   private final String caSetting;
   private final Duration connectTimeout;
   private final boolean usesProxy;
@@ -30,6 +31,7 @@ public final class HttpTransport implements AutoCloseable {
   private HttpTransport(
       Supplier<SSLContext> trust, String caSetting, Duration connectTimeout, boolean usesProxy) {
     this.trust = trust;
+    this.tls = new ContextEngine(trust);
     this.caSetting = caSetting;
     this.connectTimeout = connectTimeout;
     this.usesProxy = usesProxy;
@@ -67,14 +69,17 @@ public final class HttpTransport implements AutoCloseable {
     return caSetting;
   }
 
-  synchronized ConnectionPool connections() throws IOException {
+  /** Returns the pool, after the slow preparations that must not count against a deadline. */
+  synchronized ConnectionPool connections(Origin server) throws IOException {
     if (isClosed) {
       throw new IOException(CLOSED);
     }
     if (connections == null) {
-      connections = new ConnectionPool(new ContextEngine(trust), connectTimeout);
-      // Starting the loop takes a while, which must not count against a request's deadline.
+      connections = new ConnectionPool(tls, connectTimeout);
       var _ = ClientLoop.vertx();
+    }
+    if (server.isTls()) {
+      var _ = tls.context();
     }
     return connections;
   }

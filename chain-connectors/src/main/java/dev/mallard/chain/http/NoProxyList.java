@@ -45,7 +45,7 @@ record NoProxyList(List<String> entries) {
     return entry.equals("*")
         || (server.literal().isPresent()
             ? server.literal().equals(named.literal())
-            : ("." + server.host()).endsWith("." + named.host()));
+            : ("." + server.name()).endsWith("." + named.name()));
   }
 
   private static boolean sharePrefix(InetAddress network, InetAddress address, int prefixBits) {

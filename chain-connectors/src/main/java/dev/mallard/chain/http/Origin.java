@@ -9,7 +9,7 @@ import java.util.Set;
 /**
  * The server that a URL names.
  *
- * @param host a name in lower case without a final dot, or an IP address without brackets
+ * @param host a name in lower case, or an IP address without brackets
  * @param literal the address, if the host is one
  */
 record Origin(String host, Optional<InetAddress> literal, int port, boolean isTls) {
@@ -34,7 +34,7 @@ record Origin(String host, Optional<InetAddress> literal, int port, boolean isTl
   }
 
   static Origin of(String host, int port, boolean isTls) {
-    String bare = host.toLowerCase(Locale.ROOT).replaceAll("[\\[\\]]|\\.$", "");
+    String bare = host.toLowerCase(Locale.ROOT).replaceAll("[\\[\\]]", "");
     return new Origin(bare, parseAddress(bare), port, isTls);
   }
 
@@ -49,6 +49,11 @@ record Origin(String host, Optional<InetAddress> literal, int port, boolean isTl
 
   private static int defaultPort(boolean isTls) {
     return isTls ? 443 : 80;
+  }
+
+  /** Returns the host without a final dot, which only a name's look-up distinguishes. */
+  String name() {
+    return host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
   }
 
   boolean isLoopback() {

@@ -12,6 +12,9 @@ import org.slf4j.event.Level;
 
 /** Delays all requests to an endpoint that has signalled a rate limit. Thread-safe. */
 public final class Throttle {
+  /** How long a command's request waits for a chain node. A node tries its next URL sooner. */
+  public static final Duration COMMAND_WAIT_MAX = Duration.ofMinutes(2);
+
   private static final long BACKOFF_MILLIS_MIN = 250;
   private static final int DOUBLINGS_MAX = 6;
 
@@ -21,8 +24,8 @@ public final class Throttle {
    */
   private static final long PAUSE_MILLIS_MAX = TimeUnit.HOURS.toMillis(1);
 
-  /** The shortest pause that is logged at info level. Shorter pauses are routine. */
-  private static final long LOGGED_MILLIS_MIN = 4_000;
+  /** The shortest wait that is logged at info level. Shorter waits are routine. */
+  private static final long LOGGED_MILLIS_MIN = 3_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(Throttle.class);
 
@@ -32,6 +35,9 @@ public final class Throttle {
   private long pausedUntilNanos;
   private int limitedInARow;
   private String reason = "";
+
+  /** Whether a request has logged that it waits for the current pause. */
+  private boolean isLogged;
 
   /** Blocks a thread, like {@link Thread#sleep(Duration)}. */
   @FunctionalInterface
@@ -78,6 +84,12 @@ public final class Throttle {
     if (left > 0 && pausedUntilNanos - deadlineNanos > 0) {
       throw new RateLimitedException(TimeUnit.NANOSECONDS.toSeconds(left) + 1, reason);
     }
+    if (left > 0 && !isLogged) {
+      isLogged = true;
+      long millis = TimeUnit.NANOSECONDS.toMillis(left);
+      LOG.atLevel(millis >= LOGGED_MILLIS_MIN ? Level.INFO : Level.DEBUG)
+          .log("{} limits the request rate, waiting {} ms: {}", name, millis, reason);
+    }
     return left;
   }
 
@@ -96,8 +108,7 @@ public final class Throttle {
     pausedUntilNanos =
         now + Math.max(pausedUntilNanos - now, TimeUnit.MILLISECONDS.toNanos(millis));
     reason = why;
-    LOG.atLevel(isNew && millis >= LOGGED_MILLIS_MIN ? Level.INFO : Level.DEBUG)
-        .log("{} limits the request rate, waiting {} ms: {}", name, millis, why);
+    isLogged &= !isNew;
   }
 
   /** Starts the back-off again from its minimum, after the endpoint has served a request. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.JsonRpcWire;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
@@ -167,6 +168,14 @@ final class HostedRpcTest {
       assertTrue(message.endsWith("HTTP status 429: slow down, /v3/…"), message);
     }
     assertEquals(1, requests.get());
+  }
+
+  @Test
+  void maskingAWordOfTheUrlDoesNotChangeAnErrorsMeaning() {
+    responder = request -> new Response(200, "{\"error\":{\"message\":\"pruned history\"}}", "");
+    EvmNode node = new EvmNode(url.resolve("/v3/secretkey/pruned"));
+    IOException failure = assertThrows(EndpointFaultException.Pruned.class, node::blockNumber);
+    assertEquals("error 0: … history", failure.getMessage());
   }
 
   @Test

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,31 @@ final class HttpTransportTest {
         endpoint(server).postOnce("", "text/plain", new byte[1]);
         assertEquals(expected, server.connections());
       }
+    }
+  }
+
+  @Test
+  void aResponseThatNoRequestAskedForIsNeverUsed() throws IOException {
+    Semaphore isIdle = new Semaphore(0);
+    try (ScriptedServer server =
+        new ScriptedServer(request -> {
+          request.respond(200, "to " + request.number());
+          isIdle.acquire();
+          request.respond(200, "unsolicited");
+        })) {
+      assertEquals("to 1", new String(endpoint(server).get("/"), US_ASCII));
+      isIdle.release();
+      waitFor("the connection is closed", () -> server.openConnections() == 0);
+      assertEquals("to 2", new String(endpoint(server).get("/"), US_ASCII));
+      isIdle.release();
+    }
+  }
+
+  @Test
+  void aConnectionIsNotReusedAfterAnUnknownInterimResponse() throws IOException {
+    try (ScriptedServer server = new ScriptedServer(request -> request.respond(102, ""))) {
+      assertThrows(HttpStatusException.class, () -> endpoint(server).getOrThrow("/"));
+      waitFor("the connection is closed", () -> server.openConnections() == 0);
     }
   }
 

@@ -15,7 +15,6 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.fixture.Waiter;
 import dev.mallard.node.MallardNode;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,7 +37,6 @@ final class AlgorandNodeOperationTest {
   /** Two minutes, which the intervals of a node's periodic reads divide. */
   private static final int IDLE_BLOCKS = 43;
 
-  private final HttpClient http = NodeApi.newHttpClient();
   private final List<AutoCloseable> started = new ArrayList<>();
   private DevAlgod algod;
   private MeteredAlgod proxy;
@@ -81,7 +79,6 @@ final class AlgorandNodeOperationTest {
 
   @AfterEach
   void stop() throws Exception {
-    http.shutdownNow();
     for (AutoCloseable part : started.reversed()) {
       part.close();
     }
@@ -154,7 +151,7 @@ final class AlgorandNodeOperationTest {
         assertInstanceOf(ConfigResult.Valid.class, ConfigFile.read(config, Map.of(), Map.of()))
             .config();
     node = MallardNode.start(read);
-    api = NodeApi.of(read.api(), http);
+    api = NodeApi.of(read.api());
   }
 
   /** Makes blocks at the pace of a public network. */

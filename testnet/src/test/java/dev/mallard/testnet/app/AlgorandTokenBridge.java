@@ -138,7 +138,6 @@ final class AlgorandTokenBridge implements AutoCloseable {
       closers.add(MallardNode.start(config)::close);
       nodes.add(NodeApi.of(config.api()));
     }
-    closers.add(http::shutdownNow);
     await(() -> nodes.stream().allMatch(NodeApi::isReady));
   }
 

@@ -325,6 +325,12 @@ final class HttpConformanceTest {
       }
       scripts.add(request -> request.respond(429, body, "Retry-After: 3000"));
     }
+    for (String body :
+        List.of(
+            "{\"error\":{\"message\":\"execution reverted: " + text + "\"}}",
+            "{\"result\":\"" + text.replace(' ', ':') + "\"}")) {
+      scripts.add(request -> request.respond(200, body));
+    }
     scripts.add(request -> request.write(text + "\r\n\r\n"));
     scripts.add(
         request -> request.write("HTTP/1.1 200 OK\r\nContent-Length: " + text + "\r\n\r\n"));

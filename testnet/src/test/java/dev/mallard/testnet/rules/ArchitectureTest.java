@@ -185,6 +185,13 @@ final class ArchitectureTest {
         .orShould()
         .callMethod(URL.class, "openStream")
         .check(all);
+    // The web UI opens only its own resources.
+    noClasses()
+        .that()
+        .doNotHaveSimpleName("WebUi")
+        .should()
+        .callMethod(URL.class, "openConnection")
+        .check(all);
     noClasses()
         .that()
         .haveNameNotMatching(".*[.]chain[.](http[.]Connection|etcd[.]GrpcConnection)")

@@ -21,7 +21,8 @@ import org.apache.tuweni.bytes.Bytes32;
 
 /** A blocking client for one algod. Responses are bounded in time and size. Thread-safe. */
 public final class Algod {
-  private static final Duration TIMEOUT = Duration.ofSeconds(15);
+  /** The usual time allowed for a request. */
+  public static final Duration TIMEOUT = Duration.ofSeconds(15);
 
   /** How long algod holds a request for a block that does not come. */
   private static final Duration BLOCK_WAIT = Duration.ofSeconds(60);
@@ -33,16 +34,21 @@ public final class Algod {
   private final AlgodHttp longPoll;
 
   /**
-   * Creates a client without connecting. The API token may be empty; one in the URL takes
-   * precedence.
+   * Creates a client for a command, without connecting. The API token may be empty; one in the URL
+   * takes precedence.
    */
   public Algod(URI url, String token) {
-    this(url, token, TIMEOUT);
+    this(new AlgodHttp(url, token, TIMEOUT), TIMEOUT);
   }
 
+  /** Creates a client whose timeout also bounds the wait for a rate limit to pass. */
   public Algod(URI url, String token, Duration timeout) {
-    this.http = new AlgodHttp(url, token, timeout);
-    this.longPoll = new AlgodHttp(url, token, timeout.plus(BLOCK_WAIT));
+    this(new AlgodHttp(url, token, timeout, timeout), timeout);
+  }
+
+  private Algod(AlgodHttp http, Duration timeout) {
+    this.http = http;
+    this.longPoll = http.withTimeout(timeout.plus(BLOCK_WAIT));
   }
 
   /** Returns the URL for display, without credentials. */

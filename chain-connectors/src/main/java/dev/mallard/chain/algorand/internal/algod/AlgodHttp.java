@@ -3,6 +3,7 @@ package dev.mallard.chain.algorand.internal.algod;
 import dev.mallard.chain.Printable;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.chain.http.HttpStatusException;
+import dev.mallard.chain.http.Throttle;
 import dev.mallard.chain.http.TokenUrl;
 import java.io.IOException;
 import java.net.URI;
@@ -24,13 +25,28 @@ final class AlgodHttp {
     byte[] send() throws IOException;
   }
 
+  /** Creates a client for a command. */
   AlgodHttp(URI url, String defaultToken, Duration timeout) {
+    this(url, defaultToken, timeout, Throttle.COMMAND_WAIT_MAX);
+  }
+
+  /** Creates a client whose requests wait at most {@code throttledMax} for a rate limit to pass. */
+  AlgodHttp(URI url, String defaultToken, Duration timeout, Duration throttledMax) {
     String token = TokenUrl.token(url).orElse(defaultToken);
     if (!token.matches("[!-~]*")) {
       throw new IllegalArgumentException("the API token must be printable ASCII without spaces");
     }
-    HttpEndpoint plain = new HttpEndpoint(url, timeout, RESPONSE_BYTES_MAX).throttled(timeout);
+    HttpEndpoint plain = new HttpEndpoint(url, timeout, RESPONSE_BYTES_MAX).throttled(throttledMax);
     this.endpoint = token.isEmpty() ? plain : plain.withHeader("X-Algo-API-Token", token);
+  }
+
+  private AlgodHttp(HttpEndpoint endpoint) {
+    this.endpoint = endpoint;
+  }
+
+  /** Returns a client with another timeout, which pauses for the same rate limit. */
+  AlgodHttp withTimeout(Duration timeout) {
+    return new AlgodHttp(endpoint.withLimits(timeout, RESPONSE_BYTES_MAX));
   }
 
   String name() {

@@ -47,7 +47,7 @@ abstract class EndpointWeb3jService extends Service {
             "id",
             id,
             "error",
-            Map.of("code", code, "message", failure.message(), "data", failure.data()));
+            Map.of("code", code, "message", failure.maskedMessage(), "data", failure.data()));
       }
     };
   }

@@ -197,13 +197,8 @@ public final class JsonRpcWire {
     boolean isHex = hex.matches();
     long number = code != null && code.canConvertToLong() ? code.longValue() : 0;
     String text = isHex || data.isEmpty() ? message : message + ": " + data;
-    RpcResponse.Failure plain =
-        new RpcResponse.Failure(number, sanitize(text), isHex ? hex.group(1) : "");
-    // A revert's text comes from the chain. Masking a word of the URL in it, such as "execution",
-    // would change how it is classified.
-    return plain.isRevert()
-        ? plain
-        : new RpcResponse.Failure(number, sanitize(redactor.apply(text)), plain.data());
+    return new RpcResponse.Failure(
+        number, sanitize(text), isHex ? hex.group(1) : "", sanitize(redactor.apply(text)));
   }
 
   /**

@@ -76,6 +76,8 @@ final class NewHeadSubscription implements AutoCloseable {
         return;
       } catch (IOException e) {
         log(e);
+      } catch (RuntimeException e) {
+        LOG.warn("the new-head subscription at {} failed", endpoint.name(), e);
       }
       Duration pause = RpcBackoff.delay(limits, failuresInARow);
       LOG.debug(

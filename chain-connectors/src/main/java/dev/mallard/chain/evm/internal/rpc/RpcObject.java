@@ -107,7 +107,9 @@ public record RpcObject(JsonNode node) {
   }
 
   private EndpointFaultException malformed(String expected) {
-    String shown = node.isString() ? node.stringValue() : node.getNodeType().name();
+    // Other text than a hex value is not quoted, because it may echo an access key.
+    boolean isHex = node.isString() && node.stringValue().matches("(?i)0x[0-9a-f]*");
+    String shown = isHex ? node.stringValue() : node.getNodeType().name();
     String cut = Printable.cut(shown, SHOWN_CHARS_MAX);
     return new EndpointFaultException("malformed response: expected " + expected + ", got " + cut);
   }

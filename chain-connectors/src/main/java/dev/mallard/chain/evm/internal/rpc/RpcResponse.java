@@ -56,9 +56,17 @@ public sealed interface RpcResponse {
   /**
    * An error response.
    *
+   * @param message the text to classify the error by; it may hold a secret, and must not be shown
    * @param data a contract's revert data in hex, or empty
+   * @param maskedMessage the text to show
    */
-  record Failure(long code, String message, String data) implements RpcResponse {
+  record Failure(long code, String message, String data, String maskedMessage)
+      implements RpcResponse {
+    /** Creates an error whose message holds no secret. */
+    public Failure(long code, String message, String data) {
+      this(code, message, data, message);
+    }
+
     /**
      * Converts this error to an endpoint fault. It is classified by its message, because codes
      * differ between clients.
@@ -111,7 +119,7 @@ public sealed interface RpcResponse {
 
     @Override
     public String toString() {
-      return "error " + code + ": " + message;
+      return "error " + code + ": " + maskedMessage;
     }
   }
 

@@ -157,6 +157,6 @@ record DeliverySimulation(BridgeAddress from, BridgeAddress inbox, ChainTip tip)
     return Verdict.refused(
         name.equals(Inbox.ALREADYDELIVERED_ERROR.getName())
             ? new Submission.AlreadyDelivered()
-            : new Submission.Refused(name + " (" + failure.message() + ")"));
+            : new Submission.Refused(name + " (" + failure.maskedMessage() + ")"));
   }
 }

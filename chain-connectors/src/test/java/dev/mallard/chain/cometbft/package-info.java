@@ -1,4 +1,0 @@
-@NullMarked
-package dev.mallard.chain.cometbft;
-
-import org.jspecify.annotations.NullMarked;
