@@ -9,7 +9,7 @@
   <logger name="dev.mallard" level="${MALLARD_LOG_LEVEL:-INFO}"/>
   <!-- Warns of each connection to etcd that closes; the failed call tells the cause. -->
   <logger name="io.vertx.core.http.impl.HttpClientConnection" level="OFF"/>
-  <!-- Netty warns of a missing name server or hardware address, neither of which a client on loopback needs. -->
+  <!-- Netty warns of a missing name server or hardware address, which would clutter every command's output. A failed look-up is still reported. -->
   <logger name="io.netty.resolver.dns" level="ERROR"/>
   <logger name="io.netty.util.internal.MacAddressUtil" level="ERROR"/>
   <root level="WARN">

@@ -23,7 +23,12 @@ public record AlgorandChain(AlgorandChainFile file, Algod algod) {
 
   /** Connects to the file's algod, and verifies the network, the programs and the chain id. */
   public static AlgorandChain connect(AlgorandChainFile file) throws IOException {
-    AlgorandChain chain = new AlgorandChain(file, new Algod(file.rpc(), ""));
+    return connect(file, new Algod(file.rpc(), ""));
+  }
+
+  /** Like {@link #connect(AlgorandChainFile)}, with a client that has its own time limits. */
+  public static AlgorandChain connect(AlgorandChainFile file, Algod algod) throws IOException {
+    AlgorandChain chain = new AlgorandChain(file, algod);
     try {
       chain.verify();
     } catch (AlgodException.Unauthorized refused) {

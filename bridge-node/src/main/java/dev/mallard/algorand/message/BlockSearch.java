@@ -23,7 +23,7 @@ record BlockSearch(RsmId chain, Blocks blocks, long first, long last, InstantSou
 
   static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  /** A sender waits for an age, and a lower bound serves it as well. */
+  /** Short, because a user is waiting, and a lower bound on the age is enough. */
   private static final Duration AGE_TIMEOUT = Duration.ofSeconds(15);
 
   /** The blocks of one algod. */

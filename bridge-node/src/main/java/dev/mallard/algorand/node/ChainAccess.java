@@ -67,7 +67,7 @@ final class ChainAccess {
   AlgorandChain chain() throws IOException {
     AlgorandChain known = verified;
     if (known == null) {
-      known = new AlgorandChain(AlgorandChain.connect(locator.run()).file(), algod);
+      known = AlgorandChain.connect(locator.run(), algod);
       verified = known;
     }
     return known;

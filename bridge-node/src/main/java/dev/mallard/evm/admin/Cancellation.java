@@ -19,8 +19,9 @@ import java.util.function.Consumer;
  *
  * @param effects one clause for each payout or group of payouts; empty if the call cancels none
  * @param coversFuture whether the call names numbers that no payout has had yet
+ * @param isRead false if the payouts could not be read
  */
-record Cancellation(List<String> effects, boolean coversFuture) {
+record Cancellation(List<String> effects, boolean coversFuture, boolean isRead) {
   private static final int LISTED_MAX = 20;
   private static final int READ_MAX = 200;
 
@@ -45,7 +46,8 @@ record Cancellation(List<String> effects, boolean coversFuture) {
               : read(chain, Optional.of(values.getFirst()), values.get(1), values.getLast()));
     } catch (IOException unreadable) {
       String effect = "it cancels payouts that could not be listed: " + unreadable.getMessage();
-      return Optional.of(new Cancellation(List.of(effect), /* coversFuture= */ false));
+      return Optional.of(
+          new Cancellation(List.of(effect), /* coversFuture= */ false, /* isRead= */ false));
     }
   }
 
@@ -77,7 +79,8 @@ record Cancellation(List<String> effects, boolean coversFuture) {
     if (number.compareTo(end) <= 0) {
       effects.add("it cancels that chain's payouts among the numbers " + number + " to " + end);
     }
-    return new Cancellation(effects, last.compareTo(newest) > 0 && first.compareTo(last) <= 0);
+    boolean coversFuture = last.compareTo(newest) > 0 && first.compareTo(last) <= 0;
+    return new Cancellation(effects, coversFuture, /* isRead= */ true);
   }
 
   /**
@@ -86,7 +89,9 @@ record Cancellation(List<String> effects, boolean coversFuture) {
    */
   void verifyRange(String subject, boolean isByCouncil, Consumer<String> warnings)
       throws IOException {
-    if (isByCouncil && coversFuture) {
+    if (!isRead) {
+      warnings.accept(subject + " could not be checked, and may cancel genuine payouts too");
+    } else if (isByCouncil && coversFuture) {
       warnings.accept(
           subject
               + (effects.isEmpty() ? " matches no waiting payout yet. It" : " also")

@@ -224,6 +224,7 @@ public final class RecoveryStatus {
       if (needsReanchor()) {
         reverseStreamAdvice().ifPresent(advice -> lines.add("  " + advice));
       }
+      refundHoldAdvice().ifPresent(advice -> lines.add("  " + advice));
       lines.add("  Next: " + next);
     }
     return lines;
@@ -240,7 +241,7 @@ public final class RecoveryStatus {
     String trust =
         ("Chain " + source.id() + " trusts the validator set of chain " + destination.id())
             + (" until " + time(reverse.end()) + ": deliver its updates weekly");
-    if (refunds.inFlight() > 0 && !callView(source.bridge().isPaused(destination.number()))) {
+    if (refunds.inFlight() > 0 && !isSourcePaused()) {
       return Optional.of(
           (trust + ", but only after payouts on chain " + source.id() + " are paused,")
               + " because that also delivers the forgers' refunds");
@@ -262,6 +263,23 @@ public final class RecoveryStatus {
             + adminCommand(destination, CouncilCall.ANNOUNCE_REPLACEMENT + " " + source.id());
   }
 
+  private boolean hasRefunds() {
+    return refunds.inFlight() > 0 || !refunds.waiting().isEmpty();
+  }
+
+  private boolean isSourcePaused() throws IOException {
+    return callView(source.bridge().isPaused(destination.number()));
+  }
+
+  private Optional<String> refundHoldAdvice() throws IOException {
+    if (!hasRefunds() || !isSourcePaused()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ("Keep payouts on chain " + source.id() + " held until the last refund is cancelled, with ")
+            + adminCommand(source, "TokenBridge.prolongPause " + destination.id()));
+  }
+
   private boolean isPaused() throws IOException {
     return callView(destination.bridge().isPaused(source.number()));
   }
@@ -274,7 +292,7 @@ public final class RecoveryStatus {
     }
     return hasNoticePassed()
             && arePayoutsDelayedPastNotice(/* isAnnounced= */ true, /* isPaused= */ false)
-        ? "re-anchor at once, and pause only if that is not possible yet"
+        ? "re-anchor at once, and pause only if that cannot execute before a forged payout is due"
         : pause + ", although that restarts the notice";
   }
 
@@ -337,7 +355,7 @@ public final class RecoveryStatus {
     if (isFreeOfForgery()) {
       return renewalStep();
     }
-    if (refunds.inFlight() > 0 && canPause(source, destination)) {
+    if (hasRefunds() && canPause(source, destination)) {
       return "the source's guardian must pause payouts: " + pauseCommand(source, destination, true);
     }
     if (rewind.isPresent() || (!needsReanchor() && !payouts.isEmpty())) {
@@ -361,9 +379,10 @@ public final class RecoveryStatus {
           + adminCommand(source, "TokenBridge.cancel " + refunds.waiting().getFirst().number());
     }
     if (refunds.inFlight() > 0) {
-      return "new validators on chain "
-          + source.id()
-          + " must deliver the refunds; then cancel them";
+      return isSourcePaused()
+          ? "new validators on chain " + source.id() + " must deliver the refunds; then cancel them"
+          : ("deliver nothing to chain " + source.id() + ", which would pay the forgers' refunds,")
+              + (" until its guardian can pause again: " + pauseCommand(source, destination, true));
     }
     if (!destination.version().has(REWIND)) {
       return "contracts version 1 cannot re-anchor a stream: keep payouts held, and deploy a"

@@ -73,8 +73,8 @@ final class BlockSearchTest {
   void anEventHasItsOwnAgeOrThatOfTheOldestBlockRead() throws IOException {
     oldest = 4_000;
     assertEquals(Optional.empty(), age(4_990));
-    assertEquals(Optional.of(Duration.ofSeconds(300)), age(4_900));
-    assertEquals(Optional.of(Duration.ofSeconds(3_000)), age(20));
+    assertEquals(Optional.of(Duration.ofMinutes(5)), age(4_900));
+    assertEquals(Optional.of(Duration.ofMinutes(50)), age(20));
   }
 
   @Test

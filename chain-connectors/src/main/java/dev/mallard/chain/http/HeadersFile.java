@@ -107,14 +107,14 @@ public final class HeadersFile {
   }
 
   Stream<String> valuesFor(Origin origin) {
-    return entries.stream().filter(entry -> entry.origin().equals(origin)).map(Entry::value);
+    return entries.stream().filter(entry -> entry.origin().isSameAs(origin)).map(Entry::value);
   }
 
   /** Returns the headers for a URL, by name in lower case. A later line wins. */
   Map<String, String> headersFor(Origin origin, URI url) {
     Map<String, String> headers = new LinkedHashMap<>();
     for (Entry entry : entries) {
-      if (entry.origin().equals(origin) && folder(url).startsWith(entry.folder())) {
+      if (entry.origin().isSameAs(origin) && folder(url).startsWith(entry.folder())) {
         headers.put(entry.name(), entry.value());
       }
     }

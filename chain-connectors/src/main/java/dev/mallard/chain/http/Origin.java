@@ -56,8 +56,12 @@ record Origin(String host, Optional<InetAddress> literal, int port, boolean isTl
     return host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
   }
 
+  boolean isSameAs(Origin other) {
+    return name().equals(other.name()) && port == other.port && isTls == other.isTls;
+  }
+
   boolean isLoopback() {
-    return literal.map(InetAddress::isLoopbackAddress).orElse(host.equals("localhost"));
+    return literal.map(InetAddress::isLoopbackAddress).orElse(name().equals("localhost"));
   }
 
   /** Returns the value of the {@code Host} header. */

@@ -138,7 +138,7 @@ final class ConnectorConsensusTest {
 
     Submission.Sent lost = submissions.sent(remote.delivery(65, 70));
     process.kill();
-    // The first call may still return the last announced block.
+    // The first two calls may still return the last announced block.
     assertThrows(
         ChainUnavailableException.class,
         () -> {
@@ -153,7 +153,7 @@ final class ConnectorConsensusTest {
         TIMEOUT,
         () -> submitter.check(lost) instanceof SubmissionStatus.Mined mined && mined.success());
     Eventually.is("a new-head notification", TIMEOUT, () -> hints.get() > hintsBefore);
-    assertEquals(70, views.settled().count());
+    Eventually.is("70 entries settled", TIMEOUT, () -> views.settled().count() == 70);
     assertEquals(
         Collections.nCopies(70, Outcome.EXECUTED),
         List.copyOf(views.outcomesAfter(round).values()));

@@ -25,7 +25,7 @@ final class HeadersFileTest {
   @CsvSource({
     "https://rpc.example, all chains",
     "wss://RPC.example:443/ws?x=1, all chains",
-    "https://rpc.example/eth, one",
+    "https://rpc.example./eth, one",
     "https://rpc.example/eth/v1, one",
     "https://rpc.example/ethw, all chains",
     "https://rpc.example/eth/../other, all chains",

@@ -398,7 +398,16 @@ final class RecoverCommandsTest {
         "only after payouts on chain 94 are paused");
 
     run(pause + admin);
-    assertContains(runFailing("recover status --from 94"), "now with `mallard deliver 93-94-");
+    assertContains(
+        runFailing("recover status --from 94"),
+        "now with `mallard deliver 93-94-",
+        "TokenBridge.prolongPause 93 --at 94");
+    String snapshot = source.rpc.ask("evm_snapshot");
+    source.advanceTime(DAY.multipliedBy(8));
+    String lapsed = runFailing("recover status --from 94");
+    assertContains(lapsed, "Next: ", "only after payouts on chain 94 are paused");
+    assertFalse(lapsed.contains("mallard deliver"), lapsed);
+    source.rpc.order("evm_revert", snapshot);
     Forger relay = new Forger(origin, source, List.of(origin.key(0), origin.key(1)));
     relay.deliver(relay.pending(), 3);
     run("recover report" + holder);

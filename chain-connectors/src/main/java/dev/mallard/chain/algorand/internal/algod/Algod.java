@@ -7,6 +7,7 @@ import dev.mallard.chain.algorand.internal.tx.Group;
 import dev.mallard.chain.algorand.internal.tx.SignedGroup;
 import dev.mallard.chain.algorand.internal.tx.TransactionId;
 import dev.mallard.chain.algorand.internal.tx.TransactionParams;
+import dev.mallard.chain.http.Throttle;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -38,17 +39,18 @@ public final class Algod {
    * takes precedence.
    */
   public Algod(URI url, String token) {
-    this(new AlgodHttp(url, token, TIMEOUT), TIMEOUT);
+    this(url, token, TIMEOUT, Throttle.COMMAND_WAIT_MAX);
   }
 
   /** Creates a client whose timeout also bounds the wait for a rate limit to pass. */
   public Algod(URI url, String token, Duration timeout) {
-    this(new AlgodHttp(url, token, timeout, timeout), timeout);
+    this(url, token, timeout, timeout);
   }
 
-  private Algod(AlgodHttp http, Duration timeout) {
-    this.http = http;
-    this.longPoll = http.withTimeout(timeout.plus(BLOCK_WAIT));
+  private Algod(URI url, String token, Duration timeout, Duration throttledMax) {
+    this.http = new AlgodHttp(url, token, timeout, throttledMax);
+    // It has its own rate limit, because a gateway may refuse only this route.
+    this.longPoll = new AlgodHttp(url, token, timeout.plus(BLOCK_WAIT), throttledMax);
   }
 
   /** Returns the URL for display, without credentials. */

@@ -40,15 +40,6 @@ final class AlgodHttp {
     this.endpoint = token.isEmpty() ? plain : plain.withHeader("X-Algo-API-Token", token);
   }
 
-  private AlgodHttp(HttpEndpoint endpoint) {
-    this.endpoint = endpoint;
-  }
-
-  /** Returns a client with another timeout, which pauses for the same rate limit. */
-  AlgodHttp withTimeout(Duration timeout) {
-    return new AlgodHttp(endpoint.withLimits(timeout, RESPONSE_BYTES_MAX));
-  }
-
   String name() {
     return endpoint.name();
   }

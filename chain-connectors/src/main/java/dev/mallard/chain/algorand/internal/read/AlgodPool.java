@@ -140,7 +140,7 @@ public final class AlgodPool {
    * first algod that keeps up with the network, or else the one with the highest round.
    *
    * @param known a round that this node has seen; an algod that lacks it is not chosen
-   * @param announced saves asking its algod for the status
+   * @param announced the newest status from the long poll, which replaces a request to that algod
    */
   <T> T atLastRound(long known, Optional<Announcement> announced, LongFunction<Request<T>> read)
       throws ChainUnavailableException {

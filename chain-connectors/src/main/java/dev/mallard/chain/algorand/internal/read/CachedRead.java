@@ -31,7 +31,7 @@ public final class CachedRead<T> {
     this.read = read;
   }
 
-  /** Returns the result at the newest block, or at a later one. */
+  /** Returns the result at the newest block, or an older one if the responding algod lagged. */
   public T get(BlockHead latest) throws ChainUnavailableException {
     if (value.isEmpty() || !blocks.isQuiet(round, latest.ref().number())) {
       value = Optional.of(read.run());

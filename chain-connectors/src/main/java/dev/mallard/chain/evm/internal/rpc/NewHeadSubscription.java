@@ -77,7 +77,7 @@ final class NewHeadSubscription implements AutoCloseable {
       } catch (IOException e) {
         log(e);
       } catch (RuntimeException e) {
-        LOG.warn("the new-head subscription at {} failed", endpoint.name(), e);
+        log(new IOException(endpoint.redact(e.toString())));
       }
       Duration pause = RpcBackoff.delay(limits, failuresInARow);
       LOG.debug(
