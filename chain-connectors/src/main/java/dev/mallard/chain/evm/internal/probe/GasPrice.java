@@ -14,12 +14,26 @@ import java.util.Optional;
  *
  * @param block the number of the newest block
  * @param baseFee that block's base fee; 0 on chains without one
- * @param tip the priority fee that the endpoint suggests on top of the base fee, or the one that
- *     reaches the chain's minimum price if that is higher
+ * @param suggestedTip the priority fee that the endpoint suggests on top of the base fee
+ * @param minimum {@code eth_gasPrice} if it may be the chain's minimum price, and otherwise 0
+ * @param isMinimumPaid whether offers must reach that minimum
  * @param blockGasMax that block's gas limit
  */
 public record GasPrice(
-    long block, boolean hasBaseFee, BigInteger baseFee, BigInteger tip, long blockGasMax) {
+    long block,
+    boolean hasBaseFee,
+    BigInteger baseFee,
+    BigInteger suggestedTip,
+    BigInteger minimum,
+    boolean isMinimumPaid,
+    long blockGasMax) {
+  /**
+   * The highest minimum, 1 gwei, that a first offer pays. Besu's default is 1000 wei. A higher
+   * price waits until a transaction stalls, because Besu also reports the median price of recent
+   * legacy transactions, which a single sender can raise to 500 gwei.
+   */
+  private static final BigInteger FIRST_OFFER_MINIMUM_MAX = BigInteger.TEN.pow(9);
+
   public static List<RpcCall> calls() {
     return List.of(
         RpcCall.block("latest"),
@@ -38,25 +52,27 @@ public record GasPrice(
     BigInteger baseFee = hasBaseFee ? latest.field("baseFeePerGas").asQuantity() : BigInteger.ZERO;
     Optional<BigInteger> suggested = quantity(responses.get(1)).filter(_ -> hasBaseFee);
     BigInteger price = quantity(responses.get(2)).orElse(BigInteger.ZERO);
-    BigInteger tip =
-        suggested.isPresent()
-            ? tip(baseFee, suggested.get(), price)
-            : price.subtract(baseFee).max(BigInteger.ZERO);
-    return new GasPrice(latest.number("number"), hasBaseFee, baseFee, tip, gasLimit(latest));
+    BigInteger tip = suggested.orElse(price.subtract(baseFee).max(BigInteger.ZERO));
+    boolean isMinimum = mayBeMinimum(price, baseFee, tip);
+    return new GasPrice(
+        latest.number("number"),
+        hasBaseFee,
+        baseFee,
+        tip,
+        isMinimum ? price : BigInteger.ZERO,
+        isMinimum && price.compareTo(FIRST_OFFER_MINIMUM_MAX) <= 0,
+        gasLimit(latest));
   }
 
   /**
-   * Returns the suggested tip, raised if {@code eth_gasPrice} reveals a minimum price. Most clients
-   * report the newest or the next base fee plus that tip, and a base fee moves by at most 1/8 per
-   * block. A higher price is a minimum, below which Besu's validators ignore a transaction that
-   * their peer has accepted. The raised tip still reaches it after the base fee has fallen twice.
+   * Returns whether {@code eth_gasPrice} may name a minimum price, below which Besu's validators
+   * ignore a transaction that their peer has accepted. Most clients report the newest or the next
+   * base fee plus the suggested tip, and a base fee moves by at most 1/8 per block, so only a
+   * higher price counts. A minimum within that 1/8 goes unnoticed, and is left to fee bumps.
    */
-  private static BigInteger tip(BigInteger baseFee, BigInteger suggested, BigInteger price) {
+  private static boolean mayBeMinimum(BigInteger price, BigInteger baseFee, BigInteger tip) {
     BigInteger nextBaseFeeMax = baseFee.add(baseFee.shiftRight(3).max(baseFee.min(BigInteger.ONE)));
-    BigInteger fallenBaseFee = baseFee.subtract(baseFee.shiftRight(2));
-    return price.compareTo(nextBaseFeeMax.add(suggested)) > 0
-        ? price.subtract(fallenBaseFee)
-        : suggested;
+    return price.compareTo(nextBaseFeeMax.add(tip)) > 0;
   }
 
   private static Optional<BigInteger> quantity(RpcResponse response) throws EndpointFaultException {
@@ -77,11 +93,42 @@ public record GasPrice(
         : limit.longValueExact();
   }
 
+  /** Returns the price for a stalled transaction, which pays a minimum of any size. */
+  public GasPrice withMinimum() {
+    return paying(minimum.signum() > 0);
+  }
+
+  /** Returns the price that follows the suggested tip alone. */
+  public GasPrice withoutMinimum() {
+    return paying(false);
+  }
+
+  private GasPrice paying(boolean isPaid) {
+    return new GasPrice(block, hasBaseFee, baseFee, suggestedTip, minimum, isPaid, blockGasMax);
+  }
+
   /**
-   * Returns the base fee plus the tip: the price that a transaction in the newest block would have
-   * paid.
+   * Returns the tip of an EIP-1559 transaction. One that pays the minimum still reaches it after
+   * the base fee has fallen twice, so it exceeds the suggested tip by at least 3/8 of the base fee.
    */
+  public BigInteger tip() {
+    return tipAbove(baseFee.subtract(baseFee.shiftRight(2)));
+  }
+
+  /**
+   * Returns what a legacy transaction adds to 9/8 of the base fee. It pays the minimum exactly,
+   * because on Besu any excess would raise the next {@code eth_gasPrice}.
+   */
+  public BigInteger legacyTip() {
+    return tipAbove(baseFee.add(baseFee.shiftRight(3)));
+  }
+
+  private BigInteger tipAbove(BigInteger base) {
+    return isMinimumPaid ? minimum.subtract(base) : suggestedTip;
+  }
+
+  /** Returns the price that a transaction in the newest block had to pay. */
   public BigInteger total() {
-    return baseFee.add(tip);
+    return baseFee.add(tipAbove(baseFee));
   }
 }

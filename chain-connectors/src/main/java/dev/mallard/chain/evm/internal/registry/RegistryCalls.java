@@ -3,10 +3,12 @@ package dev.mallard.chain.evm.internal.registry;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.chain.evm.internal.tx.DeliveryCall;
+import dev.mallard.chain.evm.internal.tx.GasLimitPolicy;
 import dev.mallard.chain.evm.internal.tx.NonceQueue;
 import dev.mallard.stake.BridgeAddress;
 import java.util.List;
@@ -19,7 +21,6 @@ import org.slf4j.LoggerFactory;
 
 /** Calls the StakeRegistry from the account of the bridge key, one call at a time. */
 public final class RegistryCalls {
-  private static final int MARGIN_DIVISOR = 8;
   private static final Logger LOG = LoggerFactory.getLogger(RegistryCalls.class);
 
   private final RpcPool pool;
@@ -82,9 +83,14 @@ public final class RegistryCalls {
         "the result of a StakeRegistry call simulation",
         endpoint -> {
           RpcResponse response = endpoint.send(estimate);
-          return response instanceof RpcResponse.Failure
-              ? OptionalLong.empty()
-              : OptionalLong.of(response.object("the gas estimate").asNumber());
+          if (!(response instanceof RpcResponse.Failure failure)) {
+            return OptionalLong.of(response.object("the gas estimate").asNumber());
+          }
+          if (!failure.isRevert()
+              && failure.fault() instanceof EndpointFaultException.BlockUnknown missingState) {
+            throw missingState;
+          }
+          return OptionalLong.empty();
         });
   }
 
@@ -138,7 +144,7 @@ public final class RegistryCalls {
     long gas =
         Math.max(
             needed.getAsLong(),
-            Math.min(queue.gasMax(), needed.getAsLong() + needed.getAsLong() / MARGIN_DIVISOR));
+            Math.min(queue.gasMax(), GasLimitPolicy.withMargin(needed.getAsLong())));
     NonceQueue.Attempt sent = queue.send(new DeliveryCall(to, Optional.empty(), 0, data, gas));
     if (sent.submission().orElse(null) instanceof Submission.CannotPay cannotPay) {
       throw new ChainUnavailableException(cannotPay.reason());

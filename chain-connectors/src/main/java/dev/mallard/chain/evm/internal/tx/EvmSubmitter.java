@@ -152,7 +152,7 @@ public final class EvmSubmitter implements DeliverySubmitter {
     try {
       RpcPool.Reading<DeliverySimulation.Verdict> reading =
           endpoint -> simulation.simulate(endpoint, delivery, data, guess, gasCap, precedingNonce);
-      probe.onSimulating(reading);
+      probe.onSimulating(reading, gasCap);
       verdict =
           pool.tip().readFresh(() -> pool.read("the result of a delivery simulation", reading));
 

@@ -20,7 +20,7 @@ import dev.mallard.chain.OutboxEntry;
  * another failure follows soon, the number of such deliveries doubles, up to 4096. They carry fewer
  * entries, but no recipient can make them fail.
  */
-final class GasLimitPolicy {
+public final class GasLimitPolicy {
   /** The gas limit exceeds the simulated gas by one part in this many. */
   private static final int MARGIN_DIVISOR = 8;
 
@@ -134,7 +134,8 @@ final class GasLimitPolicy {
     return Math.min(cap, withMargin(needed));
   }
 
-  static long withMargin(long needed) {
+  /** Returns the gas limit for a call whose simulation needs the given gas. */
+  public static long withMargin(long needed) {
     return needed + needed / MARGIN_DIVISOR;
   }
 }

@@ -157,8 +157,9 @@ public final class NonceQueue {
     if (nonce < minedCount || deliveries.stream().anyMatch(delivery -> delivery.nonce() == nonce)) {
       return Optional.empty();
     }
-    Offer offer = Offer.next(call, offers.get(nonce), sender, state.price());
-    return Optional.of(broadcast(offer.call(), nonce, offer.fees(), state.price(), signed -> {}));
+    GasPrice price = sender.affordable(state.price(), call.gas(), state.balance());
+    Offer offer = Offer.next(call, offers.get(nonce), sender, price);
+    return Optional.of(broadcast(offer.call(), nonce, offer.fees(), price, signed -> {}));
   }
 
   /**
@@ -210,6 +211,12 @@ public final class NonceQueue {
   synchronized void abandonFrom(StreamId stream, long firstIndex) {
     deliveries.removeIf(
         delivery -> belongsTo(delivery, stream) && delivery.call().firstIndex() >= firstIndex);
+  }
+
+  /** Frees a delivery's nonce, and those of its successors, which would revert without it. */
+  private void giveUp(PendingDelivery delivery) {
+    deliveries.remove(delivery);
+    delivery.call().stream().ifPresent(stream -> abandonFrom(stream, delivery.call().firstIndex()));
   }
 
   /**
@@ -284,26 +291,30 @@ public final class NonceQueue {
     AccountState state = refreshAccount();
     // Stalled transactions are normally resent by check(), but their senders may have stopped
     // calling it. They would then block this new transaction forever.
+    int tracked = deliveries.size();
     resendIfStalled(state);
+    if (deliveries.size() < tracked && call.stream().isPresent()) {
+      return Attempt.ended(new Submission.NotYet("a transaction before it was given up"));
+    }
     List<PendingDelivery> before = unmined();
     if (before.size() >= UNMINED_MAX) {
       return Attempt.ended(
           new Submission.NotYet(before.size() + " transactions of the account are pending"));
     }
     long nonce = nonceFor(call, state);
-    Offer offer = Offer.next(call, offers.get(nonce), sender, state.price());
+    GasPrice price = sender.affordable(state.price(), call.gas(), state.balance());
+    Offer offer = Offer.next(call, offers.get(nonce), sender, price);
     Optional<Submission> refusal = refusal(offer, before, state);
-    if (refusal.isPresent() && nonce >= state.pending()) {
+    if (refusal.isPresent() && !isPooled(nonce, state)) {
       // The fees may be those of an earlier offer at a higher price, which no pool seems to hold.
-      offer = Offer.next(call, null, sender, state.price());
+      offer = Offer.next(call, null, sender, price);
       refusal = refusal(offer, before, state);
     }
     if (refusal.isPresent()) {
       return Attempt.ended(refusal.get());
     }
     TransactionSender.Broadcast sent =
-        broadcast(
-            offer.call(), nonce, offer.fees(), state.price(), signed -> beforeOffer.accept(nonce));
+        broadcast(offer.call(), nonce, offer.fees(), price, signed -> beforeOffer.accept(nonce));
     health.onBroadcast(sent);
     return switch (sent.verdict()) {
       case ACCEPTED -> {
@@ -365,7 +376,7 @@ public final class NonceQueue {
     for (Map.Entry<Long, Offer> offer : offers.tailMap(from).entrySet()) {
       boolean isFree =
           deliveries.stream().noneMatch(delivery -> delivery.nonce() == offer.getKey());
-      boolean isPooled = offer.getKey() < state.pending() || offer.getValue().isTooLow();
+      boolean isPooled = isPooled(offer.getKey(), state);
       if (isFree
           && (!isPooled || sender.raise(offer.getValue().fees(), state.price()).isPresent())) {
         return offer.getKey();
@@ -373,6 +384,12 @@ public final class NonceQueue {
     }
     long behind = offers.isEmpty() ? from : Math.max(from, offers.lastKey() + 1);
     return Math.max(behind, state.pending());
+  }
+
+  /** Returns whether a pool is known to hold a transaction with this nonce. */
+  private boolean isPooled(long nonce, AccountState state) {
+    @Nullable Offer last = offers.get(nonce);
+    return nonce < state.pending() || (last != null && last.isTooLow());
   }
 
   private Submission add(PendingDelivery delivery) {
@@ -443,7 +460,7 @@ public final class NonceQueue {
       throws ChainUnavailableException {
     Optional<PendingDelivery> found = findDelivery(sent);
     if (found.isEmpty()) {
-      return checkUntracked(sent);
+      return lookup.statusOf(sent); // It was abandoned, or sent by an earlier run.
     }
     AccountState state = refreshAccount();
     PendingDelivery delivery = found.get();
@@ -452,24 +469,10 @@ public final class NonceQueue {
     }
     resendIfStalled(state);
     if (delivery.isGivenUp()) {
-      deliveries.remove(delivery); // The caller's next attempt will reuse the nonce.
+      giveUp(delivery); // The caller's next attempt will reuse the nonce.
       return new SubmissionStatus.Dropped();
     }
     return new SubmissionStatus.Pending(delivery.current());
-  }
-
-  /**
-   * Looks up the status of a transaction that the queue does not track, for example because it was
-   * abandoned or sent by an earlier run.
-   */
-  private SubmissionStatus checkUntracked(Submission.Sent sent) throws ChainUnavailableException {
-    TransactionLookup.Status lookupResult = lookup.find(List.of(sent.transaction()));
-    if (lookupResult.mined().isPresent()) {
-      return lookupResult.mined().get();
-    }
-    return lookupResult.isPooled()
-        ? new SubmissionStatus.Pending(sent)
-        : new SubmissionStatus.Dropped();
   }
 
   private SubmissionStatus checkUsedNonce(PendingDelivery delivery, long block)
@@ -494,8 +497,9 @@ public final class NonceQueue {
     }
     if (waiting.size() > 1 && waiting.getFirst().isGivenUp()) {
       // Its caller has not checked it since the last round, and may never do so.
-      deliveries.remove(waiting.getFirst());
-      waiting = unmined();
+      giveUp(waiting.getFirst());
+      resendIfStalled(state);
+      return;
     }
     lastProgressBlock = wereBlocksProduced ? state.block() : lastProgressBlock;
     sentAt = now;
@@ -517,7 +521,7 @@ public final class NonceQueue {
     loggedStalledNonce = minedCount;
     long nonce = minedCount;
     for (PendingDelivery pending : waiting) {
-      if (!tryResend(pending, nonce, state.price(), wereBlocksProduced)) {
+      if (!tryResend(pending, nonce, state, wereBlocksProduced)) {
         return;
       }
       nonce++;
@@ -534,8 +538,10 @@ public final class NonceQueue {
    *     unless a pool is known to require a higher fee
    */
   private boolean tryResend(
-      PendingDelivery delivery, long nonce, GasPrice price, boolean wereBlocksProduced)
+      PendingDelivery delivery, long nonce, AccountState state, boolean wereBlocksProduced)
       throws ChainUnavailableException {
+    GasPrice price =
+        sender.affordable(state.price().withMinimum(), delivery.call().gas(), state.balance());
     @Nullable Offer last = offers.get(nonce);
     Fees before = last == null ? delivery.fees() : delivery.fees().max(last.fees());
     if (before.feePerGas().signum() == 0) {
@@ -563,7 +569,10 @@ public final class NonceQueue {
         "transaction {} could not be replaced: {}",
         delivery.current().transaction(),
         sent.response());
-    delivery.onRefused(sent.verdict());
+    boolean isHeld =
+        nonce < state.pending()
+            || (nonce == delivery.nonce() && lookup.find(delivery.hashes()).isPooled());
+    delivery.onRefused(sent.verdict(), isHeld);
     return false;
   }
 }

@@ -81,12 +81,18 @@ final class PendingDelivery {
     return Duration.between(receiptMissingSince, now);
   }
 
-  /** Records that pools have refused to take the transaction again. */
-  void onRefused(SendVerdict verdict) {
+  /**
+   * Records that pools have refused to take the transaction again.
+   *
+   * @param isHeld whether a pool still holds a transaction with its nonce. A refusal whose cause
+   *     may pass then does not count, because the next attempt could duplicate it under another
+   *     nonce
+   */
+  void onRefused(SendVerdict verdict, boolean isHeld) {
     refusals =
         switch (verdict) {
           case TOO_LARGE, OVER_FEE_CAP, GAS_TOO_LOW -> REFUSALS_MAX;
-          case UNKNOWN, CANNOT_PAY -> Math.min(REFUSALS_MAX, refusals + 1);
+          case UNKNOWN, CANNOT_PAY -> isHeld ? refusals : Math.min(REFUSALS_MAX, refusals + 1);
           case ACCEPTED, NONCE_USED, OUTBID, UNDERPRICED, WRONG_TYPE -> refusals;
         };
   }

@@ -151,8 +151,11 @@ public final class PendingTransaction {
   private Optional<IOException> broadcast() {
     boolean isFirst = state == State.UNSENT;
     try {
-      if (state == State.ACCEPTED) {
-        price = sender.price();
+      if (isFirst) {
+        price = sender.affordable(price, account, template);
+        fees = sender.suggest(price);
+      } else if (state == State.ACCEPTED) {
+        price = sender.affordable(sender.price().withMinimum(), account, template);
         fees = sender.raiseAfterTimeout(fees, price).orElse(fees);
       }
       TransactionSender.Broadcast sent =

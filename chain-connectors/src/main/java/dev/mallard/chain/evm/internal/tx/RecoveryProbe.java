@@ -20,6 +20,9 @@ final class RecoveryProbe {
   private Optional<RpcPool.Reading<DeliverySimulation.Verdict>> simulation = Optional.empty();
   private Optional<Refused> refused = Optional.empty();
 
+  /** The highest gas limit that {@link #simulation} considers. A higher result is no estimate. */
+  private long simulationGasMax;
+
   /** Whether {@link #simulation} is that of the refused delivery, and not of a later one. */
   private boolean isRefusedSimulated;
 
@@ -48,8 +51,9 @@ final class RecoveryProbe {
   }
 
   /** Remembers the latest simulation, so that {@link #run} can repeat it. */
-  void onSimulating(RpcPool.Reading<DeliverySimulation.Verdict> reading) {
+  void onSimulating(RpcPool.Reading<DeliverySimulation.Verdict> reading, long gasMax) {
     simulation = Optional.of(reading);
+    simulationGasMax = gasMax;
     isRefusedSimulated = false;
   }
 
@@ -106,7 +110,7 @@ final class RecoveryProbe {
 
   /**
    * Repeats the last simulation, and returns the gas that the refused delivery needs now. That is
-   * unknown once another validator has made the delivery.
+   * unknown once another validator has made the delivery, and if the simulation runs out of gas.
    */
   private OptionalLong simulate() throws ChainUnavailableException {
     if (simulation.isEmpty()) {
@@ -115,7 +119,7 @@ final class RecoveryProbe {
     RpcPool.Reading<DeliverySimulation.Verdict> reading = simulation.get();
     DeliverySimulation.Verdict verdict =
         pool.tip().readFresh(() -> pool.read("the result of a delivery simulation", reading));
-    return isRefusedSimulated && verdict.refusal().isEmpty()
+    return isRefusedSimulated && verdict.refusal().isEmpty() && verdict.gas() <= simulationGasMax
         ? OptionalLong.of(verdict.gas())
         : OptionalLong.empty();
   }

@@ -2,6 +2,7 @@ package dev.mallard.chain.evm.internal.tx;
 
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
@@ -28,6 +29,15 @@ public record TransactionLookup(RpcPool pool) {
    *     do not expose their pool
    */
   record Status(Optional<SubmissionStatus.Mined> mined, boolean isPooled) {}
+
+  /** Returns the status of a transaction, which counts as dropped if the endpoint lacks it. */
+  SubmissionStatus statusOf(Submission.Sent sent) throws ChainUnavailableException {
+    Status status = find(List.of(sent.transaction()));
+    if (status.mined().isPresent()) {
+      return status.mined().get();
+    }
+    return status.isPooled() ? new SubmissionStatus.Pending(sent) : new SubmissionStatus.Dropped();
+  }
 
   Status find(List<Hash32> hashes) throws ChainUnavailableException {
     return pool.tip()

@@ -6,10 +6,12 @@ import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.FeeOptions;
 import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.chain.evm.internal.probe.GasPrice;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.chain.evm.internal.rpc.SendVerdict;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -64,7 +66,9 @@ public final class TransactionSender {
         case OVER_FEE_CAP ->
             "raise the chain node's fee cap (rpc.txfeecap, rpc-tx-feecap or rpc-tx-fee-cap)";
         case TOO_LARGE -> "raise the chain node's limit, or set transaction-gas-max to it";
-        case GAS_TOO_LOW -> "the chain demands more gas than was estimated: try again";
+        case GAS_TOO_LOW ->
+            "the chain demands a higher gas limit: check that the chain node is up to date, so"
+                + " that its eth_estimateGas follows the pool's rules";
         case WRONG_TYPE -> "correct or remove transaction-type";
         case CANNOT_PAY -> "fund the account";
         case NONCE_USED, OUTBID ->
@@ -91,9 +95,38 @@ public final class TransactionSender {
 
   /** Returns the fees for a new transaction. */
   public Fees suggest(GasPrice price) {
-    return isLegacy(price)
-        ? policy.suggestMinimal(price.baseFee(), price.tip())
-        : policy.suggest(price.baseFee(), price.tip());
+    return isLegacy(price) ? suggestMinimal(price) : policy.suggest(price.baseFee(), price.tip());
+  }
+
+  private Fees suggestMinimal(GasPrice price) {
+    return policy.suggestMinimal(
+        price.baseFee(), isLegacy(price) ? price.legacyTip() : price.tip());
+  }
+
+  /**
+   * Returns the price without its minimum if the funds suffice only for the suggested tip, because
+   * that minimum may be just another sender's price. Otherwise returns the price unchanged.
+   */
+  GasPrice affordable(GasPrice price, long gas, BigInteger funds) {
+    BigInteger feeMax = funds.divide(BigInteger.valueOf(Math.max(1, gas)));
+    GasPrice lower = price.withoutMinimum();
+    return suggest(price).feePerGas().compareTo(feeMax) > 0
+            && suggest(lower).feePerGas().compareTo(feeMax) <= 0
+        ? lower
+        : price;
+  }
+
+  /** As {@link #affordable(GasPrice, long, BigInteger)}, but reads the balance if it matters. */
+  GasPrice affordable(GasPrice price, SenderAccount account, TransactionTemplate template)
+      throws ChainUnavailableException {
+    if (!price.isMinimumPaid()) {
+      return price;
+    }
+    RpcCall call = new RpcCall("eth_getBalance", List.of(account.address().toHex(), "latest"));
+    BigInteger balance =
+        pool.read(
+            "the balance", endpoint -> endpoint.send(call).object("the balance").asQuantity());
+    return affordable(price, template.gas(), balance.subtract(template.value()));
   }
 
   /**
@@ -190,7 +223,7 @@ public final class TransactionSender {
 
       Optional<Fees> next =
           switch (verdict) {
-            case UNDERPRICED -> policy.doubleTip(fees, suggest(price));
+            case UNDERPRICED -> policy.doubleTip(fees, suggest(price.withMinimum()));
             case OVER_FEE_CAP -> attempts == 1 ? reducedFees(fees, price) : Optional.empty();
             case WRONG_TYPE ->
                 isLegacy == wasLegacy ? switchType(isLegacy, price) : Optional.empty();
@@ -212,7 +245,7 @@ public final class TransactionSender {
   }
 
   private Optional<Fees> reducedFees(Fees refused, GasPrice price) {
-    return Optional.of(policy.suggestMinimal(price.baseFee(), price.tip()))
+    return Optional.of(suggestMinimal(price))
         .filter(minimal -> minimal.feePerGas().compareTo(refused.feePerGas()) < 0);
   }
 

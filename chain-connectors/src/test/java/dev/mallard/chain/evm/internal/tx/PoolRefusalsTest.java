@@ -293,6 +293,21 @@ final class PoolRefusalsTest {
   }
 
   @Test
+  void aProbeKeepsItsGasLimitIfTheSimulationRunsOutOfGas() throws Exception {
+    List<BigInteger> limits = new ArrayList<>();
+    proxy.refuse(sent -> limits.add(sent.getGasLimit()), "transaction type not supported");
+    assertTrue(problem().contains("not supported"));
+    BigInteger refused = limits.getLast();
+    proxy.inject((method, params, response) -> {
+      if (method.equals("eth_estimateGas") || method.equals("eth_call")) {
+        response.putObject("error").put("message", "execution reverted");
+      }
+    });
+    assertThrows(ChainUnavailableException.class, submitter::hasRecovered);
+    assertEquals(refused, limits.getLast());
+  }
+
+  @Test
   void anRpcFeeCapReducesTheFeeHeadroomAndThenSplitsTheDelivery() throws Exception {
     String capped = "tx fee (4.80 ether) exceeds the configured cap (1.00 ether)";
     proxy.refuse(any -> true, capped);

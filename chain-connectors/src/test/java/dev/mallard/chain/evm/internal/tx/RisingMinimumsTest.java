@@ -18,6 +18,7 @@ import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -26,10 +27,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.web3j.crypto.transaction.type.Transaction1559;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -93,8 +97,11 @@ final class RisingMinimumsTest {
   }
 
   private static Submission.Sent send(NonceQueue queue, long gas) throws IOException {
-    return assertInstanceOf(
-        Submission.Sent.class, queue.send(call(gas)).submission().orElseThrow());
+    return send(queue, call(gas));
+  }
+
+  private static Submission.Sent send(NonceQueue queue, DeliveryCall call) throws IOException {
+    return assertInstanceOf(Submission.Sent.class, queue.send(call).submission().orElseThrow());
   }
 
   private SubmissionStatus.Mined pay(Runnable afterPricing) throws IOException {
@@ -106,23 +113,141 @@ final class RisingMinimumsTest {
         .transact(new CredentialsSigner(TestBridge.KEY), 0, payment, _ -> afterPricing.run(), wait);
   }
 
+  private static Fees fees(long tip, long feePerGas) {
+    return new Fees(BigInteger.valueOf(tip), BigInteger.valueOf(feePerGas));
+  }
+
+  private void setBalance(long wei) {
+    anvil.rpc("anvil_setBalance", TestBridge.KEY.getAddress(), RpcCall.quantity(wei));
+  }
+
+  /** Lets the queue stall once, and returns the transaction's status after that. */
+  private SubmissionStatus stall(NonceQueue queue, Submission.Sent sent) throws IOException {
+    now = now.plus(NonceQueue.BLOCKS_TIMEOUT);
+    return queue.check(sent);
+  }
+
+  private void useBaseFee(long wei) {
+    anvil.rpc("anvil_setNextBlockBaseFeePerGas", RpcCall.quantity(wei));
+    anvil.mine(1);
+  }
+
   @Test
-  void commandsAndNodesPayASilentMinimumAtOnceEvenIfTheBaseFeeFalls() throws IOException {
+  void commandsAndNodesPayASmallMinimumAtOnceEvenIfTheBaseFeeFalls() throws IOException {
+    useBaseFee(400);
+    report(400, 0, 1000);
+    dropBelow(1000, 350);
+    assertTrue(pay(() -> {}).success());
+    Submission.Sent _ = send(queue(ChainProfile.NONE), 21_000);
+    assertEquals(List.of(fees(700, 1500), fees(700, 1500)), offered);
+  }
+
+  /** Besu reports the median price of recent legacy transactions, even if there was only one. */
+  @Test
+  void aHighGasPriceIsNotPaidWhileTheSuggestedTipSuffices() throws IOException {
+    report(GWEI, 1000, 500 * GWEI);
+    dropBelow(0, 0);
+    assertTrue(pay(() -> {}).success());
+    Submission.Sent _ = send(queue(ChainProfile.NONE), 21_000);
+    Fees expected = fees(1000, 2 * GWEI + 1000);
+    assertEquals(List.of(expected, expected), offered);
+  }
+
+  @Test
+  void commandsAndNodesPayAHighMinimumAtTheFirstStall() throws IOException {
     report(4 * GWEI, 0, 10 * GWEI);
     dropBelow(10 * GWEI, 3_500_000_000L);
     assertTrue(pay(() -> {}).success());
-    Submission.Sent _ = send(queue(ChainProfile.NONE), 21_000);
-    Fees expected = new Fees(BigInteger.valueOf(7 * GWEI), BigInteger.valueOf(15 * GWEI));
-    assertEquals(List.of(expected, expected), offered);
+    NonceQueue queue = queue(ChainProfile.NONE);
+    SubmissionStatus _ = stall(queue, send(queue, 21_000));
+    Fees first = fees(0, 8 * GWEI);
+    Fees second = fees(7 * GWEI, 15 * GWEI);
+    assertEquals(List.of(first, second, first, second), offered);
   }
 
   @Test
   void aSilentMinimumIsPaidOnlyWithinTheBound() throws IOException {
     report(GWEI, 0, 10 * GWEI);
     dropBelow(10 * GWEI, GWEI);
+    NonceQueue queue = queue(ChainProfile.NONE.with(ProfileKey.FEE_WEI_MAX, 5 * GWEI));
+    SubmissionStatus _ = stall(queue, send(queue, 21_000));
+    assertEquals(BigInteger.valueOf(5 * GWEI), offered.getLast().feePerGas());
+  }
+
+  @Test
+  void anUnaffordableGasPriceLeavesTheSuggestedTip() throws IOException {
+    useBaseFee(7);
+    setBalance(21_000 * 10_000);
+    report(7, 1000, GWEI);
+    dropBelow(1100, 7);
+    assertTrue(pay(() -> {}).success());
+    NonceQueue queue = queue(ChainProfile.NONE);
+    SubmissionStatus _ = stall(queue, send(queue, 21_000));
+    Fees first = fees(1000, 1014);
+    Fees bumped = fees(1126, 1141);
+    assertEquals(List.of(first, bumped, first, bumped), offered);
+  }
+
+  /** A higher price would raise Besu's next {@code eth_gasPrice}, and so the next offer. */
+  @Test
+  void aLegacyTransactionPaysNoMoreThanTheMinimum() throws IOException {
+    report(400, 0, 1000);
+    List<BigInteger> prices = new CopyOnWriteArrayList<>();
+    proxy.refuse(sent -> prices.add(sent.getGasPrice()), "Known transaction");
     Submission.Sent _ =
-        send(queue(ChainProfile.NONE.with(ProfileKey.FEE_WEI_MAX, 5 * GWEI)), 21_000);
-    assertEquals(BigInteger.valueOf(5 * GWEI), offered.getFirst().feePerGas());
+        send(queue(ChainProfile.NONE.with(ProfileKey.TRANSACTION_TYPE, "legacy")), 21_000);
+    assertEquals(List.of(BigInteger.valueOf(1000)), prices);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aPooledTransactionIsNotGivenUp(boolean isPendingNonceHidden) throws IOException {
+    anvil.stopMining();
+    NonceQueue queue = queue(ChainProfile.NONE);
+    Submission.Sent sent = send(queue, 21_000);
+    proxy.refuse(any -> true, isPendingNonceHidden ? "insufficient funds" : "no gas today");
+    proxy.inject((method, params, response) -> {
+      if (isPendingNonceHidden && method.equals("eth_getTransactionCount")) {
+        response.put("result", "0x0");
+      } else if (!isPendingNonceHidden && method.equals("eth_getTransactionByHash")) {
+        response.putNull("result");
+      }
+    });
+    for (int round = 0; round < 3; round++) {
+      assertInstanceOf(SubmissionStatus.Pending.class, stall(queue, sent));
+    }
+  }
+
+  @Test
+  void anAccountThatCannotOutbidAHiddenPoolIsToldToFundItself() throws IOException {
+    NonceQueue queue = queue(ChainProfile.NONE);
+    report(GWEI, 0, GWEI);
+    setBalance(21_000 * 2 * GWEI);
+    proxy.refuse(any -> true, "replacement transaction underpriced");
+    assertEquals(Optional.empty(), queue.send(call(21_000)).submission());
+    assertInstanceOf(
+        Submission.CannotPay.class, queue.send(call(21_000)).submission().orElse(null));
+  }
+
+  @Test
+  void theDeliveriesBehindOneThatIsGivenUpAreAbandoned() throws IOException {
+    anvil.stopMining();
+    NonceQueue queue = queue(ChainProfile.NONE);
+    StreamId stream = new StreamId(new RsmId(7002), CHAIN);
+    queue.connect(stream);
+    LongFunction<DeliveryCall> delivery =
+        index ->
+            new DeliveryCall(TestBridge.OTHER_ADDRESS, Optional.of(stream), index, "0x", 21_000);
+    Submission.Sent _ = send(queue, delivery.apply(1));
+    Submission.Sent second = send(queue, delivery.apply(2));
+    anvil.rpc("anvil_dropAllTransactions");
+    proxy.refuse(any -> true, "intrinsic gas too low");
+    assertInstanceOf(SubmissionStatus.Pending.class, stall(queue, second));
+    proxy.clearFaults();
+    now = now.plus(NonceQueue.BLOCKS_TIMEOUT);
+    assertInstanceOf(
+        Submission.NotYet.class, queue.send(delivery.apply(3)).submission().orElseThrow());
+    assertInstanceOf(SubmissionStatus.Dropped.class, queue.check(second));
   }
 
   @Test
@@ -165,7 +290,7 @@ final class RisingMinimumsTest {
     proxy.refuse(any -> true, "no gas today");
     assertEquals(Optional.empty(), queue.send(call(21_000)).submission());
     proxy.clearFaults();
-    anvil.rpc("anvil_setBalance", TestBridge.KEY.getAddress(), RpcCall.quantity(210_000 * GWEI));
+    setBalance(210_000 * GWEI);
     assertEquals(0, send(queue, 21_000).nonce());
   }
 
