@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,6 +66,19 @@ final class CampaignTest {
     return new Fault(part, mode, 1, 0, 0, START, START + 1_000L * seconds, percent, amount);
   }
 
+  /**
+   * Returns a seed's schedule with only the parts that it had when it found a bug. Parts that the
+   * generator has gained since then could hide that bug.
+   */
+  private static Schedule pinned(long seed, Part... parts) {
+    Schedule drawn = ScheduleGenerator.draw(seed);
+    Set<Part> kept = Set.of(parts);
+    List<Fault> faults = drawn.faults().stream().filter(it -> kept.contains(it.part())).toList();
+    assertEquals(kept, faults.stream().map(Fault::part).collect(Collectors.toSet()));
+    long end = faults.stream().mapToLong(Fault::untilMillis).max().orElseThrow();
+    return new Schedule(seed, drawn.chains(), drawn.messageMillis(), faults, end);
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {0, 1, 2, 3, 4, 5})
   void generatedSchedulesHoldAllProperties(long seed) {
@@ -72,12 +87,24 @@ final class CampaignTest {
 
   @Test
   void aNodeWithAQuorumCatchesUpBehindEmptiedLogs() {
-    requireClean(ScheduleGenerator.draw(694));
+    requireClean(
+        pinned(
+            694,
+            Part.NOISE,
+            Part.LOGS,
+            Part.RESTART,
+            Part.FINALITY,
+            Part.TRANSPORT,
+            Part.GAS_RULES,
+            Part.STATE,
+            Part.HEAD,
+            Part.CHAIN_ID));
   }
 
   @Test
   void aNodeWithoutATurnBecomesReadyWhenRefusalsEnd() {
-    requireClean(ScheduleGenerator.draw(493));
+    requireClean(
+        pinned(493, Part.HALT, Part.POOL, Part.STATE, Part.RESTART, Part.FINALITY, Part.HEAD));
   }
 
   @Test
