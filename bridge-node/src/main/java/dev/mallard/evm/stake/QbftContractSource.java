@@ -17,7 +17,8 @@ import org.web3j.abi.datatypes.Address;
 public record QbftContractSource(ChainClient chain, BridgeAddress contract) implements Source {
   /**
    * Returns the contract that the chain node's configuration names. Besu names the one of its
-   * genesis block even after a transition, so its consensus must confirm that contract.
+   * genesis block even after a transition, so the result is empty if its consensus lists other
+   * validators. If the consensus cannot be asked, {@link #caveat} warns.
    */
   static Optional<Source> detect(ChainClient chain) throws IOException {
     Optional<BridgeAddress> configured = chain.node().qbftValidatorContract();
@@ -25,10 +26,9 @@ public record QbftContractSource(ChainClient chain, BridgeAddress contract) impl
       return Optional.empty();
     }
     QbftContractSource source = new QbftContractSource(chain, configured.get());
-    Comparison comparison = source.compareWithConsensus();
-    return comparison == Comparison.NOT_BESU || comparison == Comparison.EQUAL
-        ? Optional.of(source)
-        : Optional.empty();
+    return source.compareWithConsensus() == Comparison.DIFFERENT
+        ? Optional.empty()
+        : Optional.of(source);
   }
 
   /** The result of comparing the contract's list with that of Besu's consensus. */
@@ -41,10 +41,17 @@ public record QbftContractSource(ChainClient chain, BridgeAddress contract) impl
 
   private Comparison compareWithConsensus() throws IOException {
     Set<BridgeAddress> before = Set.copyOf(validators());
-    Optional<BesuConsensus> besu = BesuConsensus.read(chain);
-    Optional<Set<BridgeAddress>> listed = besu.flatMap(BesuConsensus::validators);
+    Optional<Set<BridgeAddress>> listed;
+    try {
+      listed = chain.node().qbftValidators();
+    } catch (IOException failed) {
+      if (chain.node().isBesu()) {
+        throw failed;
+      }
+      return Comparison.NOT_BESU; // Other clients lack the method, however a gateway reports that.
+    }
     if (listed.isEmpty()) {
-      return besu.isEmpty() ? Comparison.NOT_BESU : Comparison.UNAVAILABLE;
+      return chain.node().isBesu() ? Comparison.UNAVAILABLE : Comparison.NOT_BESU;
     }
     // A new block may have changed the list between the requests.
     return listed.get().equals(before) || listed.get().equals(Set.copyOf(validators()))
@@ -103,11 +110,7 @@ public record QbftContractSource(ChainClient chain, BridgeAddress contract) impl
     }
     Comparison comparison = compareWithConsensus();
     if (comparison == Comparison.DIFFERENT) {
-      return Optional.of(
-          "contract "
-              + contract.toHex()
-              + " lists other validators than the chain's consensus, which may have moved to"
-              + " another contract: see `transitions` in the genesis file");
+      return Optional.of(difference());
     }
     Optional<BridgeAddress> configured =
         comparison == Comparison.NOT_BESU ? otherConfigured() : Optional.empty();
@@ -128,14 +131,26 @@ public record QbftContractSource(ChainClient chain, BridgeAddress contract) impl
                 + ", the proposer of the newest block");
   }
 
+  private String difference() {
+    return "contract "
+        + contract.toHex()
+        + " lists other validators than the chain's consensus, which may have moved to another"
+        + " contract: see `transitions` in the genesis file";
+  }
+
   @Override
   public Optional<String> caveat() throws IOException {
     Comparison comparison = compareWithConsensus();
+    if (comparison == Comparison.DIFFERENT) {
+      return Optional.of(difference());
+    }
     if (comparison == Comparison.UNAVAILABLE) {
       return Optional.of(
           "could not compare contract "
               + contract.toHex()
-              + " with the consensus's validators, because the RPC does not serve Besu's QBFT API");
+              + " with the consensus's validators, because the RPC does not serve Besu's QBFT API."
+              + " If `transitions` in the genesis file names another contract, the chain no longer"
+              + " uses this one");
     }
     Optional<BridgeAddress> other =
         comparison == Comparison.EQUAL ? otherConfigured() : Optional.empty();

@@ -1,6 +1,7 @@
 package dev.mallard.chain.evm;
 
 import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.evm.internal.probe.Besu;
 import dev.mallard.chain.evm.internal.probe.ChainProbe;
 import dev.mallard.chain.evm.internal.read.ContractsVersionQuery;
 import dev.mallard.chain.evm.internal.registry.QbftReader;
@@ -24,6 +25,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.web3j.protocol.Web3j;
 
 /**
@@ -165,6 +167,19 @@ public final class EvmNode {
    */
   public Optional<BridgeAddress> qbftValidatorContract() throws IOException {
     return qbft().validatorContract();
+  }
+
+  /**
+   * Returns the newest block's validators according to Besu's QBFT consensus. It is empty if the
+   * node or its proxy refuses the method; any other failure throws.
+   */
+  public Optional<Set<BridgeAddress>> qbftValidators() throws IOException {
+    return Besu.qbftValidators(endpoint);
+  }
+
+  /** Returns whether the node names itself Besu, or has no name and responds as Besu does. */
+  public boolean isBesu() throws IOException {
+    return Besu.isAt(endpoint);
   }
 
   private QbftReader qbft() {

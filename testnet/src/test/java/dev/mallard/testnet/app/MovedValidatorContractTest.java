@@ -2,6 +2,7 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.DialectRules.result;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.evm.client.ChainClient;
@@ -99,9 +100,28 @@ final class MovedValidatorContractTest {
   }
 
   @Test
-  void withoutTheConsensusListTheUserNamesBesusContract() throws IOException {
+  void aFailedRequestIsNotTakenForAMissingApi() {
+    serve(BESU, DialectRules.http(call -> call.is(CONSENSUS), 502, "Bad Gateway"));
+    assertThrows(IOException.class, () -> source(ABANDONED).discrepancy(BridgeAddress.ZERO));
+  }
+
+  @Test
+  void aGatewayMayForbidTheConsensusList() throws IOException {
+    serve(BESU, DialectRules.http(call -> call.is(CONSENSUS), 403, "Forbidden"));
+    assertTrue(source(PRESENT).caveat().orElseThrow().contains("QBFT API"));
+  }
+
+  @Test
+  void aDifferentListIsAlsoACaveat() throws IOException {
+    serve(BESU, result(CONSENSUS, List.of(proposer)));
+    assertTrue(source(ABANDONED).caveat().orElseThrow().contains("other validators"));
+  }
+
+  @Test
+  void withoutTheConsensusListBesusContractIsDetectedWithAWarning() throws IOException {
     serve(BESU, DialectRules.lacks(CONSENSUS));
-    assertEquals(Optional.empty(), Sources.detect(client).source());
+    assertEquals(Optional.of(source(ABANDONED)), Sources.detect(client).source());
+    assertTrue(source(ABANDONED).caveat().orElseThrow().contains("QBFT API"));
     assertEquals(Optional.empty(), source(PRESENT).discrepancy(BridgeAddress.ZERO));
     assertTrue(source(PRESENT).caveat().orElseThrow().contains("QBFT API"));
   }

@@ -28,7 +28,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -40,13 +39,8 @@ public final class ChainProbe {
   private static final Hash32 BFT_DIGEST =
       Hash32.of("ctical byzantine fault tolerance".getBytes(StandardCharsets.US_ASCII));
 
-  private static final List<String> BESU_BFT_METHODS =
-      List.of("qbft_getValidatorsByBlockNumber", "ibft_getValidatorsByBlockNumber");
-
   private static final List<String> BFT_METHODS =
-      Stream.concat(BESU_BFT_METHODS.stream(), Stream.of("istanbul_getValidators")).toList();
-
-  private static final RpcCall CLIENT_VERSION = new RpcCall("web3_clientVersion", List.of());
+      List.of(Besu.QBFT_VALIDATORS, Besu.IBFT_VALIDATORS, "istanbul_getValidators");
 
   /**
    * If the chain has reached this height and the {@code finalized} tag still names the genesis
@@ -109,7 +103,9 @@ public final class ChainProbe {
     detectFinality(header, head.ref().number());
     detectFees(price, header);
     String client =
-        trySend(CLIENT_VERSION).map(name -> JsonRpcWire.sanitize(name.asString(""))).orElse("");
+        trySend(Besu.CLIENT_VERSION)
+            .map(name -> JsonRpcWire.sanitize(name.asString("")))
+            .orElse("");
     detectGasLimit(price, detectEvmVersion(), client);
     detectEmptyBlocks(header, head, now);
     checkRequirements(head);
@@ -293,16 +289,11 @@ public final class ChainProbe {
     }
   }
 
-  /** Recognizes Besu by its consensus methods, or by its error code for a disabled API. */
   private boolean respondsAsBesu() {
-    if (BESU_BFT_METHODS.stream().anyMatch(this::listsValidators)) {
-      return true;
-    }
     try {
-      return endpoint.send(CLIENT_VERSION) instanceof RpcResponse.Failure failure
-          && failure.code() == RpcResponse.METHOD_NOT_ENABLED;
-    } catch (EndpointFaultException forbidden) {
-      return false;
+      return Besu.isAt(endpoint);
+    } catch (EndpointFaultException unknown) {
+      return false; // The caller assumes the lower limit, and warns.
     }
   }
 

@@ -84,7 +84,7 @@ public final class EvmTrial {
         Map.of("data", "0x" + opcodes + RETURN_TOP, "gas", RpcCall.quantity(gas));
     RpcResponse response =
         RpcRetry.run(() -> endpoint.send(new RpcCall("eth_call", List.of(creation, "latest"))));
-    if (response instanceof RpcResponse.Failure || response.value().isNull()) {
+    if (response instanceof RpcResponse.Failure) {
       return Optional.empty();
     }
     byte[] word = response.object("the result of a call").asData();

@@ -1,6 +1,7 @@
 package dev.mallard.chain.evm.internal.registry;
 
 import dev.mallard.chain.evm.QbftHeader;
+import dev.mallard.chain.evm.internal.probe.OptionalMethod;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcObject;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /** Reads from one RPC endpoint where a QBFT chain keeps its validators, and who they are. */
@@ -20,15 +20,6 @@ public final class QbftReader {
 
   /** The number of recent blocks whose hashes a contract can read. */
   private static final int BLOCKHASH_WINDOW = 256;
-
-  /** Matches the fault for an HTTP client error, except a timeout or a rate limit. */
-  private static final Pattern REFUSING_STATUS = Pattern.compile("^HTTP status (?!408|429)4\\d\\d");
-
-  /** Matches the error messages with which chain nodes and their proxies refuse a method. */
-  private static final Pattern REFUSING_MESSAGE =
-      Pattern.compile(
-          "(?i)not (allowed|available|supported|enabled|whitelisted)"
-              + "|unsupported|unauthorized|forbidden");
 
   private final Requests requests;
 
@@ -125,16 +116,11 @@ public final class QbftReader {
   /** Calls {@code admin_nodeInfo}, and returns empty if the endpoint or its proxy refuses it. */
   private Optional<JsonNode> nodeInfo() throws EndpointFaultException {
     try {
-      RpcResponse response = requests.send(new RpcCall("admin_nodeInfo", List.of()));
-      return response instanceof RpcResponse.Failure failure
-              && (failure.code() == RpcResponse.NO_SUCH_METHOD
-                  || REFUSING_MESSAGE.matcher(failure.message()).find())
-          ? Optional.empty()
-          : Optional.of(response.value());
+      RpcCall call = new RpcCall("admin_nodeInfo", List.of());
+      return OptionalMethod.send(() -> requests.send(call)) instanceof RpcResponse.Result info
+          ? Optional.of(info.value())
+          : Optional.empty();
     } catch (EndpointFaultException failed) {
-      if (REFUSING_STATUS.matcher(String.valueOf(failed.getMessage())).find()) {
-        return Optional.empty();
-      }
       throw new EndpointFaultException(
           "admin_nodeInfo failed ("
               + failed.getMessage()

@@ -131,7 +131,7 @@ public final class RpcExchange {
             text.contains("gas") || SendVerdict.of(failure) != SendVerdict.UNKNOWN;
         yield failure.isUnexplained()
             ? !isAboutTheCall
-            : isEarly && isBlockUnknown && failure.code() != RpcResponse.NO_SUCH_METHOD;
+            : isEarly && isBlockUnknown && !failure.isMethodMissing();
       }
     };
   }

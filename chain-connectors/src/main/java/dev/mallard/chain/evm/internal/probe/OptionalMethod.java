@@ -1,0 +1,45 @@
+package dev.mallard.chain.evm.internal.probe;
+
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.chain.evm.internal.rpc.RpcRetry;
+import java.util.regex.Pattern;
+
+/** Calls a method that an endpoint need not serve, and tells its refusal from a failure. */
+public final class OptionalMethod {
+  /** Matches the fault for an HTTP client error, except a timeout or a rate limit. */
+  private static final Pattern REFUSING_STATUS = Pattern.compile("^HTTP status (?!408|429)4\\d\\d");
+
+  /** Matches the error messages with which chain nodes and their proxies refuse a method. */
+  private static final Pattern REFUSING_MESSAGE =
+      Pattern.compile(
+          "(?i)not (allowed|available|supported|enabled|whitelisted)"
+              + "|unsupported|unauthorized|forbidden");
+
+  private OptionalMethod() {}
+
+  /**
+   * Returns the result, or an error response if the endpoint or its proxy refuses the method.
+   *
+   * @throws EndpointFaultException if the request fails for any other reason
+   */
+  public static RpcResponse send(RpcRetry.Requests<RpcResponse> request)
+      throws EndpointFaultException {
+    RpcResponse response;
+    try {
+      response = request.run();
+    } catch (EndpointFaultException failed) {
+      String message = String.valueOf(failed.getMessage());
+      if (REFUSING_STATUS.matcher(message).find()) {
+        return new RpcResponse.Failure(RpcResponse.NO_SUCH_METHOD, message, "");
+      }
+      throw failed;
+    }
+    if (response instanceof RpcResponse.Failure failure
+        && !failure.isMethodMissing()
+        && !REFUSING_MESSAGE.matcher(failure.message()).find()) {
+      throw failure.fault();
+    }
+    return response;
+  }
+}
