@@ -13,6 +13,7 @@ import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.FinalityProof;
+import dev.mallard.chain.InboxState;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
@@ -219,6 +220,50 @@ final class EndpointFaultsTest {
           chain.heads().latest().ref().number(),
           "a chain that halted is still shown");
     }
+  }
+
+  @Test
+  void anIdleNodeLeavesAStalledEndpointOnceItsHeadIsOld() throws Exception {
+    AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
+    EvmOptions both = bridge.options(List.of(proxy.url(), anvil.url()));
+    JsonNode old = anvil.rpc("eth_getBlockByNumber", "latest", false);
+    try (ChainConnector chain = connectorWithClock(both, now::get)) {
+      ChainHeads stalled = chain.heads();
+      proxy.inject((method, params, response) -> {
+        if (params.toString().contains("latest")) {
+          response.set("result", old);
+        }
+      });
+      anvil.mine(1);
+      assertEquals(stalled, chain.headsWhileIdle(stalled));
+      now.set(now.get().plusSeconds(7200));
+      assertEquals(anvil.blockNumber(), chain.headsWhileIdle(stalled).latest().ref().number());
+    }
+  }
+
+  @Test
+  void missingEventsAreNoticedAfterANewerDeliveryIsConfirmed() throws Exception {
+    try (ChainConnector chain = bridge.connector(proxy.url())) {
+      Submissions submissions = new Submissions(chain.submitter(bridge.incoming()));
+      submissions.mined(bridge.delivery(1, 1));
+      long older = confirmInbox(chain);
+      submissions.mined(bridge.delivery(2, 2));
+      assertTrue(confirmInbox(chain) > older);
+      proxy.inject((method, params, response) -> {
+        if (method.equals("eth_getLogs")) {
+          response.putArray("result");
+        }
+      });
+      assertThrows(
+          ChainUnavailableException.class, () -> chain.inboxEvents(bridge.incoming(), 1, older));
+    }
+  }
+
+  /** Finalizes the newest delivery, confirms the Inbox's state, and returns that state's block. */
+  private long confirmInbox(ChainConnector chain) throws Exception {
+    anvil.mine(4);
+    InboxState state = chain.inbox(bridge.incoming(), chain.heads().finalized().ref());
+    return chain.confirmInbox(bridge.incoming(), state).at().number();
   }
 
   private static ChainConnector connectorWithClock(EvmOptions options, InstantSource clock) {

@@ -90,6 +90,18 @@ public final class HeadFailover {
     return isComparing;
   }
 
+  /** Returns whether a newest block is so old that the other endpoints must be consulted. */
+  synchronized boolean isOld(BlockHead latest) {
+    Instant now = steadyClock.instant();
+    return progressByEndpoint.values().stream()
+        .anyMatch(seen -> seen.latest().equals(latest.ref()) && isOld(latest, seen.movedAt(), now));
+  }
+
+  private boolean isOld(BlockHead latest, Instant movedAt, Instant now) {
+    long age = wallClock.instant().getEpochSecond() - latest.timestampSeconds();
+    return age > ageMax.toSeconds() || movedAt.plus(ageMax).isBefore(now);
+  }
+
   private synchronized Candidate assess(EndpointState endpoint, HeadView view) {
     BlockHead latest = view.heads().latest();
     long lag = lagSeconds(view);
@@ -99,8 +111,7 @@ public final class HeadFailover {
     Instant movedAt = before.latest().equals(latest.ref()) ? before.movedAt() : now;
     progressByEndpoint.put(
         endpoint, new HeadProgress(latest.ref(), movedAt, Math.min(lag, before.usualLagSeconds())));
-    long age = wallClock.instant().getEpochSecond() - latest.timestampSeconds();
-    boolean isHeadOld = age > ageMax.toSeconds() || movedAt.plus(ageMax).isBefore(now);
+    boolean isHeadOld = isOld(latest, movedAt, now);
     // The lag is the time from the finalized block to the newest. Allow twice the smallest lag
     // seen, plus ageMax: on chains that finalize a whole consensus epoch at once, the lag normally
     // varies by up to a factor of two.

@@ -75,7 +75,8 @@ public final class HeadReader {
    * must be compared, or a new block has been announced.
    */
   public ChainHeads readWhileIdle(ChainHeads before) throws ChainUnavailableException {
-    if (pool.quorum() > 1 || failover.isComparing() || !anchor.isAttached()) {
+    boolean isBackupDue = pool.endpoints().size() > 1 && failover.isOld(before.latest());
+    if (pool.quorum() > 1 || failover.isComparing() || isBackupDue || !anchor.isAttached()) {
       return read();
     }
     isIdle = true;

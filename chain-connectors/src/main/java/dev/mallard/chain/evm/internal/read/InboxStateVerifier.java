@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,9 +40,15 @@ public final class InboxStateVerifier {
 
   private static final int PAGES_MAX = 16;
 
+  /** The number of verified deliveries that are kept, because events are read later. */
+  private static final int DELIVERIES_MAX = 64;
+
   private final BridgeAddress inbox;
   private final long deploymentBlock;
   private final Map<RsmId, Verified> verified = new ConcurrentHashMap<>();
+
+  /** The newest verified deliveries of each source, oldest first. */
+  private final Map<RsmId, List<Delivered>> recent = new ConcurrentHashMap<>();
 
   /** A stream's position in the Inbox. Each {@code Delivered} event carries the same fields. */
   private record Position(long count, long sequence, Hash32 acc) {
@@ -100,7 +107,21 @@ public final class InboxStateVerifier {
             ? new Verified(claimed, before.delivery())
             : pool.read("the Inbox's last delivery at block " + claimed.at(), reading);
     verified.put(source, now);
+    now.delivery()
+        .ifPresent(delivery ->
+            recent.merge(source, List.of(delivery), (older, _) -> with(older, delivery)));
     return now.state();
+  }
+
+  /** Appends a delivery, and drops those that contradict it: they came from a wrong response. */
+  private static List<Delivered> with(List<Delivered> older, Delivered next) {
+    return Stream.concat(
+            older.stream()
+                .skip(Math.max(0, older.size() - DELIVERIES_MAX))
+                .filter(it ->
+                    it.block() < next.block() && it.position().count() <= next.position().count()),
+            Stream.of(next))
+        .toList();
   }
 
   /**
@@ -138,20 +159,19 @@ public final class InboxStateVerifier {
   }
 
   /**
-   * Detects missing logs: fails if the last verified delivery is in blocks {@code from..to}, but
+   * Detects missing logs: fails if a recently verified delivery is in blocks {@code from..to}, but
    * none of the given events is from that delivery's block.
    */
-  void requireLastDelivery(RsmId source, List<InboxEvent> events, long from, long to)
+  void requireDeliveries(RsmId source, List<InboxEvent> events, long from, long to)
       throws EndpointFaultException {
-    Optional<Long> block =
-        Optional.ofNullable(verified.get(source))
-            .flatMap(Verified::delivery)
-            .map(Delivered::block)
-            .filter(number -> from <= number && number <= to);
-    if (block.isPresent()
-        && events.stream().noneMatch(event -> event.block().ref().number() == block.get())) {
-      throw new EndpointFaultException.Suspect(
-          "logs are missing: block " + block.get() + " has a delivery");
+    for (Delivered delivery : recent.getOrDefault(source, List.of())) {
+      long block = delivery.block();
+      if (from <= block
+          && block <= to
+          && events.stream().noneMatch(event -> event.block().ref().number() == block)) {
+        throw new EndpointFaultException.Suspect(
+            "logs are missing: block " + block + " has a delivery");
+      }
     }
   }
 

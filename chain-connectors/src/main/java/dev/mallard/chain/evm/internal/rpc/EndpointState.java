@@ -29,7 +29,7 @@ public final class EndpointState {
   /** The time between two health checks of an endpoint that has no fault. */
   static final Duration CHECK_INTERVAL = Duration.ofSeconds(20);
 
-  /** The longest time from the start of one routine check to the next, if that may wait. */
+  /** The longest time between two checks of a healthy endpoint while the node is idle. */
   private static final Duration IDLE_CHECK_INTERVAL = Duration.ofSeconds(60);
 
   private static final Duration FIRST_CHECK_DELAY = Duration.ofSeconds(5);
