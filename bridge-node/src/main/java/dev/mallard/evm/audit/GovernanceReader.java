@@ -47,9 +47,13 @@ final class GovernanceReader {
 
   private GovernanceReader(PinnedChain pinned) {
     this.pinned = pinned;
+    this.now = now(pinned);
+  }
+
+  /** Uses the wall clock if it is later, because an idle chain's newest block may be old. */
+  static Instant now(PinnedChain pinned) {
     Instant wall = Instant.now();
-    // Use the wall clock if it is later, because an idle chain's newest block may be old.
-    this.now = wall.isAfter(pinned.time()) ? wall : pinned.time();
+    return wall.isAfter(pinned.time()) ? wall : pinned.time();
   }
 
   /**

@@ -127,7 +127,17 @@ public final class GovernanceSource implements AutoCloseable {
    * @throws IOException if the read fails on every RPC
    */
   public Governance read() throws IOException {
-    return read(pinned -> GovernanceReader.read(pinned, remotes, PROPOSALS_MAX, prices, tokens));
+    return read(this::governanceAt);
+  }
+
+  /** Reads the pending governance actions at one block. This call blocks. */
+  public Governance governanceAt(PinnedChain pinned) throws IOException {
+    return GovernanceReader.read(pinned, remotes, PROPOSALS_MAX, prices, tokens);
+  }
+
+  /** Returns whether the price warnings are out of date, or were uncertain and need a retry. */
+  public boolean isPriceSearchDue(PinnedChain pinned) {
+    return prices.isSearchDue(GovernanceReader.now(pinned));
   }
 
   /** Applies a reader to the newest block, trying each RPC until one succeeds. This call blocks. */

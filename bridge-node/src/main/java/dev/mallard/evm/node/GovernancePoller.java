@@ -11,8 +11,10 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,19 +22,24 @@ import org.web3j.abi.EventEncoder;
 import org.web3j.protocol.core.DefaultBlockParameter;
 import org.web3j.protocol.core.methods.request.EthFilter;
 import org.web3j.protocol.core.methods.response.EthLog;
+import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * Polls one chain's governance with few requests. While nothing is pending, a poll only searches
- * for the events with which a warning begins, and reads the state if it finds one. Not thread-safe.
+ * Polls one chain's governance with few requests. While no action is pending, a poll only searches
+ * for events that can cause a warning, and reads the contracts' state again if they have changed.
+ * Not thread-safe.
  */
 public final class GovernancePoller {
   /**
-   * The age at which the state is read in any case: a validator set expires without an event, and
-   * an RPC may omit logs.
+   * The longest time between two reads of the state. Events alone are not enough: a validator set
+   * expires without one, and an RPC may omit logs.
    */
   private static final Duration AGE_MAX = Duration.ofMinutes(10);
 
-  /** The contracts share the signatures of their common events, such as {@code Paused}. */
+  /** The depth of a reorg that a poll notices. A deeper one shows after {@link #AGE_MAX}. */
+  private static final int REORG_BLOCKS = 32;
+
+  /** Events such as {@code Paused} are listed once, because all contracts use the same topic. */
   private static final List<String> EVENTS =
       Stream.of(
               Outbox.ADMINCHANGED_EVENT,
@@ -52,10 +59,19 @@ public final class GovernancePoller {
   private final InstantSource clock;
   private @Nullable Snapshot last;
 
-  /** The block from which a read's result holds, and the contracts that can change it. */
-  private record Start(long block, Instant blockTime, Instant wallTime, List<String> contracts) {}
-
-  private record Snapshot(Start start, Governance governance) {}
+  /**
+   * The result of a full read, and what later polls compare to decide whether it still holds.
+   *
+   * @param contracts the addresses whose events can change the result
+   * @param events the events in the blocks just before the read; empty if the RPC refused the query
+   */
+  private record Snapshot(
+      Governance governance,
+      long block,
+      Instant blockTime,
+      Instant wallTime,
+      List<String> contracts,
+      Optional<Set<String>> events) {}
 
   public GovernancePoller(GovernanceSource source, InstantSource clock) {
     this.source = source;
@@ -66,49 +82,71 @@ public final class GovernancePoller {
   public Governance read() throws IOException {
     Snapshot known = last;
     last = null;
-    if (known != null
-        && isRecent(known.start().wallTime(), clock.instant())
-        && source.read(chain -> isUnchanged(chain, known.start()))) {
-      last = known;
-      return known.governance();
-    }
-    Start start = source.read(this::start);
-    Governance governance = source.read();
-    // Other warnings change with time, or end with events that are not searched for.
-    if (governance.notices().stream()
+    Snapshot current =
+        source.read(chain -> known != null && isValid(known, chain) ? known : snapshot(chain));
+    // Warnings of other kinds change with time, or end with events that are not in EVENTS.
+    if (current.governance().notices().stream()
         .allMatch(
             notice -> notice.kind() == Governance.Kind.WEAKNESS || notice.kind().isAboutPrice())) {
-      last = new Snapshot(start, governance);
+      last = current;
     }
-    return governance;
+    return current.governance();
   }
 
-  private Start start(PinnedChain chain) throws IOException {
-    Set<String> contracts = new LinkedHashSet<>(chain.admins());
-    chain.guarded().values().forEach(contract -> contracts.add(contract.getContractAddress()));
-    return new Start(chain.block(), chain.time(), clock.instant(), List.copyOf(contracts));
+  private Snapshot snapshot(PinnedChain chain) throws IOException {
+    Set<String> unique = new LinkedHashSet<>(chain.admins());
+    chain.guarded().values().forEach(contract -> unique.add(contract.getContractAddress()));
+    List<String> contracts = List.copyOf(unique);
+    // Read the events before the state, so that the next poll notices a reorg between the two.
+    Optional<Set<String>> events = events(chain, chain.block(), contracts);
+    return new Snapshot(
+        source.governanceAt(chain),
+        chain.block(),
+        chain.time(),
+        clock.instant(),
+        contracts,
+        events);
+  }
+
+  private boolean isValid(Snapshot known, PinnedChain chain) {
+    return known.events().isPresent()
+        && chain.block() >= known.block()
+        && isRecent(known.wallTime(), clock.instant())
+        && isRecent(known.blockTime(), chain.time())
+        && !source.isPriceSearchDue(chain)
+        && events(chain, known.block(), known.contracts()).equals(known.events());
   }
 
   private static boolean isRecent(Instant then, Instant now) {
     return Duration.between(then, now).abs().compareTo(AGE_MAX) < 0;
   }
 
-  /** Each search covers all blocks since the read, in case the last one missed a log. */
-  private static boolean isUnchanged(PinnedChain chain, Start start) {
-    if (chain.block() < start.block() || !isRecent(start.blockTime(), chain.time())) {
-      return false;
-    }
-    if (chain.block() == start.block()) {
-      return true;
-    }
+  /**
+   * Identifies the events from {@link #REORG_BLOCKS} before {@code readBlock} to the newest block.
+   * Every poll searches that whole range, in case the RPC omitted a log earlier. Returns empty if
+   * the RPC refuses the query.
+   */
+  private static Optional<Set<String>> events(
+      PinnedChain chain, long readBlock, List<String> contracts) {
     EthFilter filter =
-        new EthFilter(number(start.block() + 1), number(chain.block()), start.contracts());
+        new EthFilter(
+            number(Math.max(0, readBlock - REORG_BLOCKS)), number(chain.block()), contracts);
     filter.addOptionalTopics(EVENTS.toArray(String[]::new));
     try {
       EthLog logs = chain.chain().web3j().ethGetLogs(filter).send();
-      return !logs.hasError() && logs.getLogs() != null && logs.getLogs().isEmpty();
+      if (logs.hasError() || logs.getLogs() == null) {
+        return Optional.empty();
+      }
+      Set<String> ids = new HashSet<>();
+      for (EthLog.LogResult<?> result : logs.getLogs()) {
+        if (!(result.get() instanceof Log log)) {
+          return Optional.empty();
+        }
+        ids.add(log.getBlockHash() + "/" + log.getLogIndexRaw());
+      }
+      return Optional.of(ids);
     } catch (IOException refused) {
-      return false; // The RPC may limit log queries; the state shows the same.
+      return Optional.empty(); // The caller then reads the state, which needs no logs.
     }
   }
 

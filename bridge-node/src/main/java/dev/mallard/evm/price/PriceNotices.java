@@ -68,6 +68,11 @@ public final class PriceNotices {
     return next.notices();
   }
 
+  /** Returns whether a cached result has expired, so that {@link #read} would search again. */
+  public boolean isSearchDue(Instant now) {
+    return results.values().stream().anyMatch(result -> now.isAfter(result.expiresAt()));
+  }
+
   /**
    * Returns the result to cache after a failed log search. The previous result is kept if its
    * search succeeded, the price bounds are unchanged, and the price range was set or moved in the

@@ -333,8 +333,37 @@ final class AuditCommandTest {
       assertEquals(List.of(), poller.read().notices());
       assertTrue(calls.get() > 10, calls::toString);
 
+      // A reorg replaces empty blocks, which the poller has read, with a proposal.
+      String fork = a.rpc.ask("evm_snapshot");
+      a.rpc.order("evm_increaseTime", 600);
+      a.rpc.order("anvil_mine", 8);
+      assertEquals(List.of(), poller.read().notices());
+      a.rpc.order("evm_revert", fork);
+      a.rpc.order("evm_increaseTime", 600);
       propose(1);
+      a.rpc.order("anvil_mine", 8);
       assertEquals(1, poller.read().of(Kind.PROPOSAL).size());
+    }
+  }
+
+  @Test
+  void aPollerRepeatsAPriceSearchThatFoundNoLog() throws Exception {
+    CouncilClient.handOver(a.chainEnd()).remaining().execute(step -> {});
+    a.rpc.order("anvil_mine", 40);
+    try (DialectProxy proxy = new DialectProxy(a.file().rpc());
+        GovernanceSource source =
+            new GovernanceSource(
+                a.file().id(),
+                List.of(URI.create(proxy.url())),
+                a.file().inbox(),
+                Optional.empty(),
+                List.of(b.file().id()))) {
+      GovernancePoller poller = new GovernancePoller(source, InstantSource.fixed(Instant.EPOCH));
+      proxy.setRules(List.of(DialectRules.result("eth_getLogs", List.of())));
+      assertEquals(1, poller.read().of(Kind.PRICE_RANGE).size());
+      proxy.setRules(List.of());
+      a.advanceTime(Duration.ofMinutes(1));
+      assertEquals(List.of(), poller.read().notices());
     }
   }
 
