@@ -3,9 +3,11 @@ package dev.mallard.deliver;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.internal.Backoff;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Decides when this replica submits bundles to the Inbox, and which ([DLV-2]). It is a pure state
@@ -114,6 +116,12 @@ public final class DeliveryPlan {
    */
   private long deliveredTo;
 
+  /**
+   * The values that {@link #accepted} has had in the current turn, since the last reorg or change
+   * of the local validators.
+   */
+  private final NavigableSet<Long> seenInTurn = new TreeSet<>();
+
   // The following fields track this replica's own transactions.
   private long sent;
   private long highestSent;
@@ -172,6 +180,7 @@ public final class DeliveryPlan {
   public void onTablesChanged() {
     if (turns.refresh() && isInboxSeen()) {
       boolean isBusy = pending > 0;
+      seenInTurn.retainAll(Set.of(accepted));
       takeovers = isBusy ? (int) turns.takeovers(accepted + 1, self.key()).orElse(0) : 0;
       turnSinceBlock = block;
       state = state.inNewTurn(!isBusy);
@@ -275,6 +284,7 @@ public final class DeliveryPlan {
     if (sequence != accepted) {
       onInboxMoved(sequence);
     }
+    seenInTurn.add(accepted);
     pace.onBlock(block, held, accepted);
     checkTimeouts();
     if (pending == 0 && !isPreparing && block > endedAtBlock) {
@@ -286,19 +296,25 @@ public final class DeliveryPlan {
    * Records which account delivered the bundles up to {@code sequence}.
    *
    * <p>If this replica did not observe the start of the current turn, it cannot know which replica
-   * has taken over, so it treats that account as the current submitter. The delivery must be the
-   * Inbox's latest, and lie within the current turn. This replica adopts a submitter only once per
-   * turn, so that a Byzantine replica cannot keep restarting the timeout. It ignores its own
-   * delivery if it may have sent later ones that are still pending, as after a restart. It ignores
-   * another replica's delivery while its own later one is pending: if that were mined next, each
-   * replica would leave the turn to the other.
+   * has taken over, so it treats that account as the current submitter. The delivery must lie
+   * within the current turn, and this replica must have seen it as the Inbox's latest; it need not
+   * be the latest any longer, because events can arrive late. This replica adopts a submitter only
+   * once per turn, so that a Byzantine replica cannot keep restarting the timeout. It ignores its
+   * own delivery if it may have sent later ones that are still pending, as after a restart. It
+   * ignores another replica's delivery while its own later one is pending: if that were mined next,
+   * each replica would leave the turn to the other.
    */
   public void onDelivered(long sequence, BridgeAddress submitter) {
+    if (sequence < deliveredTo && sequence != accepted) {
+      return; // A backlog of events is read after the newest ones.
+    }
     long from = deliveredTo == 0 ? sequence : deliveredTo + 1;
     deliveredTo = sequence;
-    boolean isOwnEarlierDelivery = submitter.equals(self.key()) && sequence < highestSent;
-    boolean isInTurn = turns.turnOf(from) == turns.turnOf(sequence + 1);
-    if (sequence != accepted || !isInTurn) {
+    boolean isOwnEarlierDelivery =
+        submitter.equals(self.key()) && sequence < Math.max(highestSent, accepted);
+    boolean isInTurn =
+        seenInTurn.lower(sequence) != null || turns.turnOf(from) == turns.turnOf(sequence + 1);
+    if (!seenInTurn.contains(sequence) || !isInTurn) {
       return;
     }
     OptionalLong count = turns.takeovers(sequence, submitter);
@@ -350,6 +366,9 @@ public final class DeliveryPlan {
       }
     } else if (sequence > Math.max(accepted, highestSent) && isSubmitter(accepted + 1)) {
       state = state.preempted();
+    }
+    if (!isSameTurn || sequence < accepted) {
+      seenInTurn.clear();
     }
     accepted = sequence;
     if (isSameTurn) {

@@ -63,7 +63,7 @@ public final class ChainFollower {
     links.forEach(LinkFollower::refresh);
   }
 
-  /** Ends the calls of the listeners from the event worker. May be called from any thread. */
+  /** Stops the event worker from calling the listeners. May be called from any thread. */
   public void close() {
     links.forEach(LinkFollower::close);
   }

@@ -61,6 +61,23 @@ final class InboxEventCursor {
     return lastReadBlock + 1;
   }
 
+  /**
+   * Returns the number of blocks that must still be queried to reach an Inbox state, or 0 if one
+   * page covers them.
+   */
+  long backlog(InboxState inbox, boolean isAnyAwaited) {
+    long unread = lastReadBlock < 0 ? 0 : inbox.at().number() - lastReadBlock;
+    boolean mayHaveEvents = isAnyAwaited || count != inbox.count();
+    return mayHaveEvents && unread > PAGE_BLOCKS_MIN
+        ? Math.min(unread, LinkFollower.EVENT_CATCHUP_BLOCKS_MAX)
+        : 0;
+  }
+
+  /** Returns another cursor of the same stream, which starts a few blocks before {@code head}. */
+  InboxEventCursor near(long head) {
+    return new InboxEventCursor(chain, incoming, head - RECENT_BLOCKS, false);
+  }
+
   boolean isAt(InboxEventCursor other) {
     return lastReadBlock == other.lastReadBlock;
   }

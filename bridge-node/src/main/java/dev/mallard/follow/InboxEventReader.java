@@ -12,13 +12,21 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads the Inbox's events of one stream on a worker, so that relaying never waits for them. Each
  * poll of the chain allows one page of finalized and one page of newer events, which bounds their
  * share of the RPC's capacity. At most one task of each reader waits for the worker.
+ *
+ * <p>While there is a backlog, each poll first reads the newest blocks, because they show which
+ * replica is submitting deliveries ([DLV-2]). Their events are reported again when the backlog
+ * reaches them, so the listener still receives all events in order.
  */
 final class InboxEventReader {
+  private static final Logger LOG = LoggerFactory.getLogger(InboxEventReader.class);
+
   /** After repeated failures, the reader leaves out up to this many polls between attempts. */
   private static final int SKIPPED_POLLS_MAX = 4;
 
@@ -34,6 +42,12 @@ final class InboxEventReader {
   private final InboxEventCursor latestEvents;
   private final InboxEventCursor finalizedEvents;
   private int failures;
+
+  /** Reads the newest blocks while {@link #latestEvents} has a backlog. */
+  private @Nullable InboxEventCursor newestEvents;
+
+  /** Whether a stack trace has been logged since the last successful read. */
+  private boolean isTraceLogged;
 
   /** Whether entries were pending at the block up to which events have been read. */
   private boolean werePending;
@@ -99,22 +113,50 @@ final class InboxEventReader {
         reached = wanted;
       }
       failures = 0;
+      isTraceLogged = false;
       report(() -> listener.onEventsRead(finalizedEvents.nextBlock()));
     } catch (ChainUnavailableException e) {
       report(() -> listener.onEventsUnavailable(String.valueOf(e.getMessage())));
+    } catch (RuntimeException e) { // For example, malformed RPC data.
+      if (!isTraceLogged) {
+        LOG.warn("could not process the Inbox's events, will retry", e);
+      }
+      isTraceLogged = true;
+      report(() -> listener.onEventsUnavailable(e.toString()));
     } finally {
       pollsToSkip.set(Math.clamp(failures - InboxEventCursor.FAILURES_MAX, 0, SKIPPED_POLLS_MAX));
     }
   }
 
-  /**
-   * Reads a page towards the finalized and the latest block, and returns whether both are reached.
-   */
+  /** Reads what one poll allows, and returns whether the target is reached. */
   private boolean read(Target to) throws ChainUnavailableException {
     // A pending entry gets its outcome without a change of the Inbox's count.
     boolean isAnyAwaited = listener.isAwaitingEvents() || werePending;
-    long head = to.latest().at().number();
     Consumer<List<InboxEvent>> sink = events -> report(() -> listener.onInboxEvents(events));
+    if (reportBacklog(to, isAnyAwaited) > 0) {
+      long head = to.latest().at().number();
+      if (newestEvents == null || newestEvents.backlog(to.latest(), isAnyAwaited) > 0) {
+        newestEvents = latestEvents.near(head);
+      }
+      newestEvents.read(to.latest(), head, isAnyAwaited, sink);
+    }
+    boolean isReached = readInOrder(to, isAnyAwaited, sink);
+    reportBacklog(to, isAnyAwaited);
+    return isReached;
+  }
+
+  private long reportBacklog(Target to, boolean isAnyAwaited) {
+    long blocks = latestEvents.backlog(to.latest(), isAnyAwaited);
+    report(() -> listener.onEventBacklog(blocks));
+    return blocks;
+  }
+
+  /**
+   * Reads a page towards the finalized and the latest block, and returns whether both are reached.
+   */
+  private boolean readInOrder(Target to, boolean isAnyAwaited, Consumer<List<InboxEvent>> sink)
+      throws ChainUnavailableException {
+    long head = to.latest().at().number();
     if (to.finalized().isEmpty()) {
       return latestEvents.read(to.latest(), head, isAnyAwaited, sink);
     }

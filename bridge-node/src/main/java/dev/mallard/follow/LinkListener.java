@@ -102,6 +102,9 @@ public interface LinkListener {
    */
   default void onEventsRead(long nextBlock) {}
 
+  /** Called with the number of blocks whose events are unread, or 0 if they fit into one page. */
+  default void onEventBacklog(long blocks) {}
+
   /** Called when events could not be read. The read is repeated. */
   default void onEventsUnavailable(String reason) {}
 
@@ -127,7 +130,8 @@ public interface LinkListener {
 
   /**
    * Called with the Inbox's events in new blocks, which may not be final yet, so that the node can
-   * show the status of messages and learn which replica is submitting deliveries.
+   * show the status of messages and learn which replica is submitting deliveries. During a backlog,
+   * the newest events are reported both at once and again in their order.
    */
   default void onInboxEvents(List<InboxEvent> events) {}
 

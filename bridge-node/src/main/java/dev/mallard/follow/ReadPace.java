@@ -10,7 +10,7 @@ public final class ReadPace {
   private long readBlock;
   private long readMillis;
 
-  /** Creates a pace at which a read is due at once, and then after each so many blocks. */
+  /** The first read is due at once, and each later one after the given number of blocks. */
   public ReadPace(int blocks) {
     this.blocks = blocks;
   }
@@ -30,5 +30,10 @@ public final class ReadPace {
     readBlock = block;
     readMillis = nowMillis;
     return true;
+  }
+
+  /** Makes the next read due at once, for example because the last one failed. */
+  public void reset() {
+    hasRead = false;
   }
 }

@@ -57,16 +57,16 @@ final class NodeUpkeep {
    */
   private static final int UPKEEP_MILLIS = 15_000;
 
-  /**
-   * Without a sign of a rewind, the Inbox is checked for one after so many blocks or so much time.
-   */
+  /** The number of blocks between routine checks of the Inbox for a rewind. */
   private static final int REWIND_BLOCKS = 6;
 
+  /** The longest time between those checks. */
   private static final long REWIND_MILLIS_MAX = 60_000;
 
-  /** A chain's only validator looks for local peers after so many blocks or so much time. */
+  /** The number of blocks between searches for local peers, if this node is the only validator. */
   private static final int ALONE_BLOCKS = 24;
 
+  /** The longest time between those searches. */
   private static final long ALONE_MILLIS_MAX = 300_000;
 
   private final NodeConfig config;
@@ -331,15 +331,17 @@ final class NodeUpkeep {
       return false;
     }
     checkedSets = sets;
-    try {
-      for (ChainLink link : node.links()) {
+    for (ChainLink link : node.links()) {
+      try {
         if (link.replica().source().withdrawnTo().isPresent()
             || rewinds.pending(link.remoteChain(), chainStatus.heads()).isPresent()) {
+          rewindPace.reset(); // The restart reads the replacement again, which may fail.
           return true;
         }
+      } catch (IOException | RuntimeException e) { // Malformed RPC data throws RuntimeException.
+        LOG.debug("could not check for validator set replacements, will retry: {}", e.getMessage());
+        rewindPace.reset();
       }
-    } catch (IOException | RuntimeException e) { // Malformed RPC data throws RuntimeException.
-      LOG.debug("could not check for validator set replacements, will retry: {}", e.getMessage());
     }
     return false;
   }

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /** Keeps an {@link EventPosition} in the store. Thread-safe. */
 final class StoredEventPosition implements EventPosition {
-  /** The time between writes. After a crash, the events of that time are read again. */
+  /** The time between writes. After a crash, the events of twice that time are read again. */
   static final long SAVE_MILLIS = 60_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(StoredEventPosition.class);
@@ -27,6 +27,12 @@ final class StoredEventPosition implements EventPosition {
   private long saved;
   private long savedMillis;
   private long next;
+
+  /**
+   * The position at the last write, which the next write stores. The index queues its updates, so a
+   * crash could lose the events just before a newer position.
+   */
+  private long indexed;
 
   StoredEventPosition(FinalizedState store, RsmId remote, NodeClock clock) throws StoreException {
     this.store = store;
@@ -52,17 +58,22 @@ final class StoredEventPosition implements EventPosition {
   public synchronized void onRead(long nextBlock) {
     next = nextBlock;
     if (clock.nowMillis() - savedMillis >= SAVE_MILLIS) {
-      save();
+      save(indexed);
     }
   }
 
-  /** Writes the position, if it has changed. */
+  /** Writes the newest position. Call it only at a start or a graceful shutdown. */
   synchronized void save() {
+    save(next);
+  }
+
+  private void save(long position) {
     savedMillis = clock.nowMillis();
+    indexed = next;
     try {
-      if (next != saved) {
-        store.saveUnreadEventsFrom(remote, next);
-        saved = next;
+      if (position != saved) {
+        store.saveUnreadEventsFrom(remote, position);
+        saved = position;
       }
     } catch (StoreException e) { // The store's health check reports this.
       LOG.debug("could not store the position of the Inbox's events: {}", e.getMessage());

@@ -53,30 +53,34 @@ public final class StoreRewinder {
    * unreadable ([CATCH-3]), so the caller must poll.
    */
   public Optional<Replacement> pending(RsmId remote) throws StoreException {
-    return pending(remote, Optional.empty());
-  }
-
-  /** Like {@link #pending(RsmId)}, but reads the heads only if none are given. */
-  public Optional<Replacement> pending(RsmId remote, Optional<ChainHeads> heads)
-      throws StoreException {
-    StreamId incoming = new StreamId(remote, chain.rsm());
-    long applied = stored.replaced(remote).recovery().replacements();
     try {
-      BlockRef finalized = (heads.isPresent() ? heads.get() : chain.heads()).finalized().ref();
-      if (chain.continuity().isInDoubt()) {
-        return Optional.empty();
-      }
-      InboxRecovery recovery = chain.recovery(incoming, finalized);
-      return recovery.replacements() == applied
-          ? Optional.empty()
-          : Optional.of(new Replacement(incoming, recovery, chain.inbox(incoming, finalized)));
+      return pending(remote, Optional.empty());
     } catch (ChainUnavailableException e) {
       LOG.debug(
-          "stream {}: cannot read validator set replacements, will retry: {}",
-          incoming,
+          "chain {}: cannot read validator set replacements, will retry: {}",
+          remote,
           e.getMessage());
       return Optional.empty();
     }
+  }
+
+  /**
+   * Like {@link #pending(RsmId)}, but reads the heads only if none are given.
+   *
+   * @throws ChainUnavailableException while the chain's finalized state is unreadable or in doubt
+   */
+  public Optional<Replacement> pending(RsmId remote, Optional<ChainHeads> heads)
+      throws StoreException, ChainUnavailableException {
+    StreamId incoming = new StreamId(remote, chain.rsm());
+    long applied = stored.replaced(remote).recovery().replacements();
+    BlockRef finalized = (heads.isPresent() ? heads.get() : chain.heads()).finalized().ref();
+    if (chain.continuity().isInDoubt()) {
+      throw new ChainUnavailableException("the RPC's finalized block may be on another fork");
+    }
+    InboxRecovery recovery = chain.recovery(incoming, finalized);
+    return recovery.replacements() == applied
+        ? Optional.empty()
+        : Optional.of(new Replacement(incoming, recovery, chain.inbox(incoming, finalized)));
   }
 
   /**

@@ -189,6 +189,22 @@ class DeliveryPlanTest {
     assertEquals(Optional.of(second), restarted.currentSubmitter());
   }
 
+  /** The event worker is slow: each event arrives after the Inbox has moved on. */
+  @Test
+  @Tag("DLV-2")
+  void restartedReplicaLearnsTheSubmitterFromALateEvent() {
+    StakeTable table = Validators.ofDestination(Blocks.STREAM, 1, 1, 1, 1).table();
+    DeliveryTurns turns = new DeliveryTurns(StakeTables.only(table), 100, 64);
+    ReplicaId third = turns.submitter(1, 2);
+    DeliveryPlan restarted = new DeliveryPlan(turns, LIMITS, turns.submitter(1, 0), 3, 3);
+    restarted.onInbox(4, 100);
+    restarted.onInbox(5, 101);
+    restarted.onDelivered(3, turns.submitter(1, 3).key()); // It precedes the restart.
+    restarted.onDelivered(4, third.key());
+    restarted.onHeld(6);
+    assertEquals(Optional.of(third), restarted.currentSubmitter());
+  }
+
   /**
    * Up to eight deliveries that a replica sent before a restart may still be pending, so it must
    * not submit the same bundles again while those transactions are being mined.

@@ -93,6 +93,26 @@ final class StandbyTest {
   }
 
   @Test
+  void standInEndsAlsoIfEventsAreOneDeliveryLate() {
+    DeliveryPlan plan = standIn();
+    plan.onInbox(++accepted, ++block);
+    plan.onInbox(++accepted, ++block);
+    plan.onDelivered(accepted - 1, replica(2).key());
+    plan.onPreempted();
+    assertEquals(3 * T, blocksUntilItSubmits(plan));
+  }
+
+  @Test
+  void anOlderEventFromABacklogDoesNotEndAStandIn() {
+    DeliveryPlan plan = standIn();
+    plan.onInbox(++accepted, ++block);
+    plan.onDelivered(accepted, replica(3).key());
+    plan.onMined();
+    plan.onDelivered(accepted - 1, replica(1).key());
+    assertEquals(0, blocksUntilItSubmits(plan));
+  }
+
+  @Test
   void standInLastsWhileItsOwnDeliveriesArrive() {
     DeliveryPlan plan = standIn();
     plan.onInbox(++accepted, ++block);

@@ -31,6 +31,7 @@ final class InboxEventReaderTest implements ChainListener, LinkListener {
   private long inboxBlock;
   private long nextEventBlock;
   private int pages;
+  private long backlog;
   private String failure = "";
 
   private void restart() {
@@ -63,14 +64,16 @@ final class InboxEventReaderTest implements ChainListener, LinkListener {
   @Test
   void eachPollReadsOnePageUntilTheEventsHaveCaughtUp() {
     restart();
-    for (int polls = 1; polls < 24; polls++) {
-      long from = Math.max(FROM, nextEventBlock);
+    pollAndRead();
+    for (int polls = 2; polls < 24; polls++) {
+      long from = nextEventBlock;
+      chain.eventsFrom.clear();
       pollAndRead();
       assertEquals(List.of(from), List.copyOf(chain.eventsFrom));
-      chain.eventsFrom.clear();
     }
     pollAndRead();
     assertEquals(chain.finalized + 1, nextEventBlock);
+    assertEquals(0, backlog);
     follower.poll(false);
     assertTrue(worker.isEmpty());
   }
@@ -83,6 +86,7 @@ final class InboxEventReaderTest implements ChainListener, LinkListener {
       pollAndRead();
     }
     assertEquals(FROM + 300, nextEventBlock);
+    assertEquals(39_703, backlog);
   }
 
   @Test
@@ -96,7 +100,33 @@ final class InboxEventReaderTest implements ChainListener, LinkListener {
     assertEquals(1_000, follower.poll(false));
     chain.isInboxUnreachable = false;
     pollAndRead();
-    assertEquals(List.of(FROM), List.copyOf(chain.eventsFrom));
+    assertEquals(FROM, List.copyOf(chain.eventsFrom).getLast());
+  }
+
+  @Test
+  void aNewDeliveryIsReadBeforeTheBacklog() {
+    restart();
+    pollAndRead();
+    chain.eventsFrom.clear();
+    chain.deliveredIn = chain.finalized + 3;
+    for (int i = 0; i < 3; i++) { // The worker is slow.
+      chain.advance(1);
+      follower.poll(false);
+    }
+    pollAndRead();
+    assertEquals(List.of(chain.deliveredIn, FROM + 100), List.copyOf(chain.eventsFrom));
+  }
+
+  @Test
+  void anUnexpectedExceptionIsReportedAndTheReadRepeated() {
+    restart();
+    chain.areEventsMalformed = true;
+    pollAndRead();
+    assertTrue(failure.contains("malformed"), failure);
+
+    chain.areEventsMalformed = false;
+    pollAndRead();
+    assertEquals(FROM + 100, nextEventBlock);
   }
 
   @Test
@@ -144,6 +174,11 @@ final class InboxEventReaderTest implements ChainListener, LinkListener {
   @Override
   public void onEventsRead(long nextBlock) {
     nextEventBlock = nextBlock;
+  }
+
+  @Override
+  public void onEventBacklog(long blocks) {
+    backlog = blocks;
   }
 
   @Override

@@ -41,6 +41,7 @@ public final class FakeChain implements ChainConnector {
   public volatile boolean isUnreachable;
   public volatile boolean isOutboxUnreachable;
   public volatile boolean isInboxUnreachable;
+  public volatile boolean areEventsMalformed;
   public volatile Runnable headListener = () -> {};
   public volatile @Nullable Error injectedError;
   public volatile OutboxRead.@Nullable FinalityBroken finalityViolation;
@@ -133,6 +134,9 @@ public final class FakeChain implements ChainConnector {
   public List<InboxEvent> inboxEvents(StreamId incoming, long fromBlock, long toBlock)
       throws ChainUnavailableException {
     throwIfFailing(isInboxUnreachable);
+    if (areEventsMalformed) {
+      throw new IllegalArgumentException("malformed, as the test wants it");
+    }
     eventsFrom.add(fromBlock);
     return List.of();
   }

@@ -16,6 +16,7 @@ import dev.mallard.follow.LinkFollower;
 import dev.mallard.follow.LinkListener;
 import dev.mallard.follow.OutboxRecovery;
 import dev.mallard.replica.PrunedChain;
+import dev.mallard.replica.StoreRewinder;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.EpochStart;
@@ -78,6 +79,17 @@ class PrunedStateTest {
   }
 
   @Test
+  void aCheckForRewindsThatReadsNothingFailsSoThatItIsRepeated() throws Exception {
+    FakeChain unreachable = new FakeChain(OUT.source());
+    unreachable.isUnreachable = true;
+    try (BridgeStore store = open()) {
+      StoreRewinder rewinds = new StoreRewinder(unreachable, store);
+      assertThrows(IOException.class, () -> rewinds.pending(REMOTE, Optional.empty()));
+      assertEquals(Optional.empty(), rewinds.pending(REMOTE), "a start does not wait for it");
+    }
+  }
+
+  @Test
   void anEmptyStoreWaitsAndNamesTheRemedy() {
     stallFinality();
     String message = assertThrows(IOException.class, this::start).getMessage();
@@ -117,7 +129,7 @@ class PrunedStateTest {
       follower.poll(false);
     }
     assertFalse(callbacks.contains("unavailable"));
-    assertEquals(List.of(888L, 988L), chain.eventsFrom);
+    assertEquals(List.of(984L, 888L, 988L), chain.eventsFrom);
   }
 
   @Test
@@ -131,7 +143,7 @@ class PrunedStateTest {
     for (int i = 0; i < 5; i++) {
       follower.poll(false);
     }
-    assertEquals(10, chain.eventsFrom.getFirst());
+    assertEquals(List.of(984L, 10L), chain.eventsFrom.subList(0, 2));
   }
 
   private ChainFollower follower(long eventsFrom) {

@@ -56,6 +56,9 @@ final class StoredEventPositionTest implements NodeClock {
     assertEquals(100, second.resume(cursor(40_000)));
     millis += StoredEventPosition.SAVE_MILLIS;
     second.onRead(5_000);
+    assertEquals(100, position().resume(cursor(40_000)), "the index may not have that page yet");
+    second.onRead(6_000);
+    millis += StoredEventPosition.SAVE_MILLIS;
     second.onRead(7_000);
 
     StoredEventPosition third = position();

@@ -170,6 +170,11 @@ public final class PrunedChain implements ChainConnector, ValidatorList {
   }
 
   @Override
+  public boolean isAllReported(StreamId outgoing) {
+    return false;
+  }
+
+  @Override
   public boolean isBonded(BridgeAddress key) {
     return true;
   }

@@ -27,7 +27,7 @@ final class AccountWatch {
    */
   static final long POLL_MILLIS_MAX = 30_000;
 
-  /** The longest time between two polls otherwise. */
+  /** The longest time between two polls while blocks arrive and nothing needs attention. */
   private static final long IDLE_POLL_MILLIS_MAX = 180_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(AccountWatch.class);

@@ -73,7 +73,7 @@ public final class ChainStatus {
   private volatile long seenWallMillis;
   private volatile boolean hasSeenBlockArrive;
   private volatile long finalizedMillis;
-  private final HeadLag lag = new HeadLag();
+  private final HeadLag lag;
 
   /**
    * Recent samples of the finality lag: the seconds between the newest and the finalized block,
@@ -95,6 +95,7 @@ public final class ChainStatus {
   private volatile boolean isLowOnFunds;
   private final Map<StreamId, Long> reported = new ConcurrentHashMap<>();
   private final Map<StreamId, Long> receipted = new ConcurrentHashMap<>();
+  private final Map<StreamId, EventLag> eventLags = new ConcurrentHashMap<>();
   private final Map<RsmId, Instant> trustedUntil = new ConcurrentHashMap<>();
 
   /** A reason why the node cannot keep up with its chain, with a remedy for the operator. */
@@ -113,6 +114,7 @@ public final class ChainStatus {
       Supplier<List<EndpointStatus>> endpoints,
       RestoreDiagnosis restores) {
     this.headAgeSecondsMax = settings.headAgeSecondsMax();
+    this.lag = new HeadLag(ageSecondsMaxWithGrace());
     this.waitSecondsMax = settings.waitSecondsMax();
     this.trustLeftMin = Duration.ofHours(settings.trustHoursMin());
     this.hasEmptyBlocks = hasEmptyBlocks;
@@ -194,6 +196,11 @@ public final class ChainStatus {
 
   long reported(StreamId outgoing) {
     return reported.getOrDefault(outgoing, 0L);
+  }
+
+  /** Returns the state of the events that carry the stream's receipts. */
+  EventLag events(StreamId outgoing) {
+    return eventLags.computeIfAbsent(outgoing, _ -> new EventLag());
   }
 
   long receipted(StreamId outgoing) {
@@ -472,7 +479,7 @@ public final class ChainStatus {
    * stop arriving, because no new block will show that the chain node has caught up.
    */
   private Optional<Fault> lagging(long nowMillis) {
-    OptionalLong seconds = lag.above(ageSecondsMaxWithGrace());
+    OptionalLong seconds = lag.excessive();
     boolean isArriving = (nowMillis - seenMillis) / 1000 <= headAgeSecondsMax;
     if (seconds.isEmpty() || !(isArriving || hasEmptyBlocks.getAsBoolean())) {
       return Optional.empty();

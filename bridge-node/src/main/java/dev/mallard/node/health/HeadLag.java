@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
  * <p>A block's delay is the monotonic time of its arrival minus its timestamp. That includes an
  * unknown offset between the two clocks, so only its growth above the smallest delay counts. The
  * block must also be old by the wall clock, because timestamps that once ran ahead grow slowly for
- * a while. So neither a wrong wall clock nor a step of it looks like a lag. Thread-safe.
+ * a while. So neither a wrong wall clock nor a step of it alone looks like a lag.
+ *
+ * <p>A delay that shrinks steadily is no lag either: after a halt, Algorand's timestamps catch up
+ * by at most 25 s for each block. Thread-safe.
  */
 final class HeadLag {
   /** The two clocks may drift apart by one part in this many. */
@@ -19,6 +22,10 @@ final class HeadLag {
   /** After this many arrivals with one timestamp, the chain's clock counts as stopped. */
   private static final int EQUAL_TIMESTAMPS_MAX = 8;
 
+  /** A reported lag ends after this many arrivals in a row that catch up. */
+  private static final int CATCHING_UP_ARRIVALS = 8;
+
+  private final long secondsMax;
   private @Nullable BlockHead last;
   private long lastMillis;
   private int equalTimestamps;
@@ -30,6 +37,13 @@ final class HeadLag {
    * or the node may have missed the block's arrival.
    */
   private long lagSeconds;
+
+  /** The number of arrivals that must still catch up before the lag is no longer reported. */
+  private int arrivalsToRecover;
+
+  HeadLag(long secondsMax) {
+    this.secondsMax = secondsMax;
+  }
 
   /** Records the arrival of a new latest block. */
   synchronized void onBlock(BlockHead block, long nowMillis, long wallMillis) {
@@ -45,9 +59,21 @@ final class HeadLag {
     long lag =
         Math.min(Math.round(delay - delaySecondsMin), wallMillis / 1000 - block.timestampSeconds());
     lagSeconds = Math.min(lag, lastLagSeconds);
+    if (before == null || lagSeconds <= secondsMax) {
+      arrivalsToRecover = 0;
+    } else if (isCatchingUp(before, block, nowMillis - lastMillis)) {
+      arrivalsToRecover = Math.max(0, arrivalsToRecover - 1);
+    } else {
+      arrivalsToRecover = CATCHING_UP_ARRIVALS;
+    }
     lastLagSeconds = lag;
     last = block;
     lastMillis = nowMillis;
+  }
+
+  /** Returns whether the timestamps advanced more than twice as fast as this node's clock. */
+  private static boolean isCatchingUp(BlockHead before, BlockHead block, long elapsedMillis) {
+    return 1_000.0 * (block.timestampSeconds() - before.timestampSeconds()) > 2.0 * elapsedMillis;
   }
 
   /**
@@ -60,8 +86,8 @@ final class HeadLag {
             && block.timestampSeconds() < before.timestampSeconds());
   }
 
-  /** Returns the lag in seconds, if it exceeds the limit. */
-  synchronized OptionalLong above(long secondsMax) {
-    return lagSeconds > secondsMax ? OptionalLong.of(lagSeconds) : OptionalLong.empty();
+  /** Returns the lag in seconds, if it exceeds the limit and does not shrink steadily. */
+  synchronized OptionalLong excessive() {
+    return arrivalsToRecover > 0 ? OptionalLong.of(lagSeconds) : OptionalLong.empty();
   }
 }

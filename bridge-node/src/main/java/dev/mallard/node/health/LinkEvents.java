@@ -187,13 +187,18 @@ final class LinkEvents implements LinkListener {
 
   @Override
   public void onEventsRead(long nextBlock) {
-    monitor.eventReads().onSuccess();
+    chainStatus.events(outgoing).onRead();
     position.onRead(nextBlock);
   }
 
   @Override
   public void onEventsUnavailable(String reason) {
-    monitor.eventReads().onFailure(reason, clock.nowMillis());
+    chainStatus.events(outgoing).onUnavailable(reason, clock.nowMillis());
+  }
+
+  @Override
+  public void onEventBacklog(long blocks) {
+    chainStatus.events(outgoing).onBacklog(blocks, clock.nowMillis());
   }
 
   @Override

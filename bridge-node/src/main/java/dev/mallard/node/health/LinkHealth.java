@@ -51,8 +51,7 @@ final class LinkHealth {
    */
   Health source(SourceStatus stream, long nowMillis) {
     long unackedMillis = acknowledged.waited(stream.built(), stream.quacked(), nowMillis);
-    long unreportedMillis =
-        reported.waited(stream.count(), chainStatus.reported(stream.stream()), nowMillis);
+    long unreportedMillis = unreportedMillis(stream, nowMillis);
     if (stream.halted().isEmpty() && acknowledged.isTooLong(unackedMillis)) {
       String remedy =
           stream.waitsForAttestations()
@@ -141,8 +140,7 @@ final class LinkHealth {
   /** Returns how long the oldest outgoing message has waited for its quack or its receipt. */
   NodeView.StreamWait wait(SourceStatus stream, long nowMillis) {
     long unackedMillis = acknowledged.waited(stream.built(), stream.quacked(), nowMillis);
-    long unreportedMillis =
-        reported.waited(stream.count(), chainStatus.reported(stream.stream()), nowMillis);
+    long unreportedMillis = unreportedMillis(stream, nowMillis);
     return new NodeView.StreamWait(
         stream.stream(), Math.max(unackedMillis, unreportedMillis), OptionalLong.empty());
   }
@@ -167,6 +165,12 @@ final class LinkHealth {
             + " executed or given up, so check that nodes can pay for that, and see their logs."
             + " Otherwise, "
         : "";
+  }
+
+  /** Returns the oldest wait for a receipt, or 0 while the receipt may be among unread events. */
+  private long unreportedMillis(SourceStatus stream, long nowMillis) {
+    long waited = reported.waited(stream.count(), chainStatus.reported(stream.stream()), nowMillis);
+    return chainStatus.events(stream.stream()).isLate(nowMillis) ? 0 : waited;
   }
 
   private long waited(DestinationStatus stream, long nowMillis) {

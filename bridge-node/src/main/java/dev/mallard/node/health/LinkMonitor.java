@@ -24,7 +24,6 @@ final class LinkMonitor {
   private final PruningHealth pruning;
   private final FreeMessages free;
   private final OverdueWatch overdue;
-  private final LastingFault eventReads = new LastingFault();
   private final boolean isBetweenLedgers;
 
   /**
@@ -50,11 +49,6 @@ final class LinkMonitor {
 
   BridgeReplica replica() {
     return replica;
-  }
-
-  /** Returns the record of failed reads of the Inbox's events. */
-  LastingFault eventReads() {
-    return eventReads;
   }
 
   PruningHealth pruning() {
@@ -107,19 +101,11 @@ final class LinkMonitor {
     }
     checks.add(health.source(source, now));
     checks.add(health.destination(destination.status(), now));
-    eventReads.lasting(now).ifPresent(reason -> checks.add(eventsNotice(reason)));
+    chainStatus
+        .events(source.stream())
+        .notice(destination.stream(), chainStatus.rpcKey(), now)
+        .ifPresent(checks::add);
     return checks;
-  }
-
-  private Health eventsNotice(String reason) {
-    return new Health(
-        "events " + replica.destination().stream(),
-        true,
-        reason,
-        "messages still cross, but their status is out of date; repair the chain node, or add"
-            + " another one to "
-            + chainStatus.rpcKey(),
-        true);
   }
 
   List<Overdue> overdue(Optional<SendingProblem> sending, NodeClock clock) {

@@ -76,9 +76,14 @@ final class OverdueWatch {
 
     long reported = chain.reported(source.stream());
     long executed = Math.max(free.executed(), chain.receipted(source.stream()));
+    // The receipt may be among the unread events. If the whole chain is unreadable, that fault is
+    // reported as the cause.
+    boolean isReceiptUnknown =
+        findings.reading().isEmpty() && chain.events(source.stream()).isLate(nowMillis);
     OptionalLong remote =
         LongStream.concat(
-                unreported.overdue(source.count(), reported, nowMillis).stream(),
+                unreported.overdue(source.count(), reported, nowMillis).stream()
+                    .filter(_ -> !isReceiptUnknown),
                 unconfirmed.overdue(free.newest(), executed, nowMillis).stream())
             .max();
     OptionalLong unacked = unacknowledged.overdue(source.built(), source.quacked(), nowMillis);

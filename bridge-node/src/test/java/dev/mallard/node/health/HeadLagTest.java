@@ -93,6 +93,24 @@ final class HeadLagTest {
     assertTrue(arrive(5, 1, 1) && arrive(1, 600, 1) && arrive(1, 1, 600));
   }
 
+  /** An Algorand block's timestamp is at most 25 s after that of its predecessor. */
+  @Test
+  void timestampsThatCatchUpAfterAHaltAreNoLag() {
+    assertTrue(arrive(5, 3, 3) && arrive(1, 3_600, 3));
+    assertTrue(arrive(163, 3, 25) && arrive(20, 3, 3));
+  }
+
+  @Test
+  void aDelayThatStopsShrinkingIsALagUntilItShrinksSteadily() {
+    assertTrue(arrive(5, 3, 3) && arrive(1, 3_600, 3) && arrive(10, 3, 25));
+    assertFalse(arrive(1, 3, 4));
+    for (int i = 0; i < 20; i++) {
+      assertFalse(arrive(1, 1, 10) || arrive(1, 10, 1), "late blocks arrive in bursts");
+    }
+    arrive(8, 3, 25);
+    assertTrue(isHealthy());
+  }
+
   @Test
   void aChainWithoutEmptyBlocksIsBehindOnlyWhileLateBlocksArrive() {
     status = ChainStatusTest.status(600, false);

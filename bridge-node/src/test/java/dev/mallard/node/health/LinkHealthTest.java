@@ -150,6 +150,35 @@ class LinkHealthTest {
   }
 
   @Test
+  void aMissingReceiptIsNoFaultWhileEventsAreUnread() {
+    EventLag events = chainStatus.events(Blocks.STREAM);
+    SourceStatus quacked = source(7, 3, 3, 3);
+    for (long second = 0; second < 100; second++) {
+      events.onBacklog(500, second * SECOND);
+      assertTrue(health.source(quacked, second * SECOND).ok());
+    }
+    assertTrue(notice(events, 100).contains("500 blocks"));
+    assertEquals(0, health.wait(quacked, 100 * SECOND).oldestMillis());
+
+    events.onBacklog(0, 100 * SECOND);
+    events.onUnavailable("refused", 100 * SECOND);
+    assertEquals("", notice(events, 100));
+    assertUnhealthy(health.source(quacked, 100 * SECOND), "no receipt", "ask an operator");
+
+    events.onUnavailable("refused", 105 * SECOND);
+    events.onUnavailable("refused", 110 * SECOND);
+    assertEquals("refused", notice(events, 110));
+    assertTrue(health.source(quacked, 110 * SECOND).ok());
+  }
+
+  private static String notice(EventLag events, long second) {
+    return events
+        .notice(Blocks.STREAM.reverse(), "chain.rpc-urls", second * SECOND)
+        .map(NodeStatus.Health::detail)
+        .orElse("");
+  }
+
+  @Test
   @Tag("FLOW-1")
   void inABacklogTheSourceCheckAttributesMissingCertificatesToTheDestination() {
     long quacked = 5;

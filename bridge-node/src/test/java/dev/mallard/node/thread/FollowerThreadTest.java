@@ -208,15 +208,16 @@ class FollowerThreadTest {
     chain.finalized = 100_000;
     try (FollowerThread restarted = follower(Optional.empty(), 99_700)) {
       restarted.start();
-      waitFor("events are read", () -> !chain.eventsFrom.isEmpty());
-      assertEquals(99_700, chain.eventsFrom.peek());
+      waitFor("the newest events and the backlog are read", () -> chain.eventsFrom.size() > 1);
+      assertEquals(99_700, List.copyOf(chain.eventsFrom).get(1));
     }
     chain.eventsFrom.clear();
     try (FollowerThread longOffline = follower(Optional.empty(), 7)) {
       longOffline.start();
-      waitFor("events are read", () -> !chain.eventsFrom.isEmpty());
+      waitFor("the newest events and the backlog are read", () -> chain.eventsFrom.size() > 1);
       assertEquals(
-          chain.finalized - LinkFollower.EVENT_CATCHUP_BLOCKS_MAX, chain.eventsFrom.peek());
+          chain.finalized - LinkFollower.EVENT_CATCHUP_BLOCKS_MAX,
+          List.copyOf(chain.eventsFrom).get(1));
     }
   }
 

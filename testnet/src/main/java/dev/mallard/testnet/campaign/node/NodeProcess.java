@@ -210,7 +210,12 @@ public final class NodeProcess {
     Workers events = environment.blockingWorker();
     monitor.add(
         new ChainMonitor.Link(
-            created, Optional.of(registry), EventPosition.NONE, events::offer, false, set -> {}));
+            created,
+            Optional.of(registry),
+            EventPosition.NONE,
+            task -> events.post(task, () -> {}),
+            false,
+            set -> {}));
     router.add(created);
     replica = created;
   }

@@ -1,0 +1,55 @@
+package dev.mallard.node.health;
+
+import dev.mallard.stake.StreamId;
+import dev.mallard.status.NodeStatus.Health;
+import java.util.Optional;
+
+/**
+ * Tracks whether the Inbox's events for one remote chain are out of date. The node learns of
+ * receipts from them, so meanwhile a missing receipt says nothing about that chain. Thread-safe.
+ */
+final class EventLag {
+  private final LastingFault reads = new LastingFault();
+  private final LastingFault backlog = new LastingFault();
+
+  void onRead() {
+    reads.onSuccess();
+  }
+
+  void onUnavailable(String reason, long nowMillis) {
+    reads.onFailure(reason, nowMillis);
+  }
+
+  void onBacklog(long blocks, long nowMillis) {
+    if (blocks == 0) {
+      backlog.onSuccess();
+    } else {
+      backlog.onFailure("the events of " + blocks + " blocks are still unread", nowMillis);
+    }
+  }
+
+  boolean isLate(long nowMillis) {
+    return backlog.last().isPresent() || reads.lasting(nowMillis).isPresent();
+  }
+
+  /** Returns a notice once failed reads or a backlog have lasted. */
+  Optional<Health> notice(StreamId incoming, String rpcKey, long nowMillis) {
+    String repair = "repair the chain node, or add another one to " + rpcKey;
+    return reads
+        .lasting(nowMillis)
+        .map(reason -> notice(incoming, reason, repair))
+        .or(() ->
+            backlog
+                .lasting(nowMillis)
+                .map(reason -> notice(incoming, reason, "wait; if that number grows, " + repair)));
+  }
+
+  private static Health notice(StreamId incoming, String detail, String remedy) {
+    return new Health(
+        "events " + incoming,
+        true,
+        detail,
+        "messages still cross, but their status is out of date; " + remedy,
+        true);
+  }
+}
