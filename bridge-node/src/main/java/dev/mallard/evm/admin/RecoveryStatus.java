@@ -210,7 +210,8 @@ public final class RecoveryStatus {
       String next = nextStep();
       if (awaitsRewindWithTokens()) {
         lines.add(
-            "  Change no rate limit before the rewind: that restores its capacity for the forgers");
+            ("  Change no rate limit on chain " + destination.id())
+                + " before the rewind: that restores its capacity for the forgers");
         boolean mustHold = !trustedSet.isExpired() || !payouts.isEmpty();
         if (mustHold && isPaused() && !next.equals(holdAdvice())) {
           lines.add("  Meanwhile: " + holdAdvice());
@@ -272,12 +273,19 @@ public final class RecoveryStatus {
   }
 
   private Optional<String> refundHoldAdvice() throws IOException {
-    if (!hasRefunds() || !isSourcePaused()) {
+    if (!hasRefunds()) {
       return Optional.empty();
     }
+    if (!isSourcePaused()) {
+      return Optional.of(
+          ("Payouts on chain " + source.id() + " are not held: any account can deliver the")
+              + " forgers' refunds, and release those that are due");
+    }
+    BigInteger end = callView(source.bridge().pausedUntil(destination.number()));
     return Optional.of(
-        ("Keep payouts on chain " + source.id() + " held until the last refund is cancelled, with ")
-            + adminCommand(source, "TokenBridge.prolongPause " + destination.id()));
+        ("Keep payouts on chain " + source.id() + " held until the last refund is cancelled: ")
+            + adminCommand(source, "TokenBridge.prolongPause " + destination.id())
+            + (" must execute before " + time(end)));
   }
 
   private boolean isPaused() throws IOException {
@@ -381,8 +389,9 @@ public final class RecoveryStatus {
     if (refunds.inFlight() > 0) {
       return isSourcePaused()
           ? "new validators on chain " + source.id() + " must deliver the refunds; then cancel them"
-          : ("deliver nothing to chain " + source.id() + ", which would pay the forgers' refunds,")
-              + (" until its guardian can pause again: " + pauseCommand(source, destination, true));
+          : "the guardian cannot pause yet, so delay the refunds with a tiny rate limit for each token: "
+              + adminCommand(source, "TokenBridge.setLimit TOKEN " + destination.id() + " 1 1")
+              + "; then deliver and cancel them before they are due, and restore the limit";
     }
     if (!destination.version().has(REWIND)) {
       return "contracts version 1 cannot re-anchor a stream: keep payouts held, and deploy a"

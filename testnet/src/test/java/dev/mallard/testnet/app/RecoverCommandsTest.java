@@ -405,7 +405,8 @@ final class RecoverCommandsTest {
     String snapshot = source.rpc.ask("evm_snapshot");
     source.advanceTime(DAY.multipliedBy(8));
     String lapsed = runFailing("recover status --from 94");
-    assertContains(lapsed, "Next: ", "only after payouts on chain 94 are paused");
+    assertContains(
+        lapsed, "Payouts on chain 94 are not held", "only after payouts on chain 94 are paused");
     assertFalse(lapsed.contains("mallard deliver"), lapsed);
     source.rpc.order("evm_revert", snapshot);
     Forger relay = new Forger(origin, source, List.of(origin.key(0), origin.key(1)));
