@@ -67,6 +67,7 @@ abstract contract TokenWorld is World {
         vm.mockCall(address(here.outbox), abi.encodeWithSelector(Prices.quote.selector, 7), abi.encode(0));
         vm.mockCall(address(here.outbox), abi.encodeWithSelector(Outbox.send.selector, 7), abi.encode(1));
         vm.mockCall(address(here.inbox), abi.encodeWithSignature("tableEnd(uint64)", 7), abi.encode(type(uint64).max));
+        vm.mockCall(address(here.outbox), abi.encodeCall(Outbox.confirmedSetExpiry, (7)), abi.encode(type(uint64).max));
         here.bridge.bindPeer(7, bridge);
     }
 
