@@ -89,6 +89,13 @@ groups:
           summary: "{{ $value | humanize }} deliveries of {{ $labels.instance }} have failed within an hour."
           remedy: "Single ones happen when two nodes submit at once. If they go on, the log says why."
 
+      - alert: MallardPartRebuilt
+        expr: increase(mallard_watchdog_rebuilds_total[1h]) > 0
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} has rebuilt its stalled {{ $labels.component }}."
+          remedy: "Run `mallard doctor`. If no fault of the chain or the signer explains the stall, report it with the log."
+
       - alert: MallardResends
         expr: increase(mallard_source_resends_total[1h]) > 100 and on (instance) min by (instance) (mallard_peer_connected) == 1
         labels: { severity: ticket }

@@ -67,6 +67,7 @@ final class ConfigKey {
   static final String DELIVERY_RETENTION_BUNDLES = key("delivery.retention-bundles");
   static final String DELIVERY_WAIT_SECONDS_MAX = key("delivery.wait-seconds-max");
   static final String DELIVERY_TRUST_HOURS_MIN = key("delivery.trust-hours-min");
+  static final String DELIVERY_STALL_SECONDS_MAX = key("delivery.stall-seconds-max");
 
   /**
    * The key for the URL of the local ledger. The ledger connector reads its value, but the common

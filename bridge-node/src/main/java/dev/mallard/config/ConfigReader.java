@@ -215,7 +215,12 @@ final class ConfigReader {
         fields.number(ConfigKey.DELIVERY_GAS_MAX, GAS_MAX_MIN, 1_000_000_000, GAS_MAX),
         fields.integer(ConfigKey.DELIVERY_RETENTION_BUNDLES, 0, 10_000_000, RETENTION_BUNDLES),
         fields.integer(ConfigKey.DELIVERY_WAIT_SECONDS_MAX, 10, 1_000_000, WAIT_SECONDS_MAX),
-        fields.integer(ConfigKey.DELIVERY_TRUST_HOURS_MIN, 1, 720, TRUST_HOURS_MIN));
+        fields.integer(ConfigKey.DELIVERY_TRUST_HOURS_MIN, 1, 720, TRUST_HOURS_MIN),
+        fields.integer(
+            ConfigKey.DELIVERY_STALL_SECONDS_MAX,
+            0,
+            86_400,
+            NodeConfig.Delivery.STALL_SECONDS_MAX));
   }
 
   private void checkRelations() {

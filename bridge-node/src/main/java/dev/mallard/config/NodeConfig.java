@@ -238,11 +238,33 @@ public record NodeConfig(
    *     certification or delivery, before the node becomes unhealthy
    * @param trustHoursMin the node becomes unhealthy when less than this much of a remote validator
    *     set's trusting period is left
+   * @param stallSecondsMax how long the follower, a submitter or the signer may go without progress
+   *     before the watchdog reports and rebuilds it; 0 switches the watchdog off
    */
   public record Delivery(
       int takeoverBlocks,
       long gasMax,
       int retentionBundles,
       int waitSecondsMax,
-      int trustHoursMin) {}
+      int trustHoursMin,
+      int stallSecondsMax) {
+    /** The default of {@link #stallSecondsMax}, far above the timeout of any single request. */
+    public static final int STALL_SECONDS_MAX = 300;
+
+    /** Creates settings with the default watchdog. */
+    public Delivery(
+        int takeoverBlocks,
+        long gasMax,
+        int retentionBundles,
+        int waitSecondsMax,
+        int trustHoursMin) {
+      this(
+          takeoverBlocks,
+          gasMax,
+          retentionBundles,
+          waitSecondsMax,
+          trustHoursMin,
+          STALL_SECONDS_MAX);
+    }
+  }
 }

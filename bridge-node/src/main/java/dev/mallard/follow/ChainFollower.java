@@ -5,7 +5,11 @@ import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.stake.internal.Backoff;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +38,12 @@ public final class ChainFollower {
   private final List<LinkFollower> links = new CopyOnWriteArrayList<>();
   private @Nullable ChainHeads heads;
   private int failures;
+  private boolean areHeadsDue;
+  private long headReads;
+  private final AtomicBoolean isRebuildDue = new AtomicBoolean();
+  private final AtomicLong polls = new AtomicLong();
+  private volatile Map<String, Long> waits = Map.of();
+  private volatile boolean isHalted;
 
   /**
    * Creates a follower that has not polled yet.
@@ -69,6 +79,32 @@ public final class ChainFollower {
   }
 
   /**
+   * Makes the next poll begin as after a start, without anything that the follower or the connector
+   * has cached. The cursors and any halt are kept. May be called from any thread.
+   */
+  public void rebuild() {
+    isRebuildDue.set(true);
+  }
+
+  /**
+   * Returns what the last poll should have read and did not, each with a number that changes when
+   * that read makes progress. May be called from any thread.
+   */
+  public Map<String, Long> waits() {
+    return waits;
+  }
+
+  /** Returns the number of polls that have ended. May be called from any thread. */
+  public long polls() {
+    return polls.get();
+  }
+
+  /** Returns whether a reorg has halted a stream. May be called from any thread. */
+  public boolean isHalted() {
+    return isHalted;
+  }
+
+  /**
    * Polls the chain once.
    *
    * @param isNotified whether a new-head notification triggered this poll
@@ -86,7 +122,20 @@ public final class ChainFollower {
       LOG.debug("chain {}: poll failed, attempt {}: {}", chain.rsm(), failures, e.getMessage());
       listener.onUnavailable(String.valueOf(e.getMessage()));
       return (int) Backoff.delay(pollMillis, Math.min(failures, DOUBLINGS_MAX), BACKOFF_MILLIS_MAX);
+    } finally {
+      publishWaits();
     }
+  }
+
+  private void publishWaits() {
+    Map<String, Long> open = new TreeMap<>();
+    if (areHeadsDue) {
+      open.put("the chain's heads", headReads);
+    }
+    links.forEach(link -> link.addWaits(open));
+    waits = open;
+    isHalted = links.stream().anyMatch(LinkFollower::isHalted);
+    polls.incrementAndGet();
   }
 
   /**
@@ -94,11 +143,18 @@ public final class ChainFollower {
    * failing follower does not hold up the others; its exception is thrown after all have been read.
    */
   private boolean read() throws ChainUnavailableException {
-
+    areHeadsDue = true;
+    if (isRebuildDue.getAndSet(false)) {
+      links.replaceAll(LinkFollower::rebuilt);
+      heads = null;
+      chain.dropCaches();
+    }
     ChainHeads before = heads;
     boolean isIdle =
         failures == 0 && !links.isEmpty() && links.stream().allMatch(LinkFollower::isIdle);
     ChainHeads now = isIdle && before != null ? chain.headsWhileIdle(before) : chain.heads();
+    areHeadsDue = false;
+    headReads++;
     if (isIdle && now.equals(before) && !chain.continuity().isInDoubt()) {
       links.forEach(LinkFollower::readEvents);
       return false;

@@ -38,6 +38,9 @@ final class InboxEventReader {
   private volatile @Nullable Target reached;
   private boolean isClosed;
 
+  /** The first finalized block whose events the listener has not received. */
+  private long unreportedBlock;
+
   // Confined to the worker.
   private final InboxEventCursor latestEvents;
   private final InboxEventCursor finalizedEvents;
@@ -73,6 +76,7 @@ final class InboxEventReader {
       Consumer<Runnable> worker) {
     this.listener = listener;
     this.worker = worker;
+    this.unreportedBlock = from;
     this.latestEvents = new InboxEventCursor(chain, incoming, from, listener.hasRangeQueries());
     this.finalizedEvents = new InboxEventCursor(chain, incoming, from, listener.hasRangeQueries());
   }
@@ -98,6 +102,10 @@ final class InboxEventReader {
     isClosed = true;
   }
 
+  synchronized long unreportedBlock() {
+    return unreportedBlock;
+  }
+
   private synchronized void report(Runnable callback) {
     if (!isClosed) {
       callback.run();
@@ -114,7 +122,10 @@ final class InboxEventReader {
       }
       failures = 0;
       isTraceLogged = false;
-      report(() -> listener.onEventsRead(finalizedEvents.nextBlock()));
+      report(() -> {
+        unreportedBlock = finalizedEvents.nextBlock();
+        listener.onEventsRead(unreportedBlock);
+      });
     } catch (ChainUnavailableException e) {
       report(() -> listener.onEventsUnavailable(String.valueOf(e.getMessage())));
     } catch (RuntimeException e) { // For example, malformed RPC data.

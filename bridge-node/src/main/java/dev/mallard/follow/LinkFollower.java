@@ -52,6 +52,8 @@ public final class LinkFollower {
   private final StreamId outgoing;
   private final LinkListener listener;
   private final OutboxRecovery recovery;
+  private final Consumer<Runnable> eventWorker;
+  private final OpenReads open;
 
   /** The Inbox's state at recently polled blocks, cached for when those blocks become final. */
   private final Map<BlockRef, InboxState> inboxByBlock = BoundedMap.fifo(CACHED_BLOCKS_MAX);
@@ -111,6 +113,28 @@ public final class LinkFollower {
       LinkListener listener,
       OutboxRecovery recovery,
       Consumer<Runnable> eventWorker) {
+    this(
+        chain,
+        outgoing,
+        cursor,
+        eventsFrom,
+        listener,
+        recovery,
+        eventWorker,
+        new OpenReads(outgoing));
+  }
+
+  private LinkFollower(
+      ChainConnector chain,
+      StreamId outgoing,
+      Optional<OutboxCursor> cursor,
+      long eventsFrom,
+      LinkListener listener,
+      OutboxRecovery recovery,
+      Consumer<Runnable> eventWorker,
+      OpenReads open) {
+    this.eventWorker = eventWorker;
+    this.open = open;
     this.recovery = recovery;
     this.chain = chain;
     this.outgoing = outgoing;
@@ -118,6 +142,37 @@ public final class LinkFollower {
     this.events =
         new InboxEventReader(chain, outgoing.reverse(), eventsFrom, listener, eventWorker);
     this.listener = listener;
+  }
+
+  /**
+   * Closes this follower, and returns one that has read nothing but continues at the same cursor
+   * and the same events. A halt after a reorg stays in force.
+   */
+  LinkFollower rebuilt() {
+    close();
+    LinkFollower next =
+        new LinkFollower(
+            chain,
+            outgoing,
+            Optional.ofNullable(cursor),
+            events.unreportedBlock(),
+            listener,
+            recovery,
+            eventWorker,
+            open);
+    next.isCursorInitial = isCursorInitial;
+    next.finalityBroken = finalityBroken;
+    next.isRereadDue = true;
+    return next;
+  }
+
+  boolean isHalted() {
+    return finalityBroken;
+  }
+
+  /** Adds the reads that are due and have not succeeded, as {@link ChainFollower#waits} does. */
+  void addWaits(Map<String, Long> waits) {
+    open.addWaits(waits, Optional.ofNullable(cursor), listener::isReadWanted);
   }
 
   /**
@@ -167,13 +222,16 @@ public final class LinkFollower {
         || !lastReadHeads.latest().ref().equals(now.latest().ref())
         || isFinalizedNew(now)) {
       try {
+        open.onInboxDue();
         if (readInbox(now)) {
           lastReadHeads = now;
         }
+        open.onInboxRead();
       } catch (ChainUnavailableException e) {
         inboxFailure = e;
       }
     }
+    open.onSent(sent, cursor == null ? 0 : cursor.count(), now);
     readEvents();
     readOutbox(now.finalized());
     if (inboxFailure != null) {
@@ -219,7 +277,9 @@ public final class LinkFollower {
   private void readEntries(BlockHead finalized) throws ChainUnavailableException {
     OutboxCursor from = cursor;
     if (from == null) {
+      open.onOutboxDue();
       from = chain.start(outgoing);
+      open.onOutboxRead();
       cursor = from;
       isCursorInitial = true;
       recovery.onRead();
@@ -232,6 +292,7 @@ public final class LinkFollower {
       }
     }
     while (isReadPossible(from, finalized.ref())) {
+      open.onOutboxDue();
       isOutboxConsistent = false;
       switch (chain.readOutbox(outgoing, from, finalized, READ_BLOCKS_MAX)) {
         case OutboxRead.Progress progress -> {
@@ -273,6 +334,7 @@ public final class LinkFollower {
   private void onConsistent() {
     isRereadDue = false;
     isOutboxConsistent = true;
+    open.onOutboxRead();
     recovery.onRead();
     listener.onOutboxConsistent();
     if (finalityBroken) {

@@ -40,12 +40,15 @@ public final class RemoteKey implements BridgeSigner {
   private static final int S_OFFSET = 32;
   private static final int PARITY_BIT = 0x80;
 
+  private static final SignerState WORKING = new SignerState(Optional.empty(), 0, 0);
+
   private final URI signer;
   private final String path;
   private final BridgeAddress address;
   private final SignatureScheme scheme;
   private final Transport http;
-  private volatile SignerState state = new SignerState(Optional.empty(), 0, System.nanoTime());
+  private final Timer timer;
+  private volatile SignerState state = WORKING;
 
   /** Sends requests to the signer. */
   public interface Transport {
@@ -54,6 +57,18 @@ public final class RemoteKey implements BridgeSigner {
      * An interrupt fails the call, and the thread's interrupt flag stays set.
      */
     String post(String path, String json) throws IOException;
+  }
+
+  /** Measures and waits out the back-off. The defaults use this machine's clock. */
+  public interface Timer {
+    default long nanoTime() {
+      return System.nanoTime();
+    }
+
+    /** Waits for the given time, if it is positive. */
+    default void pause(long nanos) {
+      LockSupport.parkNanos(nanos);
+    }
   }
 
   /**
@@ -70,11 +85,33 @@ public final class RemoteKey implements BridgeSigner {
    * @param publicKey the 64-byte public key by which the signer identifies the key
    */
   public RemoteKey(URI signer, Bytes publicKey, SignatureScheme scheme, Transport http) {
+    this(
+        signer,
+        publicKey.toHexString(),
+        BridgeAddress.of(KeccakAccumulator.keccak(publicKey.toArray()).toBytes(), 12),
+        scheme,
+        http,
+        new Timer() {});
+  }
+
+  /**
+   * Creates a remote key for a simulation, which has its own time and addresses.
+   *
+   * @param keyId the name by which the signer identifies the key
+   */
+  public RemoteKey(
+      URI signer,
+      String keyId,
+      BridgeAddress address,
+      SignatureScheme scheme,
+      Transport http,
+      Timer timer) {
+    this.timer = timer;
     this.signer = signer;
     this.scheme = scheme;
-    this.address = BridgeAddress.of(KeccakAccumulator.keccak(publicKey.toArray()).toBytes(), 12);
+    this.address = address;
     this.http = http;
-    this.path = "/api/v1/eth1/sign/" + publicKey.toHexString();
+    this.path = "/api/v1/eth1/sign/" + keyId;
   }
 
   @Override
@@ -86,12 +123,12 @@ public final class RemoteKey implements BridgeSigner {
   public Signature sign(byte[] text) {
     SignerState before = state;
     if (before.failureReason().isPresent()) {
-      LockSupport.parkNanos(before.sinceNanos() + before.pauseNanos() - System.nanoTime());
+      timer.pause(before.sinceNanos() + before.pauseNanos() - timer.nanoTime());
     }
     try {
       String response = http.post(path, "{\"data\":\"0x" + HexFormat.of().formatHex(text) + "\"}");
       Signature signature = parseSignature(response, KeccakAccumulator.keccak(text));
-      state = new SignerState(Optional.empty(), 0, System.nanoTime());
+      state = WORKING;
       return signature;
     } catch (IOException failed) {
       throw Thread.currentThread().isInterrupted()
@@ -129,7 +166,7 @@ public final class RemoteKey implements BridgeSigner {
     String port = signer.getPort() < 0 ? "" : ":" + signer.getPort();
     String message = "the signer at " + signer.getHost() + port + ": " + reason;
     long pause = Backoff.next(state.pauseNanos(), PAUSE_NANOS_MIN, PAUSE_NANOS_MAX);
-    state = new SignerState(Optional.of(message), pause, System.nanoTime());
+    state = new SignerState(Optional.of(message), pause, timer.nanoTime());
     return new SignerUnavailableException(message, failed);
   }
 

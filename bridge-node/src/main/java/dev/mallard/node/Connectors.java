@@ -2,6 +2,7 @@ package dev.mallard.node;
 
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.Fence;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.chain.spi.NodeContext;
 import dev.mallard.config.NodeConfig;
@@ -50,9 +51,10 @@ public final class Connectors {
         config.net().protection().isSigned());
   }
 
-  private static Bytes sign(BridgeSigner key, byte[] text) throws ChainUnavailableException {
+  /** Signs a connector's transaction. A call that the watchdog has abandoned gets no signature. */
+  public static Bytes sign(BridgeSigner key, byte[] text) throws ChainUnavailableException {
     try {
-      return key.sign(text).compact();
+      return Fence.request(() -> key.sign(text)).compact();
     } catch (SignerUnavailableException unreachable) {
       throw new ChainUnavailableException(String.valueOf(unreachable.getMessage()), unreachable);
     }

@@ -5,6 +5,7 @@ import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.chain.http.internal.VertxSetup;
 import dev.mallard.chain.spi.NodeService;
+import dev.mallard.config.KeyLocation;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.family.ConfiguredChains;
 import dev.mallard.family.chain.ChainDescriptor;
@@ -14,12 +15,16 @@ import dev.mallard.keys.SignatureScheme;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.metrics.EmptyBlocksMetric;
 import dev.mallard.metrics.NodeMetrics;
+import dev.mallard.metrics.RebuildsMetric;
 import dev.mallard.metrics.StoreSamples;
 import dev.mallard.metrics.TrafficMetrics;
 import dev.mallard.net.connection.PeerTraffic;
 import dev.mallard.node.health.ChainStatus;
 import dev.mallard.node.health.HealthLog;
+import dev.mallard.node.health.NodeClock;
 import dev.mallard.node.health.RestoreDiagnosis;
+import dev.mallard.node.thread.PooledCallThreads;
+import dev.mallard.node.watchdog.Watchdog;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.NodeView;
 import dev.mallard.store.BridgeStore;
@@ -59,6 +64,7 @@ public final class MallardNode implements AutoCloseable {
   private final LiveView view;
   private final ApiServer api;
   private final NodeUpkeep upkeep;
+  private final Watchdog watchdog;
 
   private MallardNode(NodeConfig config, NodeEnvironment environment) throws IOException {
     SignatureScheme scheme = SignatureSchemes.fastest();
@@ -68,7 +74,10 @@ public final class MallardNode implements AutoCloseable {
     this.governance = new GovernanceWatch(contracts.governance(config, files));
     this.fees = new FeeWatch(contracts.fees(config, files));
     this.coverage = new CoverageWatch(contracts.coverage(config), InstantSource.system());
-    BridgeSigner key = environment.key(config, scheme);
+    this.watchdog =
+        new Watchdog(
+            config.delivery().stallSecondsMax(), new PooledCallThreads(), NodeClock.SYSTEM);
+    BridgeSigner key = openKey(config, environment, scheme);
     this.store =
         BridgeStore.open(
             config.dataFolder(),
@@ -123,12 +132,30 @@ public final class MallardNode implements AutoCloseable {
             System.currentTimeMillis());
     this.upkeep =
         new NodeUpkeep(
-            config, environment, scheme, key, chain, registry, store, chainStatus, vertx, view);
+            config,
+            environment,
+            scheme,
+            key,
+            chain,
+            registry,
+            store,
+            chainStatus,
+            watchdog,
+            vertx,
+            view);
 
     this.api = new ApiServer(config.api(), view, metrics(provided)::scrape, guide);
     HealthLog healthLog = new HealthLog();
     long _ = vertx.setPeriodic(HEALTH_MILLIS, timer -> logHealth(healthLog));
     HeapTrimmer.startIfEnabled();
+  }
+
+  /** A key in this process only computes, so it cannot stall. */
+  private BridgeSigner openKey(
+      NodeConfig config, NodeEnvironment environment, SignatureScheme scheme) throws IOException {
+    return config.identity().key() instanceof KeyLocation.Signer
+        ? watchdog.signer(() -> environment.key(config, scheme))
+        : environment.key(config, scheme);
   }
 
   private NodeMetrics metrics(ServicesView provided) {
@@ -137,6 +164,7 @@ public final class MallardNode implements AutoCloseable {
         List.of(
             provided,
             new EmptyBlocksMetric(chain::hasEmptyBlocks),
+            new RebuildsMetric(watchdog::rebuilds),
             new TrafficMetrics(this::traffic),
             new StoreSamples(store.metrics()),
             samples ->
@@ -221,6 +249,9 @@ public final class MallardNode implements AutoCloseable {
     node.transfers.forEach(TransferWatch::start);
     node.coverage.start(node.view::identity, node.view::finalizedBlock);
     long _ = node.vertx.setPeriodic(HEALTH_MILLIS, timer -> node.upkeep.checkSignerAndRewinds());
+    if (node.watchdog.isOn()) {
+      long _ = node.vertx.setPeriodic(Watchdog.TICK_MILLIS, timer -> node.watchdog.onTick());
+    }
     return node;
   }
 

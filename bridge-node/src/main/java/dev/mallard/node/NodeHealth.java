@@ -114,16 +114,7 @@ final class NodeHealth {
    */
   private List<Health> checks(RunningNode node) {
     List<Health> checks = new ArrayList<>(node.monitor().health());
-
-    node.key()
-        .failureReason()
-        .ifPresent(reason ->
-            checks.add(
-                Health.failing(
-                    "signer",
-                    reason,
-                    "start the signer, or correct identity.signer and restart; until then this node"
-                        + " signs nothing")));
+    checks.addAll(node.watchdogHealth());
     checks.add(peers(node, node.validators(), true));
     node.links().forEach(link -> checks.add(peers(node, link)));
 

@@ -12,6 +12,7 @@ import dev.mallard.keys.SignatureScheme;
 import dev.mallard.node.health.ChainMonitor;
 import dev.mallard.node.health.ChainStatus;
 import dev.mallard.node.health.NodeClock;
+import dev.mallard.node.watchdog.Watchdog;
 import dev.mallard.replica.StoreRewinder;
 import dev.mallard.replica.source.SourceStream;
 import dev.mallard.stake.BelievedTable;
@@ -77,6 +78,7 @@ final class NodeUpkeep {
   private final ValidatorList registry;
   private final BridgeStore store;
   private final ChainStatus chainStatus;
+  private final Watchdog watchdog;
   private final Vertx vertx;
   private final LiveView view;
   private final List<StreamId> outgoing;
@@ -112,6 +114,7 @@ final class NodeUpkeep {
       ValidatorList registry,
       BridgeStore store,
       ChainStatus chainStatus,
+      Watchdog watchdog,
       Vertx vertx,
       LiveView view) {
     this.config = config;
@@ -121,6 +124,7 @@ final class NodeUpkeep {
     this.chain = chain;
     this.registry = registry;
     this.chainStatus = chainStatus;
+    this.watchdog = watchdog;
     this.vertx = vertx;
     this.view = view;
     this.unconnected = new ArrayList<>(config.remotes());
@@ -246,7 +250,7 @@ final class NodeUpkeep {
       Registry local = local();
       RunningNode node =
           new RunningNode(
-              config, local, key, scheme, chain, store, chainStatus, vertx, environment);
+              config, local, key, scheme, chain, store, chainStatus, watchdog, vertx, environment);
       running = node;
       node.start();
       view.onRunning(node);

@@ -23,6 +23,7 @@ import dev.mallard.node.thread.FollowerThread;
 import dev.mallard.node.thread.LoopLimits;
 import dev.mallard.node.thread.ThreadLoop;
 import dev.mallard.node.thread.ThreadWorkers;
+import dev.mallard.node.watchdog.Watchdog;
 import dev.mallard.replica.BridgeReplica;
 import dev.mallard.replica.PeerRouter;
 import dev.mallard.replica.port.ReplicaPorts;
@@ -36,6 +37,7 @@ import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.stake.registry.Registry;
+import dev.mallard.status.NodeStatus.Health;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.index.MessageRecord;
 import dev.mallard.store.journal.FinalizedState;
@@ -100,6 +102,11 @@ final class RunningNode implements AutoCloseable {
   private final BridgeSigner key;
   private final SignatureScheme scheme;
   private final ChainConnector chain;
+
+  /** The connector as the follower uses it, under the watchdog. */
+  private final ChainConnector followed;
+
+  private final Watchdog watchdog;
   private final BridgeStore store;
   private final ChainStatus chainStatus;
   private final StreamMemory memory;
@@ -140,6 +147,7 @@ final class RunningNode implements AutoCloseable {
       ChainConnector chain,
       BridgeStore store,
       ChainStatus chainStatus,
+      Watchdog watchdog,
       Vertx vertx,
       NodeEnvironment environment) {
     this.config = config;
@@ -147,6 +155,8 @@ final class RunningNode implements AutoCloseable {
     this.key = key;
     this.scheme = scheme;
     this.chain = chain;
+    this.followed = watchdog.followerChain(chain);
+    this.watchdog = watchdog;
     this.store = store;
     this.chainStatus = chainStatus;
     MemoryBudget budget = MemoryBudget.ofThisJvm();
@@ -175,10 +185,10 @@ final class RunningNode implements AutoCloseable {
     network.addRegistryEndpoints(local);
 
     store.messages().setReadListener(this::onRead);
-    this.unfinal = new UnfinalFollower(chain, store.messages());
+    this.unfinal = new UnfinalFollower(followed, store.messages());
     this.monitor =
         new ChainMonitor(
-            chain,
+            followed,
             chainStatus,
             settings(config, key),
             store.messages(),
@@ -235,6 +245,7 @@ final class RunningNode implements AutoCloseable {
   void start() throws IOException {
     router.attach(chain::attach, transport);
     Blocking.await(network.start());
+    watchdog.watchFollower(monitor);
     followerThread.start();
   }
 
@@ -287,7 +298,7 @@ final class RunningNode implements AutoCloseable {
             transport,
             store,
             store.messages(),
-            chain.submitter(values.incoming()),
+            watchdog.submitter(chain, values.incoming(), monitor, key),
             isSigned ? key : new PlaceholderSigner(key.address()),
             isSigned ? scheme : PlaceholderSigner.UNVERIFIED_RECOVERY,
             followerThread::wake,
@@ -302,7 +313,8 @@ final class RunningNode implements AutoCloseable {
       values.topology().remotes().onTime(System.currentTimeMillis());
       boolean isBetweenLedgers = isBetweenLedgers(remote, trustedSet);
       Optional<ValidatorList> checkpoints =
-          Optional.of(registry).filter(_ -> config.chain().familyConfig().hasCheckpoints());
+          Optional.of(watchdog.followerValidators(registry))
+              .filter(_ -> config.chain().familyConfig().hasCheckpoints());
       monitor.add(
           new ChainMonitor.Link(
               replica,
@@ -357,7 +369,7 @@ final class RunningNode implements AutoCloseable {
         .ifPresent(
             eraser -> eraser.retain(replica.destination().stream(), remote.hasContracts() ? 1 : 0));
     LedgerLinkWatch watch =
-        new LedgerLinkWatch(chain, replica, store, chainStatus.restores(), isBetweenLedgers);
+        new LedgerLinkWatch(followed, replica, store, chainStatus.restores(), isBetweenLedgers);
     ledgerWatches.add(watch);
     monitor.onEachPoll(watch::onPoll);
   }
@@ -375,9 +387,9 @@ final class RunningNode implements AutoCloseable {
     return monitor;
   }
 
-  /** Returns the signer of this node's bridge key. */
-  BridgeSigner key() {
-    return key;
+  /** Returns the failing checks of the signer, and of a stalled follower or submitter. */
+  List<Health> watchdogHealth() {
+    return watchdog.health(key);
   }
 
   /**

@@ -67,6 +67,15 @@ final class ConfigFileTest {
   }
 
   @Test
+  void theWatchdogIsOnUnlessItsLimitIsZero() throws IOException {
+    assertEquals(300, validConfig(example.read()).delivery().stallSecondsMax());
+    example.with("# stall-seconds-max", "stall-seconds-max = 0");
+    assertEquals(0, validConfig(example.read()).delivery().stallSecondsMax());
+    example.with("stall-seconds-max", "stall-seconds-max = -1");
+    assertTrue(has(errors(example.read()), "delivery.stall-seconds-max", "86400"));
+  }
+
+  @Test
   void trustHoursMinIsReadFromTheFile() throws IOException {
     assertEquals(168, validConfig(example.read()).delivery().trustHoursMin());
     example.with("# trust-hours-min", "trust-hours-min = 72");

@@ -51,7 +51,10 @@ final class MonitoringTest {
         new NodeMetrics(
                 view,
                 List.of(
-                    store, new EmptyBlocksMetric(() -> true), new TrafficMetrics(() -> traffic)),
+                    store,
+                    new RebuildsMetric(() -> Map.of("follower", 0L)),
+                    new EmptyBlocksMetric(() -> true),
+                    new TrafficMetrics(() -> traffic)),
                 () -> 0)
             .scrape());
   }

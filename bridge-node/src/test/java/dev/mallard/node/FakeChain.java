@@ -26,6 +26,7 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -45,6 +46,15 @@ public final class FakeChain implements ChainConnector {
   public volatile Runnable headListener = () -> {};
   public volatile @Nullable Error injectedError;
   public volatile OutboxRead.@Nullable FinalityBroken finalityViolation;
+  public volatile boolean hasEmptyBlocks = true;
+  public volatile OptionalLong sent = OptionalLong.empty();
+
+  /** Runs within each read of the Outbox. */
+  public volatile Runnable onOutboxRead = () -> {};
+
+  /** Whether reads of the Outbox find nothing new, until the caches are dropped. */
+  public volatile boolean isStale;
+
   volatile LieReport.Stage reportStage = LieReport.Stage.OPEN;
 
   /**
@@ -93,6 +103,21 @@ public final class FakeChain implements ChainConnector {
   }
 
   @Override
+  public void dropCaches() {
+    isStale = false;
+  }
+
+  @Override
+  public boolean hasEmptyBlocks() {
+    return hasEmptyBlocks;
+  }
+
+  @Override
+  public OptionalLong sentCount(StreamId outgoing, BlockRef at) {
+    return sent;
+  }
+
+  @Override
   public RsmId rsm() {
     return rsm;
   }
@@ -114,6 +139,10 @@ public final class FakeChain implements ChainConnector {
   public OutboxRead readOutbox(StreamId stream, OutboxCursor cursor, BlockHead to, int blocksMax)
       throws ChainUnavailableException {
     throwIfFailing(isOutboxUnreachable);
+    onOutboxRead.run();
+    if (isStale) {
+      return new OutboxRead.Progress(List.of(), cursor);
+    }
     OutboxRead.@Nullable FinalityBroken injected = finalityViolation;
     if (injected != null) {
       return injected;

@@ -15,6 +15,9 @@ import dev.mallard.guide.BridgeTraits;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.node.health.ChainStatusTest;
+import dev.mallard.node.health.NodeClock;
+import dev.mallard.node.thread.PooledCallThreads;
+import dev.mallard.node.watchdog.Watchdog;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.FaultModel;
@@ -150,6 +153,7 @@ class LiveViewTest {
         new FakeChain(rsm),
         store,
         ChainStatusTest.status(600, true),
+        new Watchdog(0, new PooledCallThreads(), NodeClock.SYSTEM),
         vertx,
         new NodeEnvironment() {});
   }

@@ -57,6 +57,13 @@ public interface ChainConnector extends AutoCloseable {
     return new Continuity.Untracked();
   }
 
+  /**
+   * Forgets the responses that the connector has cached, because the node's follower makes no
+   * progress. It must keep whatever safety or fees depend on, such as known finalized blocks, a
+   * detected reorg, distrusted endpoints and pending transactions.
+   */
+  default void dropCaches() throws ChainUnavailableException {}
+
   /** Returns a stream's initial cursor: the Outbox's deployment block, with no entries sent. */
   OutboxCursor start(StreamId stream) throws ChainUnavailableException;
 

@@ -1,6 +1,7 @@
 package dev.mallard.chain;
 
 import dev.mallard.stake.Hash32;
+import java.util.Optional;
 
 /**
  * Submits a stream's deliveries to the local chain ([DLV-2]). Several deliveries may be pending in
@@ -46,6 +47,23 @@ public interface DeliverySubmitter {
    */
   default boolean hasRecovered() throws ChainUnavailableException {
     return false;
+  }
+
+  /**
+   * Returns whether this submitter waits because the chain demands a higher fee than it may offer.
+   * The node does not treat that as a stall. Never blocks.
+   */
+  default boolean isAtFeeBound() {
+    return false;
+  }
+
+  /**
+   * Returns the submitter that replaces this one after a stall. It must be able to {@link #check}
+   * this one's pending transactions, and must not wait for a call that is stuck in this one. If the
+   * result is empty, the node takes a new one from {@link ChainConnector#submitter}, as at a start.
+   */
+  default Optional<DeliverySubmitter> successor() {
+    return Optional.empty();
   }
 
   /**

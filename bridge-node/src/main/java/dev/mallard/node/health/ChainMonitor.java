@@ -3,6 +3,8 @@ package dev.mallard.node.health;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
+import dev.mallard.chain.ChainHealth;
+import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.SendingProblem;
 import dev.mallard.chain.ValidatorList;
@@ -14,6 +16,7 @@ import dev.mallard.follow.OutboxRecovery;
 import dev.mallard.guide.ChainTraits;
 import dev.mallard.replica.BridgeReplica;
 import dev.mallard.replica.CheckpointSync;
+import dev.mallard.replica.destination.DestinationStatus;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
@@ -25,7 +28,10 @@ import dev.mallard.store.journal.Journal;
 import dev.mallard.store.kv.StoreException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
@@ -41,6 +47,13 @@ public final class ChainMonitor implements ChainListener {
    * was wrong. While blocks arrive, the next block's reads serve for that.
    */
   private static final long REFRESH_MILLIS = 15_000;
+
+  /** The states of an endpoint that no restart of this node changes. */
+  private static final Set<EndpointStatus.State> UNUSABLE =
+      Set.of(
+          EndpointStatus.State.FAILING,
+          EndpointStatus.State.FORKED,
+          EndpointStatus.State.WRONG_CHAIN);
 
   private final ChainConnector chain;
   private final ChainStatus status;
@@ -249,6 +262,45 @@ public final class ChainMonitor implements ChainListener {
     links.forEach(link -> checks.addAll(link.healthChecks(clock)));
     overdue().forEach(overdue -> checks.add(overdue.notice()));
     return checks;
+  }
+
+  /**
+   * Returns the follower's {@link ChainFollower#waits}, and an overdue block. It has none during a
+   * safety halt, or while no chain node responds.
+   */
+  public Map<String, Long> followerWaits() {
+    if (follower.isHalted() || chain.continuity().isInDoubt() || isUnreachable()) {
+      return Map.of();
+    }
+    Map<String, Long> waits = new TreeMap<>(follower.waits());
+    status
+        .heads()
+        .filter(_ -> status.isHeadOld(clock.nowMillis()))
+        .ifPresent(heads -> waits.put("a new block", heads.latest().ref().number()));
+    return waits;
+  }
+
+  private boolean isUnreachable() {
+    List<EndpointStatus> endpoints = chain.endpoints();
+    if (!endpoints.isEmpty()) {
+      return endpoints.stream().allMatch(endpoint -> UNUSABLE.contains(endpoint.state()));
+    }
+    List<ChainHealth.Endpoint> urls = chain.health().endpoints();
+    return !urls.isEmpty() && urls.stream().noneMatch(url -> url.lastError().isEmpty());
+  }
+
+  /**
+   * Returns the status of an incoming stream, provided that deliveries can be expected to succeed:
+   * the chain is readable and produces blocks, and the stream has not halted.
+   */
+  public Optional<DestinationStatus> deliverable(StreamId incoming) {
+    if (status.readFault(clock.nowMillis()).isPresent() || chain.continuity().isInDoubt()) {
+      return Optional.empty();
+    }
+    return links.stream()
+        .map(link -> link.replica().destination().status())
+        .filter(stream -> stream.stream().equals(incoming) && stream.halted().isEmpty())
+        .findFirst();
   }
 
   /** Returns a warning for each stream in which a message is overdue. */

@@ -469,7 +469,7 @@ public final class ChainStatus {
     return (long) headAgeSecondsMax + headAgeSecondsMax / HEAD_AGE_GRACE_DIVISOR;
   }
 
-  private boolean isHeadOld(long nowMillis) {
+  boolean isHeadOld(long nowMillis) {
     return (nowMillis - seenMillis) / 1000 > ageSecondsMaxWithGrace()
         && hasEmptyBlocks.getAsBoolean();
   }

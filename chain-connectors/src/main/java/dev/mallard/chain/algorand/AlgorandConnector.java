@@ -135,6 +135,12 @@ public final class AlgorandConnector implements ChainConnector {
     return new ChainHeads(head, head);
   }
 
+  @Override
+  public void dropCaches() {
+    blocks.clear();
+    rounds.clear();
+  }
+
   // --- Outbox ---
 
   @Override

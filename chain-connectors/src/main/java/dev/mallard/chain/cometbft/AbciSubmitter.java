@@ -52,6 +52,12 @@ final class AbciSubmitter implements DeliverySubmitter {
     this.account = account;
   }
 
+  /** This submitter has no lock, and no state but the pending transactions. */
+  @Override
+  public Optional<DeliverySubmitter> successor() {
+    return Optional.of(this);
+  }
+
   @Override
   public Submission submit(Delivery delivery) throws ChainUnavailableException {
     ProvenChain.Tip tip = chain.advance();

@@ -213,6 +213,12 @@ public final class EvmConnector implements ChainConnector {
   }
 
   @Override
+  public void dropCaches() {
+    stateCache.clear();
+    outboxReader.forgetCursors();
+  }
+
+  @Override
   public OutboxCursor start(StreamId stream) throws ChainUnavailableException {
     requireSource(stream);
     return new OutboxStart(pool, options.outbox(), options.deploymentBlock()).find(stream, heads);

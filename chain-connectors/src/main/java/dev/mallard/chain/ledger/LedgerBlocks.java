@@ -2,6 +2,7 @@ package dev.mallard.chain.ledger;
 
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.Fence;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -230,7 +231,7 @@ final class LedgerBlocks {
 
   private <T> T execute(LedgerCall<T> operation) throws ChainUnavailableException {
     try {
-      T result = operation.call();
+      T result = Fence.request(operation::call);
       synchronized (this) {
         lastError = "";
       }
@@ -240,10 +241,14 @@ final class LedgerBlocks {
     }
   }
 
-  private synchronized ChainUnavailableException unavailable(String reason) {
-    // A ledger that failed may be restored from a backup, and then hold different blocks.
+  synchronized void dropCache() {
     cache.clear();
     cacheBytes = 0;
+  }
+
+  private synchronized ChainUnavailableException unavailable(String reason) {
+    // A ledger that failed may be restored from a backup, and then hold different blocks.
+    dropCache();
     failures++;
     lastError = reason;
     return new ChainUnavailableException("chain " + own + " at " + ledger.name() + ": " + reason);

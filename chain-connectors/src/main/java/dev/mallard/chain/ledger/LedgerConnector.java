@@ -141,6 +141,11 @@ public final class LedgerConnector implements ChainConnector {
   }
 
   @Override
+  public void dropCaches() {
+    blocks.dropCache();
+  }
+
+  @Override
   public OutboxCursor start(StreamId stream) {
     return new OutboxCursor(LedgerBlock.none(own).ref(), 0, Hash32.ZERO);
   }

@@ -4,6 +4,7 @@ import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.DeliverySubmitter;
+import dev.mallard.chain.Fence;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.Submission;
@@ -108,7 +109,8 @@ final class LedgerSubmitter implements DeliverySubmitter {
           .toList();
     }
     try {
-      return recipient.get().execute(delivery.stream().source(), delivery.entries());
+      return Fence.request(
+          () -> recipient.get().execute(delivery.stream().source(), delivery.entries()));
     } catch (IOException e) {
       throw new ChainUnavailableException(String.valueOf(e.getMessage()), e);
     }

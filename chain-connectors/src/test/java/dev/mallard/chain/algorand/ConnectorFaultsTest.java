@@ -14,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.DeliverySubmitter;
+import dev.mallard.chain.Fence;
 import dev.mallard.chain.LieReport;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxEntry;
@@ -121,6 +122,28 @@ final class ConnectorFaultsTest {
     assertEquals(0, views.accepted().count());
     assertTrue(new Submissions(submitter).mined(sent).success());
     assertEquals(Map.of(1L, Outcome.EXECUTED), outcomes());
+  }
+
+  @Test
+  void aSuccessorKeepsTheGroupsInFlight() throws Exception {
+    Submission.Sent sent = sendAndLose(remote.delivery(1, message(SUCCEED)));
+    connector.dropCaches();
+    assertTrue(new Submissions(submitter.successor().orElseThrow()).mined(sent).success());
+    assertEquals(Map.of(1L, Outcome.EXECUTED), outcomes());
+  }
+
+  @Test
+  void anAbandonedCallSendsNothingMore() throws Exception {
+    Submission.Sent sent = sendAndLose(remote.delivery(1, message(SUCCEED)));
+    Fence fence = new Fence();
+    assertThrows(
+        Fence.ClosedError.class,
+        () ->
+            fence.run(() -> {
+              fence.close();
+              return submitter.check(sent);
+            }));
+    assertEquals(0, views.accepted().count());
   }
 
   @Test

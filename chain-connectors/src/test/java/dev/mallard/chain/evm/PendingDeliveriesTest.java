@@ -2,11 +2,14 @@ package dev.mallard.chain.evm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.Delivery;
 import dev.mallard.chain.DeliveryCost;
 import dev.mallard.chain.DeliverySubmitter;
+import dev.mallard.chain.Fence;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.kit.Submissions;
@@ -75,6 +78,34 @@ final class PendingDeliveriesTest {
     anvil.mine(1);
     assertEquals(10, accepted());
     requireSuccess(sent);
+  }
+
+  @Test
+  void aSuccessorKeepsThePendingNonces() throws Exception {
+    proxy.inject(hiddenPool(anvil));
+    List<Submission.Sent> sent = submit(1, 4);
+    submitter = submitter.successor().orElseThrow();
+    chain.dropCaches();
+    assertEquals(new SubmissionStatus.Pending(sent.getFirst()), submitter.check(sent.getFirst()));
+    assertEquals(List.of(2L), nonces(submit(5, 6)));
+    anvil.mine(1);
+    assertEquals(6, accepted());
+    requireSuccess(sent);
+  }
+
+  @Test
+  void aCallThatIsAbandonedDuringItsSimulationSendsNothing() throws Exception {
+    Fence fence = new Fence();
+    proxy.inject((method, _, _) -> {
+      if (method.equals("eth_estimateGas")) {
+        fence.close();
+      }
+    });
+    Delivery delivery = bridge.delivery(1, 2);
+    assertThrows(Fence.ClosedError.class, () -> fence.run(() -> submitter.submit(delivery)));
+    anvil.mine(1);
+    assertEquals(0, accepted());
+    assertEquals(List.of(0L), nonces(submit(1, 2)));
   }
 
   @Test

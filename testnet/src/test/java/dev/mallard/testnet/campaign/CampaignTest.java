@@ -1,6 +1,7 @@
 package dev.mallard.testnet.campaign;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.testnet.campaign.check.Verdict;
@@ -245,6 +246,78 @@ final class CampaignTest {
             1,
             fault(part, mode, seconds, 100, variant),
             fault(Part.RESTART, Mode.ERROR, 150, 100, 0)));
+  }
+
+  /** Returns the trace of a run that holds all properties. */
+  private static List<String> cleanTrace(Schedule schedule) {
+    List<String> trace = new ArrayList<>();
+    assertEquals(Optional.empty(), CampaignRun.run(schedule, trace::add).failure());
+    return trace;
+  }
+
+  private static List<String> lines(List<String> trace, String text) {
+    return trace.stream().filter(line -> line.contains(text)).toList();
+  }
+
+  /** Silence, an outage, a refusal, another key's signature, and a response without one. */
+  @ParameterizedTest
+  @CsvSource({"STALL, 0", "ERROR, 0", "ERROR, 1", "WRONG, 0", "WRONG, 1"})
+  void aFailingSignerIsNamedAndNeedsNoRestart(Mode mode, long variant) {
+    List<String> trace =
+        cleanTrace(schedule(Cadence.PERIODIC, 1, 1, 1, fault(Part.SIGNER, mode, 60, 100, variant)));
+    assertFalse(lines(trace, "signer: the signer at").isEmpty());
+  }
+
+  /** The stuck request returns late, shortly before the run would end. */
+  @ParameterizedTest
+  @CsvSource({"STUCK_FOLLOWER, follower", "STUCK_SUBMITTER, submitter"})
+  void onlyTheWatchdogCuresAPlantedStall(Part part, String name) {
+    Schedule schedule =
+        schedule(Cadence.PERIODIC, 1, 1, 1, fault(part, Mode.STALL, 150, 100, 215_000));
+    assertTrue(run(schedule).failure().isPresent());
+
+    List<String> trace = cleanTrace(schedule.withWatchdog(60));
+    List<String> rebuilds = lines(trace, " rebuilds its ");
+    assertEquals(1, rebuilds.size(), rebuilds::toString);
+    assertTrue(rebuilds.getFirst().contains("b0 rebuilds its " + name), rebuilds::toString);
+    assertFalse(lines(lines(trace, name), "no progress for").isEmpty());
+    int late = trace.indexOf(lines(trace, "late response").getFirst());
+    assertEquals(
+        List.of(), lines(trace.subList(late, trace.size()), "b0").stream().skip(1).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PERIODIC, TRANSPORT, ERROR, 0",
+    "PERIODIC, SIGNER, LAG, 900",
+    "PERIODIC, REORG, WRONG, 0",
+    "NO_EMPTY, CLOCK, WRONG, 90000"
+  })
+  void theWatchdogIgnoresWhatIsNoStall(Cadence cadence, Part part, Mode mode, long amount) {
+    Schedule schedule = schedule(cadence, 1, 1, 1, fault(part, mode, 200, 100, amount));
+    assertEquals(List.of(), lines(cleanTrace(schedule.withWatchdog(60)), " rebuilds its "));
+  }
+
+  @Test
+  void theWatchdogIgnoresAMissingQuorum() {
+    Schedule schedule =
+        schedule(Cadence.PERIODIC, 2, 1, 1, fault(Part.RESTART, Mode.ERROR, 200, 100, 0));
+    assertEquals(List.of(), lines(cleanTrace(schedule.withWatchdog(60)), " rebuilds its "));
+  }
+
+  /** From inside the node, these faults look like stale state. */
+  @ParameterizedTest
+  @CsvSource({
+    "HALT, STALL, follower",
+    "POOL, ERROR, submitter",
+    "POOL, STALL, submitter",
+    "SIGNER, STALL, signer"
+  })
+  void aNeedlessRebuildDoesNoHarm(Part part, Mode mode, String name) {
+    Schedule schedule = schedule(Cadence.PERIODIC, 1, 1, 1, fault(part, mode, 200, 100, 1));
+    List<String> rebuilds = lines(cleanTrace(schedule.withWatchdog(60)), " rebuilds its ");
+    assertFalse(rebuilds.isEmpty());
+    assertEquals(rebuilds, lines(rebuilds, "b0 rebuilds its " + name));
   }
 
   @Test

@@ -34,6 +34,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * A test fixture for one of two ledger-based RSMs, with an in-process bridge node for each member.
@@ -54,6 +55,7 @@ final class LedgerSide implements AutoCloseable {
   private final List<Integer> peerPorts;
   private final List<MallardNode> nodes = new ArrayList<>();
   private NodeEnvironment environment = new NodeEnvironment() {};
+  private UnaryOperator<String> configEdit = UnaryOperator.identity();
 
   /**
    * Registers the members in an empty ledger, without starting any node.
@@ -108,7 +110,8 @@ final class LedgerSide implements AutoCloseable {
     if (Files.notExists(node.resolve("node.toml"))) {
       keys.get(member).save(node, new SecureRandom());
     }
-    Path file = Files.writeString(node.resolve("node.toml"), config(member, other));
+    Path file =
+        Files.writeString(node.resolve("node.toml"), configEdit.apply(config(member, other)));
     switch (ConfigFile.read(file, Map.of(), Map.of())) {
       case ConfigResult.Valid(var config, _) -> nodes.add(MallardNode.start(config, environment));
       case ConfigResult.Invalid(var errors) -> throw new IllegalStateException(errors.toString());
@@ -145,6 +148,21 @@ final class LedgerSide implements AutoCloseable {
                 NO_HEARTBEAT);
           }
         };
+  }
+
+  /** Changes the configuration text of the nodes that start from now on. */
+  void editConfig(UnaryOperator<String> edit) {
+    UnaryOperator<String> before = configEdit;
+    configEdit = text -> edit.apply(before.apply(text));
+  }
+
+  /** Replaces the environment of the nodes that start from now on. */
+  void use(NodeEnvironment replacement) {
+    environment = replacement;
+  }
+
+  byte[] privateKey(int member) {
+    return keys.get(member).bridge().exportPrivateKey();
   }
 
   /** Starts a member's node with {@code net.protection} changed from plain to signed. */

@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
@@ -27,11 +28,12 @@ public final class FakeSigner implements AutoCloseable {
 
   private final HttpServer server;
   private final URI url;
-  private final ExecutorService threads = Executors.newFixedThreadPool(8);
+  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final ECKeyPair key;
   private final Semaphore responsePermits = new Semaphore(Integer.MAX_VALUE);
   private final AtomicInteger signatures = new AtomicInteger();
   private volatile ECKeyPair signingKey;
+  private volatile boolean isBodyWithheld;
 
   /**
    * Starts the server.
@@ -78,6 +80,11 @@ public final class FakeSigner implements AutoCloseable {
     responsePermits.drainPermits();
   }
 
+  /** Sets whether new responses go silent, permanently, between their headers and their body. */
+  public void withholdBodies(boolean isWithheld) {
+    isBodyWithheld = isWithheld;
+  }
+
   private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
       String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
@@ -95,6 +102,10 @@ public final class FakeSigner implements AutoCloseable {
       signatures.incrementAndGet();
       exchange.getResponseHeaders().add("Content-Type", "text/plain; charset=utf-8");
       exchange.sendResponseHeaders(200, hex.length());
+      if (isBodyWithheld) {
+        exchange.getResponseBody().flush();
+        new CountDownLatch(1).await();
+      }
       exchange.getResponseBody().write(hex.getBytes(StandardCharsets.US_ASCII));
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();

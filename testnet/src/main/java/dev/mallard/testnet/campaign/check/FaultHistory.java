@@ -37,6 +37,11 @@ record FaultHistory(CampaignWorld world) {
     return had(node, millis, Part.FEES, Part.GAS_RULES, Part.MIN_PRICE, Part.MIN_GAS);
   }
 
+  /** Returns whether the node had a planted stall in the last {@code millis}. */
+  boolean wasStuck(CampaignNode node, long millis) {
+    return had(node, millis, Part.STUCK_FOLLOWER, Part.STUCK_SUBMITTER);
+  }
+
   boolean had(ModelEndpoint endpoint, long millis, Predicate<Fault> filter) {
     return endpoint.faults().stream()
         .anyMatch(fault -> fault.overlaps(now() - millis, now()) && filter.test(fault));
@@ -55,11 +60,12 @@ record FaultHistory(CampaignWorld world) {
   }
 
   /**
-   * Returns whether the node was up throughout the last {@code millis}, with a correct clock and a
-   * quorum of endpoints that had no fault other than random request failures.
+   * Returns whether the node was up throughout the last {@code millis}, with a correct clock, a
+   * working signer and a quorum of endpoints that had no fault other than random request failures.
    */
   boolean wasSound(CampaignNode node, long millis) {
-    return !had(node, millis, Part.RESTART, Part.CLOCK)
+    return !had(node, millis, Part.RESTART, Part.CLOCK, Part.SIGNER)
+        && !wasStuck(node, millis)
         && node.endpoints().stream().filter(endpoint -> wasSound(endpoint, millis)).count()
             >= node.quorum();
   }

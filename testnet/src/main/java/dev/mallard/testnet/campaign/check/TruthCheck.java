@@ -40,6 +40,9 @@ public final class TruthCheck implements CampaignWorld.Observer {
   /** How long a node may take to become unready after a lasting fault begins. */
   private static final long DETECTION_MILLIS = 100_000;
 
+  /** How long a node may take to name a signer that fails: a probe, its back-off and a timeout. */
+  private static final long SIGNER_DETECTION_MILLIS = 20_000;
+
   private static final long OVERDUE_MILLIS = 60_000;
 
   /**
@@ -92,7 +95,7 @@ public final class TruthCheck implements CampaignWorld.Observer {
 
   private void check(CampaignNode node, NodeProcess process, BridgeReplica replica) {
     Observations observed = observations.computeIfAbsent(process, _ -> new Observations());
-    List<Health> checks = process.monitor().health();
+    List<Health> checks = process.health();
     List<Overdue> overdue = process.monitor().overdue();
     trace(node, observed, checks);
     if (faults.isAfterReorg()) {
@@ -102,6 +105,7 @@ public final class TruthCheck implements CampaignWorld.Observer {
     observed.held.putIfAbsent(replica.destination().status().held(), faults.now());
     recordDetectedNetworkFaults(node, observed);
     requireSteadyRefusal(node, observed, checks);
+    requireSignerNamed(node, process, checks);
     requireWarnings(node, process, observed, overdue);
     if (!isSettled(0) || !isSettled(1)) {
       observed.pendingAt = faults.now();
@@ -125,6 +129,21 @@ public final class TruthCheck implements CampaignWorld.Observer {
         !mustBeUnready(node, process) || checks.stream().anyMatch(row -> !row.ok()),
         Property.TRUTH,
         () -> node.name() + " reports ready during a persistent fault");
+  }
+
+  private void requireSignerNamed(CampaignNode node, NodeProcess process, List<Health> checks) {
+    long since = faults.now() - SIGNER_DETECTION_MILLIS;
+    boolean isFailing =
+        process.startedMillis() < since
+            && faults.any(0, fault -> failsSigner(node, fault) && fault.fromMillis() < since);
+    verdict.require(
+        !isFailing || checks.stream().anyMatch(it -> !it.ok() && it.component().equals("signer")),
+        Property.TRUTH,
+        () -> node.name() + " does not name its failing signer");
+  }
+
+  private static boolean failsSigner(CampaignNode node, Fault fault) {
+    return node.has(fault, Part.SIGNER) && fault.mode() != Mode.LAG;
   }
 
   /**
@@ -293,7 +312,9 @@ public final class TruthCheck implements CampaignWorld.Observer {
   }
 
   private boolean isPossible(CampaignNode node, Observations observed, Overdue.Cause cause) {
-    boolean isRpcFaulty = !faults.wereAllSound(node, LINGER_MILLIS);
+    boolean isRpcFaulty =
+        !faults.wereAllSound(node, LINGER_MILLIS)
+            || faults.had(node, LINGER_MILLIS, Part.STUCK_FOLLOWER);
     return switch (cause) {
       // A node halts a stream when false blocks look like a reorg. The stream stays halted until
       // the RPC works well enough to confirm that the node's stored blocks are still canonical.
@@ -304,7 +325,7 @@ public final class TruthCheck implements CampaignWorld.Observer {
       case CLOCK -> faults.had(node, LINGER_MILLIS, Part.CLOCK);
       case TRANSACTIONS ->
           isRpcFaulty
-              || faults.had(node, LINGER_MILLIS, Part.HALT)
+              || faults.had(node, LINGER_MILLIS, Part.HALT, Part.SIGNER, Part.STUCK_SUBMITTER)
               || faults.hadNewRules(node, LINGER_MILLIS);
       case VALIDATORS, REMOTE_CHAIN -> true; // Checked in namesRightChain instead.
     };
@@ -316,7 +337,7 @@ public final class TruthCheck implements CampaignWorld.Observer {
    */
   private void requireCause(
       CampaignNode node, NodeProcess process, Observations observed, Health health) {
-    boolean isRpcFaulty = isHindered(node);
+    boolean isRpcFaulty = isHindered(node) || faults.had(node, LINGER_MILLIS, Part.STUCK_FOLLOWER);
     boolean isNew =
         faults.now() - process.startedMillis() < LINGER_MILLIS
             && health.detail().startsWith("no block seen");
@@ -335,8 +356,12 @@ public final class TruthCheck implements CampaignWorld.Observer {
               node.chain().spec().cadence() == Schedule.Cadence.NO_EMPTY
                   && faults.had(node, LINGER_MILLIS, Part.CLOCK);
           case "history" -> isRpcFaulty;
+          case "signer" -> faults.any(LINGER_MILLIS, fault -> failsSigner(node, fault));
+          // A node cannot tell its own stale state from a halted chain or from wrong responses.
+          case "follower" -> isRpcFaulty || faults.had(node, LINGER_MILLIS, Part.HALT);
           case "clock" -> faults.had(node, LINGER_MILLIS, Part.CLOCK);
-          case "transactions" -> isPossible(node, observed, Overdue.Cause.TRANSACTIONS);
+          case "transactions", "submitter" ->
+              isPossible(node, observed, Overdue.Cause.TRANSACTIONS);
           case "stream" ->
               health.detail().startsWith("halted")
                   ? isPossible(node, observed, Overdue.Cause.HALTED)

@@ -3,6 +3,7 @@ package dev.mallard.testnet.campaign.node;
 import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.certify.Routing;
 import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.FinalityProof;
 import dev.mallard.chain.InboxState;
@@ -16,7 +17,11 @@ import dev.mallard.chain.evm.RpcLimits;
 import dev.mallard.chain.evm.TransactionSigner;
 import dev.mallard.deliver.DeliveryLimits;
 import dev.mallard.follow.EventPosition;
+import dev.mallard.keys.BridgeSigner;
+import dev.mallard.keys.SignerUnavailableException;
+import dev.mallard.node.Connectors;
 import dev.mallard.node.health.ChainMonitor;
+import dev.mallard.node.watchdog.Watchdog;
 import dev.mallard.replica.BridgeReplica;
 import dev.mallard.replica.PeerRouter;
 import dev.mallard.replica.port.ReplicaPorts;
@@ -31,11 +36,13 @@ import dev.mallard.stake.EpochTables;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.internal.Backoff;
 import dev.mallard.stake.registry.Registry;
+import dev.mallard.status.NodeStatus.Health;
 import dev.mallard.store.journal.Journal;
 import dev.mallard.store.journal.StoreIdentity;
 import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.store.kv.StoreLimits;
 import dev.mallard.testnet.campaign.chain.ModelChain;
+import dev.mallard.testnet.campaign.schedule.Fault;
 import dev.mallard.testnet.campaign.schedule.Schedule;
 import dev.mallard.testnet.sim.disk.CrashOutcome;
 import dev.mallard.testnet.sim.disk.VirtualJournal;
@@ -45,12 +52,15 @@ import dev.mallard.testnet.sim.forward.PooledBodies;
 import dev.mallard.testnet.sim.time.VirtualWorkers;
 import dev.mallard.testnet.sim.world.VirtualLoop;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.jspecify.annotations.Nullable;
 
@@ -77,10 +87,17 @@ public final class NodeProcess {
   private static final long GAS_MAX = 12_000_000;
   private static final int START_RETRY_MILLIS_MAX = 15_000;
   private static final int QUEUE_MAX = 16_384;
+  private static final int SIGNING_THREADS = 4;
+  private static final int SIGNING_MAX = 1_024;
+  private static final int PROBE_MILLIS = 5_000;
 
   private final CampaignNode node;
   private final CampaignWorld world;
   private final VirtualEnvironment environment;
+  private final Watchdog watchdog;
+  private final BridgeSigner signer;
+  private final Workers workers;
+  private final Workers signing;
   private final ChainConnector chain;
   private final ChainMonitor monitor;
   private final VirtualJournal journal;
@@ -94,13 +111,21 @@ public final class NodeProcess {
     this.node = node;
     this.world = world;
     this.startedMillis = world.time().now();
-    this.environment = new VirtualEnvironment(node, world.time(), world.fibers(), () -> isAlive);
+    this.environment = new VirtualEnvironment(node, world, () -> isAlive);
+    this.watchdog = new Watchdog(world.schedule().stallSecondsMax(), environment, environment);
+    this.workers = new VirtualWorkers(world.time(), () -> 1, QUEUE_MAX, () -> isAlive);
+    // Signing on fibers is expensive, so only a node whose signer will fail has a remote one.
+    boolean isRemote =
+        world.schedule().faults().stream().anyMatch(it -> node.has(it, Fault.Part.SIGNER));
+    this.signer = isRemote ? remoteSigner() : node.key();
+    this.signing = isRemote ? environment.blockingWorkers(SIGNING_THREADS, SIGNING_MAX) : workers;
     this.chain = connector();
     BridgeAddress key = node.key().address();
     ChainMonitor.Settings settings =
         new ChainMonitor.Settings(
             key, POLL_MILLIS, Schedule.HEAD_AGE_SECONDS, WAIT_SECONDS_MAX, TRUST_HOURS_MIN);
-    this.monitor = new ChainMonitor(chain, settings, node.index(), environment);
+    this.monitor =
+        new ChainMonitor(watchdog.followerChain(chain), settings, node.index(), environment);
     StreamId outgoing = node.chain().outgoing();
     StoreIdentity identity =
         new StoreIdentity(outgoing.source(), key, List.of(outgoing, outgoing.reverse()));
@@ -109,6 +134,46 @@ public final class NodeProcess {
     this.router = new PeerRouter(outgoing.source(), Set.of(outgoing.destination()));
 
     environment.execute(this::connectWithRetries);
+    if (isRemote) {
+      repeat(PROBE_MILLIS, () -> signing.offer(signer::probe));
+    }
+    if (watchdog.isOn()) {
+      watchdog.watchFollower(monitor);
+      repeat(Watchdog.TICK_MILLIS, this::tickWatchdog);
+    }
+  }
+
+  private BridgeSigner remoteSigner() {
+    try {
+      return watchdog.signer(new ModelSigner(node, world)::open);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void repeat(int millis, Runnable task) {
+    world
+        .time()
+        .after(
+            millis,
+            () -> {
+              if (isAlive) {
+                task.run();
+                repeat(millis, task);
+              }
+            });
+  }
+
+  private void tickWatchdog() {
+    Map<String, Long> before = watchdog.rebuilds();
+    watchdog.onTick();
+    watchdog
+        .rebuilds()
+        .forEach((part, count) -> {
+          if (!count.equals(before.get(part))) {
+            world.trace(node.name() + " rebuilds its " + part);
+          }
+        });
   }
 
   private ChainConnector connector() {
@@ -132,7 +197,7 @@ public final class NodeProcess {
             Duration.ofSeconds(Schedule.HEAD_AGE_SECONDS),
             RpcLimits.DEFAULT,
             profile.fees(GAS_MAX));
-    TransactionSigner signer =
+    TransactionSigner payer =
         new TransactionSigner() {
           @Override
           public BridgeAddress address() {
@@ -140,8 +205,8 @@ public final class NodeProcess {
           }
 
           @Override
-          public Bytes sign(byte[] transaction) {
-            return node.key().sign(transaction).compact();
+          public Bytes sign(byte[] transaction) throws ChainUnavailableException {
+            return Connectors.sign(signer, transaction);
           }
         };
     return new EvmConnector(
@@ -149,7 +214,7 @@ public final class NodeProcess {
         profile,
         FinalityProof.NODE_IS_TRUSTED,
         new KeccakAccumulator(),
-        signer,
+        payer,
         node.quorum(),
         environment);
   }
@@ -166,7 +231,7 @@ public final class NodeProcess {
         pause = Backoff.next(pause, START_RETRY_MILLIS_MAX)) {
       try {
         connect();
-      } catch (IOException e) {
+      } catch (IOException | SignerUnavailableException e) {
         world.trace(node.name() + " cannot start yet: " + e.getMessage());
         world.fibers().sleep(pause);
       }
@@ -207,11 +272,11 @@ public final class NodeProcess {
     BridgeReplica created = new BridgeReplica(values, PooledBodies.copying(ports(outgoing)));
     topology.remotes().settle(trusted);
     topology.remotes().onTime(environment.wallMillis());
-    Workers events = environment.blockingWorker();
+    Workers events = environment.blockingWorkers(1, QUEUE_MAX);
     monitor.add(
         new ChainMonitor.Link(
             created,
-            Optional.of(registry),
+            Optional.of(watchdog.followerValidators(registry)),
             EventPosition.NONE,
             task -> events.post(task, () -> {}),
             false,
@@ -221,7 +286,6 @@ public final class NodeProcess {
   }
 
   private ReplicaPorts ports(StreamId outgoing) {
-    Workers workers = new VirtualWorkers(world.time(), () -> 1, QUEUE_MAX, () -> isAlive);
     Journal observed =
         new ForwardingJournal(journal) {
           @Override
@@ -233,13 +297,13 @@ public final class NodeProcess {
     return new ReplicaPorts(
         name -> loop(),
         workers,
-        workers,
-        environment.blockingWorker(),
+        signing,
+        environment.blockingWorkers(1, QUEUE_MAX),
         world.transport(node),
         observed,
         node.index(),
-        chain.submitter(outgoing.reverse()),
-        node.key(),
+        watchdog.submitter(chain, outgoing.reverse(), monitor, signer),
+        signer,
         CampaignWorld.SIGNATURES,
         () -> {},
         StreamMemory.unshared());
@@ -277,7 +341,12 @@ public final class NodeProcess {
     return Optional.ofNullable(replica);
   }
 
-  /** Returns the monitor that provides the node's health checks and warnings. */
+  /** Returns the health checks of the chain, the streams, the signer and the watchdog. */
+  public List<Health> health() {
+    return Stream.concat(monitor.health().stream(), watchdog.health(signer).stream()).toList();
+  }
+
+  /** Returns the monitor that provides the node's warnings. */
   public ChainMonitor monitor() {
     return monitor;
   }

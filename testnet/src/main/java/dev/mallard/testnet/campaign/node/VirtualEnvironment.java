@@ -1,7 +1,9 @@
 package dev.mallard.testnet.campaign.node;
 
 import dev.mallard.chain.evm.RpcEnvironment;
+import dev.mallard.keys.SignerUnavailableException;
 import dev.mallard.node.health.NodeClock;
+import dev.mallard.node.watchdog.CallThreads;
 import dev.mallard.replica.port.Workers;
 import dev.mallard.stake.Hash32;
 import dev.mallard.testnet.campaign.chain.ModelChain;
@@ -15,22 +17,26 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** The network, clocks and threads of one node process, in virtual time. */
-final class VirtualEnvironment implements RpcEnvironment, RpcEnvironment.Timer, NodeClock {
+final class VirtualEnvironment
+    implements RpcEnvironment, RpcEnvironment.Timer, NodeClock, CallThreads {
 
   private final CampaignNode node;
   private final Timeline time;
   private final Fibers fibers;
   private final BooleanSupplier isAlive;
+  private final PlantedStalls stalls;
 
-  VirtualEnvironment(CampaignNode node, Timeline time, Fibers fibers, BooleanSupplier isAlive) {
+  VirtualEnvironment(CampaignNode node, CampaignWorld world, BooleanSupplier isAlive) {
+    this.stalls = new PlantedStalls(node, world);
     this.node = node;
-    this.time = time;
-    this.fibers = fibers;
+    this.time = world.time();
+    this.fibers = world.fibers();
     this.isAlive = isAlive;
   }
 
@@ -42,7 +48,11 @@ final class VirtualEnvironment implements RpcEnvironment, RpcEnvironment.Timer, 
   @Override
   public Transport connect(URI url, Duration timeout, int responseBytesMax) {
     ModelEndpoint endpoint = node.endpoints().get(url.getPort() - 1);
-    return request -> endpoint.post(request, timeout);
+    return request -> {
+      byte[] response = endpoint.post(request, timeout);
+      stalls.onRequest(request);
+      return response;
+    };
   }
 
   @Override
@@ -58,6 +68,16 @@ final class VirtualEnvironment implements RpcEnvironment, RpcEnvironment.Timer, 
   @Override
   public void execute(Runnable task) {
     fibers.start(task, isAlive);
+  }
+
+  @Override
+  public Runnable start(Runnable task) {
+    return fibers.startInterruptible(task, isAlive);
+  }
+
+  @Override
+  public void await(CompletableFuture<?> done) {
+    fibers.await(done);
   }
 
   @Override
@@ -90,24 +110,37 @@ final class VirtualEnvironment implements RpcEnvironment, RpcEnvironment.Timer, 
     return 1000 * ModelChain.START_SECONDS + time.now() + node.clockErrorMillis();
   }
 
-  /** Returns a single-threaded worker whose tasks may block. */
-  Workers blockingWorker() {
+  /** Returns a pool whose tasks may block. */
+  Workers blockingWorkers(int threads, int queueMax) {
     Deque<Runnable> queue = new ArrayDeque<>();
     return new Workers() {
+      private int busy;
+
       @Override
       public void post(Runnable work, Runnable failed) {
-        queue.add(work);
-        if (queue.size() == 1) {
+        queue.add(() -> {
+          try {
+            work.run();
+          } catch (SignerUnavailableException e) {
+            failed.run();
+          }
+        });
+        if (busy < threads) {
+          busy++;
           execute(() -> {
-            for (; !queue.isEmpty(); queue.remove()) {
-              queue.element().run();
+            while (!queue.isEmpty()) {
+              queue.remove().run();
             }
+            busy--;
           });
         }
       }
 
       @Override
       public boolean offer(Runnable work, Runnable failed) {
+        if (queue.size() >= queueMax) {
+          return false;
+        }
         post(work, failed);
         return true;
       }

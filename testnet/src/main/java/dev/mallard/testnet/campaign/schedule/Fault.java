@@ -58,7 +58,16 @@ public record Fault(
     /** The chain itself replaces finalized blocks. */
     REORG,
     CLOCK,
-    RESTART;
+    RESTART,
+    /** The remote signer is slow, silent or unreachable, or gives no valid signature. */
+    SIGNER,
+    /**
+     * A planted bug, which no generated schedule has: one request of the follower ignores timeouts
+     * and interrupts for {@code amount} milliseconds. The interval marks the time for the cure.
+     */
+    STUCK_FOLLOWER,
+    /** As {@link #STUCK_FOLLOWER}, for the submitter's simulation of a delivery. */
+    STUCK_SUBMITTER;
 
     /** Returns whether faults of this part affect a single RPC endpoint. */
     public boolean isOfEndpoint() {
@@ -105,6 +114,7 @@ public record Fault(
   public String toString() {
     String where = (char) ('a' + side) + (part.isOfChain() ? "" : Integer.toString(node));
     String what = part.isOfEndpoint() ? "/" + endpoint + " " + part + " " + mode : " " + part;
+    what += part == Part.SIGNER ? " " + mode : "";
     return String.format(
         Locale.ROOT,
         "%d..%d s: %s%s, %d %%, amount %d",

@@ -12,9 +12,21 @@ import java.util.stream.Stream;
  * @param chains the two chains
  * @param messageMillis the mean time between two messages from each chain
  * @param endMillis the time by which all faults have ended
+ * @param stallSecondsMax the nodes' {@code delivery.stall-seconds-max}
  */
 public record Schedule(
-    long seed, List<Chain> chains, int messageMillis, List<Fault> faults, long endMillis) {
+    long seed,
+    List<Chain> chains,
+    int messageMillis,
+    List<Fault> faults,
+    long endMillis,
+    int stallSecondsMax) {
+
+  /** Creates a schedule without the watchdog, which would hide the cause of a stall. */
+  public Schedule(
+      long seed, List<Chain> chains, int messageMillis, List<Fault> faults, long endMillis) {
+    this(seed, chains, messageMillis, faults, endMillis, 0);
+  }
 
   /**
    * The simulated nodes' {@code chain.head-age-seconds-max}: the age at which they consider a
@@ -70,7 +82,12 @@ public record Schedule(
 
   /** Returns a copy of this schedule with the faults replaced. */
   public Schedule with(List<Fault> others) {
-    return new Schedule(seed, chains, messageMillis, others, endMillis);
+    return new Schedule(seed, chains, messageMillis, others, endMillis, stallSecondsMax);
+  }
+
+  /** Returns a copy of this schedule in which the nodes run their watchdog. */
+  public Schedule withWatchdog(int seconds) {
+    return new Schedule(seed, chains, messageMillis, faults, endMillis, seconds);
   }
 
   /** Returns a text description with one line for each chain, node and fault. */

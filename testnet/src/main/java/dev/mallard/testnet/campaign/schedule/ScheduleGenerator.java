@@ -47,7 +47,7 @@ public final class ScheduleGenerator {
 
   /** The parts that a schedule draws at most once each. */
   private static final List<Part> SINGLE_PARTS =
-      List.of(Part.MIN_PRICE, Part.MIN_GAS, Part.PRUNING, Part.HISTORY);
+      List.of(Part.MIN_PRICE, Part.MIN_GAS, Part.PRUNING, Part.HISTORY, Part.SIGNER);
 
   private final SplittableRandom random;
   private final List<Schedule.Chain> chains = new ArrayList<>();

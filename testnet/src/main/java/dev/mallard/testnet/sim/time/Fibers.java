@@ -4,6 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -35,6 +36,7 @@ public final class Fibers {
     final Thread thread;
     final BooleanSupplier isAlive;
     boolean isKilled;
+    boolean isHanging;
 
     Fiber(Runnable body, BooleanSupplier isAlive) {
       this.isAlive = isAlive;
@@ -76,16 +78,49 @@ public final class Fibers {
    * killed when it next resumes.
    */
   public void start(Runnable body, BooleanSupplier isAlive) {
+    var _ = startInterruptible(body, isAlive);
+  }
+
+  /**
+   * Schedules a fiber as {@link #start} does, and returns the action that interrupts it. An
+   * interrupt ends a suspended fiber at once, unless it is in {@link #hang}.
+   */
+  public Runnable startInterruptible(Runnable body, BooleanSupplier isAlive) {
     Fiber fiber = new Fiber(body, isAlive);
     live.add(fiber);
     fiber.thread.start();
     time.after(0, () -> resume(fiber));
+    return () ->
+        time.after(
+            0,
+            () -> {
+              if (!fiber.isHanging) {
+                fiber.isKilled = true;
+                resume(fiber);
+              }
+            });
   }
 
   /** Suspends the calling fiber for {@code millis} of virtual time. */
   public void sleep(long millis) {
     Fiber fiber = Objects.requireNonNull(running, "only a fiber may sleep");
     time.after(millis, () -> resume(fiber));
+    yieldToDriver();
+    fiber.awaitTurn();
+  }
+
+  /** Suspends the calling fiber like {@link #sleep}, but ignores interrupts. */
+  public void hang(long millis) {
+    Fiber fiber = Objects.requireNonNull(running, "only a fiber may hang");
+    fiber.isHanging = true;
+    sleep(millis);
+    fiber.isHanging = false;
+  }
+
+  /** Suspends the calling fiber until the future is complete. */
+  public void await(CompletableFuture<?> done) {
+    Fiber fiber = Objects.requireNonNull(running, "only a fiber may wait");
+    var _ = done.thenRun(() -> time.after(0, () -> resume(fiber)));
     yieldToDriver();
     fiber.awaitTurn();
   }
@@ -99,6 +134,9 @@ public final class Fibers {
   }
 
   private void resume(Fiber fiber) {
+    if (!live.contains(fiber)) {
+      return; // An interrupt has ended its sleep.
+    }
     driver = Thread.currentThread();
     running = fiber;
     LockSupport.unpark(fiber.thread);

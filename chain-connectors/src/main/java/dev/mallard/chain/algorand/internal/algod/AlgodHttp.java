@@ -1,5 +1,6 @@
 package dev.mallard.chain.algorand.internal.algod;
 
+import dev.mallard.chain.Fence;
 import dev.mallard.chain.Printable;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.chain.http.HttpStatusException;
@@ -67,7 +68,7 @@ final class AlgodHttp {
 
   private <T> T exchange(Request request, Function<byte[], T> decode) throws AlgodException {
     try {
-      return decode.apply(request.send());
+      return decode.apply(Fence.request(request::send));
     } catch (HttpStatusException e) {
       throw failure(e);
     } catch (HttpEndpoint.TooLongException | IllegalArgumentException e) {

@@ -65,6 +65,11 @@ public final class BlockReader {
     return between.size() == to - from && between.stream().noneMatch(BridgeBlock::hasBridgeCalls);
   }
 
+  /** Forgets the cached blocks. Later blocks must still follow the newest known one. */
+  public synchronized void clear() {
+    recent.clear();
+  }
+
   /** Returns a block, or empty if it is pruned or does not exist yet. */
   Optional<BridgeBlock> find(long round) throws ChainUnavailableException {
     Optional<BridgeBlock> cached = cached(round);

@@ -183,6 +183,12 @@ public final class RoundStates {
         : Optional.empty();
   }
 
+  /** Forgets the states, so that the next head's are read again. */
+  public synchronized void clear() {
+    cache.clear();
+    captured = Optional.empty();
+  }
+
   private synchronized Optional<Connection> cached(Key key) {
     return Optional.ofNullable(cache.get(key));
   }

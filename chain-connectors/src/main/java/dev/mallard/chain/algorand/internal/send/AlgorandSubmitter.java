@@ -63,16 +63,17 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
   private final InstantSource clock;
 
   /** The recent groups, by the number that {@link Submission.Sent} reports as its nonce. */
-  private final Map<Long, Attempt> attempts = new ConcurrentHashMap<>();
+  private final Map<Long, Attempt> attempts;
 
-  private long submissions;
+  private final AtomicLong submissions;
+  private volatile boolean isCongested;
   private Optional<Delivery> lastSent = Optional.empty();
 
   /**
    * The last entry of a group that was lost. A recipient can pass a simulation and fail in the next
    * round, so entries up to this one are accepted without being executed.
    */
-  private final AtomicLong lostUpTo = new AtomicLong();
+  private final AtomicLong lostUpTo;
 
   private record Attempt(SignedGroup group, long lastIndex) {}
 
@@ -93,6 +94,33 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
     this.source = source;
     this.executions = new Executions(sender, state.apps().inbox(), source);
     this.clock = clock;
+    this.attempts = new ConcurrentHashMap<>();
+    this.submissions = new AtomicLong();
+    this.lostUpTo = new AtomicLong();
+  }
+
+  private AlgorandSubmitter(AlgorandSubmitter stalled) {
+    this.state = stalled.state;
+    this.blocks = stalled.blocks;
+    this.sender = stalled.sender;
+    this.settler = stalled.settler;
+    this.source = stalled.source;
+    this.executions = new Executions(sender, state.apps().inbox(), source);
+    this.clock = stalled.clock;
+    this.attempts = stalled.attempts;
+    this.submissions = stalled.submissions;
+    this.lostUpTo = stalled.lostUpTo;
+  }
+
+  /** The successor shares the groups in flight, and the record of those that were lost. */
+  @Override
+  public Optional<DeliverySubmitter> successor() {
+    return Optional.of(new AlgorandSubmitter(this));
+  }
+
+  @Override
+  public boolean isAtFeeBound() {
+    return isCongested;
   }
 
   @Override
@@ -102,6 +130,7 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
 
   @Override
   public synchronized Submission submit(Delivery delivery) throws ChainUnavailableException {
+    isCongested = false;
     SourceBox inbox = state.source(source).value();
     if (inbox.count() >= delivery.lastIndex()) {
       return new Submission.AlreadyDelivered();
@@ -206,7 +235,8 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
   /** Sends the chosen group, or {@code accept} alone if algod refuses the executions. */
   private Submission send(Delivery delivery, Choice choice, Plan.Ready alone)
       throws ChainUnavailableException {
-    if (alone.feePerByte() > FEE_PER_BYTE_MAX) {
+    isCongested = alone.feePerByte() > FEE_PER_BYTE_MAX;
+    if (isCongested) {
       throw state
           .pool()
           .unavailable(
@@ -288,7 +318,7 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
   }
 
   private Submission onSent(Delivery delivery, Plan.Ready plan) {
-    long number = ++submissions;
+    long number = submissions.incrementAndGet();
     attempts.put(number, new Attempt(plan.signed(), delivery.lastIndex()));
     attempts.remove(number - ATTEMPTS_KEPT_MAX);
     lastSent = Optional.of(delivery);

@@ -78,6 +78,13 @@ public final class HeadStateCache {
     this.inbox = inbox;
   }
 
+  /** Forgets all responses, and the last notification. */
+  public synchronized void clear() {
+    cache.clear();
+    notifiedBlock = null;
+    unknownInARow = 0;
+  }
+
   /** Records the block hash from the latest new-head notification. */
   public synchronized void onNewHead(Hash32 block) {
     notifiedBlock = block;

@@ -1,11 +1,13 @@
 package dev.mallard.chain.evm.internal.rpc;
 
+import dev.mallard.chain.Fence;
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.ProfileKey;
 import dev.mallard.chain.evm.RpcEnvironment;
 import dev.mallard.chain.evm.RpcLimits;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.stake.RsmId;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.time.Duration;
@@ -82,15 +84,30 @@ public final class RpcEndpoint {
   public static RpcEndpoint ofNode(
       URI url, RsmId chain, RpcEnvironment environment, RpcLimits limits, ChainProfile profile) {
     String name = HttpEndpoint.name(url);
+    RpcEnvironment.Transport transport =
+        environment.connect(url, limits.requestTimeout(), limits.responseBytesMax());
     RpcExchange exchange =
         new RpcExchange(
             name,
-            environment.connect(url, limits.requestTimeout(), limits.responseBytesMax()),
+            new FencedTransport(transport),
             new JsonRpcWire(),
             environment.timer(),
             limits.requestTimeout(),
             RpcExchange.NODE_ATTEMPTS);
     return new RpcEndpoint(name, Optional.of(chain), exchange, profile, limits);
+  }
+
+  private record FencedTransport(RpcEnvironment.Transport transport)
+      implements RpcEnvironment.Transport {
+    @Override
+    public byte[] post(byte[] request) throws IOException {
+      return Fence.request(() -> transport.post(request));
+    }
+
+    @Override
+    public String redact(String text) {
+      return transport.redact(text);
+    }
   }
 
   /** Returns the endpoint's URL without credentials. */

@@ -30,6 +30,7 @@ public final class EvmSubmitter implements DeliverySubmitter {
 
   private final RpcPool pool;
   private final BridgeAddress inbox;
+  private final BridgeAddress payer;
   private final NonceQueue queue;
   private final BooleanSupplier hasEmptyBlocks;
   private final long transactionBytesMax;
@@ -57,11 +58,35 @@ public final class EvmSubmitter implements DeliverySubmitter {
         Math.min(transactionBytesMax, DeliveryBudget.TRANSACTION_BYTES_USUAL);
     this.pool = pool;
     this.inbox = inbox;
+    this.payer = payer;
     this.queue = queue;
     this.hasEmptyBlocks = hasEmptyBlocks;
     this.gasLimitPolicy = new GasLimitPolicy(gasMax);
     this.probe = new RecoveryProbe(pool, queue, payer);
     this.simulation = new DeliverySimulation(payer, inbox, pool.tip());
+  }
+
+  private EvmSubmitter(EvmSubmitter stalled) {
+    this.transactionBytesMax = stalled.transactionBytesMax;
+    this.pool = stalled.pool;
+    this.inbox = stalled.inbox;
+    this.payer = stalled.payer;
+    this.queue = stalled.queue;
+    this.hasEmptyBlocks = stalled.hasEmptyBlocks;
+    this.gasLimitPolicy = stalled.gasLimitPolicy.withoutEstimates();
+    this.probe = stalled.probe.copy();
+    this.simulation = new DeliverySimulation(payer, inbox, pool.tip());
+  }
+
+  /** The successor shares the account's queue, which holds the pending nonces and offered fees. */
+  @Override
+  public Optional<DeliverySubmitter> successor() {
+    return Optional.of(new EvmSubmitter(this));
+  }
+
+  @Override
+  public boolean isAtFeeBound() {
+    return queue.health().isAtFeeBound();
   }
 
   @Override

@@ -60,6 +60,20 @@ public final class GasLimitPolicy {
     this.gasMax = gasMax;
   }
 
+  /**
+   * Returns a policy without estimates. It continues a run of worst-case gas limits, so that a
+   * recipient cannot make another delivery revert.
+   */
+  synchronized GasLimitPolicy withoutEstimates() {
+    GasLimitPolicy next = new GasLimitPolicy(gasMax);
+    next.failedFirstIndex = failedFirstIndex;
+    next.highestSentIndex = highestSentIndex;
+    next.worstCaseRemaining = worstCaseRemaining;
+    next.worstCaseRunLength = worstCaseRunLength;
+    next.sentSinceWorstCase = sentSinceWorstCase;
+    return next;
+  }
+
   /** Records that the delivery which begins at the given entry was mined and reverted. */
   synchronized void onFailed(long firstIndex) {
     failedFirstIndex = firstIndex;

@@ -17,14 +17,15 @@ final class RecoveryProbe {
   private final RpcPool pool;
   private final NonceQueue queue;
   private final BridgeAddress payer;
-  private Optional<RpcPool.Reading<DeliverySimulation.Verdict>> simulation = Optional.empty();
-  private Optional<Refused> refused = Optional.empty();
+  private volatile Optional<RpcPool.Reading<DeliverySimulation.Verdict>> simulation =
+      Optional.empty();
+  private volatile Optional<Refused> refused = Optional.empty();
 
   /** The highest gas limit that {@link #simulation} considers. A higher result is no estimate. */
   private long simulationGasMax;
 
   /** Whether {@link #simulation} is that of the refused delivery, and not of a later one. */
-  private boolean isRefusedSimulated;
+  private volatile boolean isRefusedSimulated;
 
   /**
    * The last delivery that was broadcast and not accepted.
@@ -48,6 +49,15 @@ final class RecoveryProbe {
     this.pool = pool;
     this.queue = queue;
     this.payer = payer;
+  }
+
+  /** Returns a probe that repeats the same steps. It may be called from any thread. */
+  RecoveryProbe copy() {
+    RecoveryProbe copy = new RecoveryProbe(pool, queue, payer);
+    copy.simulation = simulation;
+    copy.refused = refused;
+    copy.isRefusedSimulated = isRefusedSimulated;
+    return copy;
   }
 
   /** Remembers the latest simulation, so that {@link #run} can repeat it. */

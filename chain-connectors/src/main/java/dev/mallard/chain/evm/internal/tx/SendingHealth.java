@@ -31,6 +31,9 @@ public final class SendingHealth {
   private Instant lastProblemExpiry = Instant.MIN;
   private int refusals;
 
+  /** Whether the cause of {@link #lastProblem} is a fee that cannot rise far enough. */
+  private boolean isFeeTooLow;
+
   SendingHealth(InstantSource clock) {
     this.clock = clock;
   }
@@ -38,6 +41,11 @@ public final class SendingHealth {
   public synchronized Optional<SendingProblem> problem() {
     return feeBoundProblem.or(
         () -> clock.instant().isBefore(lastProblemExpiry) ? lastProblem : Optional.empty());
+  }
+
+  /** Returns whether the current problem is a fee that cannot rise far enough. */
+  synchronized boolean isAtFeeBound() {
+    return feeBoundProblem.isPresent() || (isFeeTooLow && problem().isPresent());
   }
 
   /**
@@ -61,6 +69,7 @@ public final class SendingHealth {
       case NONCE_USED, OUTBID, CANNOT_PAY -> {}
       default -> {
         refusals = Math.min(REFUSALS_MIN, refusals + 1);
+        isFeeTooLow = broadcast.verdict() == SendVerdict.UNDERPRICED;
         if (refusals == REFUSALS_MIN) {
           onProblem(
               "the chain node refuses transactions: " + broadcast.response(), broadcast.remedy());
@@ -72,7 +81,9 @@ public final class SendingHealth {
   /**
    * Records a problem for a transaction that was resent after it had been pending for a long time.
    */
-  void onStalled(TransactionSender.Broadcast broadcast, Duration pending, boolean isAtBound) {
+  synchronized void onStalled(
+      TransactionSender.Broadcast broadcast, Duration pending, boolean isAtBound) {
+    isFeeTooLow = isAtBound;
     String detail =
         "nonce "
             + broadcast.signed().nonce()

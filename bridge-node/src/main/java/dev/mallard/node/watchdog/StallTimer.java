@@ -1,0 +1,116 @@
+package dev.mallard.node.watchdog;
+
+import dev.mallard.stake.internal.Backoff;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Decides when a part has stalled, and when to rebuild it. It is a pure state machine, with no
+ * clock, thread or I/O.
+ */
+final class StallTimer {
+  /** Work is stalled only after this many attempts, however long they took. */
+  static final int ATTEMPTS_MIN = 3;
+
+  /** A stall is reported for this fraction of the limit before the part is rebuilt. */
+  private static final int NOTICE_DIVISOR = 5;
+
+  /** The longest back-off between rebuilds, as a multiple of the limit. */
+  private static final int BACKOFF_LIMITS_MAX = 12;
+
+  private final long limitMillis;
+  private Map<Wait, Start> starts = Map.of();
+  private Optional<Stall> stall = Optional.empty();
+  private boolean isAnyOverdue;
+  private long reportedMillis;
+  private long attempts;
+  private long attemptMillis;
+  private long returns;
+
+  /** Whether the part was rebuilt, and none of its calls has returned since. */
+  private boolean isUnproven;
+
+  private long backoffMillis;
+  private long rebuiltMillis;
+  private long stalledLastMillis;
+
+  /**
+   * Something that a part waits for. It has made progress if it is no longer equal.
+   *
+   * @param call the number of the call that has not returned, or 0 for work that calls leave undone
+   */
+  record Wait(String what, long call, long position) {}
+
+  /**
+   * A part's state at one moment.
+   *
+   * @param attempts how often the part has finished trying to do its work
+   * @param returns how many of its calls have returned, apart from abandoned ones
+   */
+  record Observation(List<Wait> waits, long attempts, long returns) {}
+
+  /** A wait that has exceeded the limit. */
+  record Stall(String what, long sinceMillis) {}
+
+  private record Start(long millis, long attempts) {}
+
+  StallTimer(long limitMillis) {
+    this.limitMillis = limitMillis;
+  }
+
+  void observe(Observation now, long nowMillis) {
+    attemptMillis = now.attempts() == attempts ? attemptMillis : nowMillis;
+    attempts = now.attempts();
+    isUnproven &= now.returns() == returns;
+    returns = now.returns();
+    Map<Wait, Start> open = new LinkedHashMap<>();
+    for (Wait wait : now.waits()) {
+      open.put(wait, starts.getOrDefault(wait, new Start(nowMillis, attempts)));
+    }
+    starts = open;
+    Optional<Stall> overdue =
+        open.entrySet().stream()
+            .filter(wait -> isOverdue(wait.getKey(), wait.getValue(), nowMillis))
+            .map(wait -> new Stall(wait.getKey().what(), wait.getValue().millis()))
+            .min(Comparator.comparingLong(Stall::sinceMillis));
+    if (stall.isEmpty()) {
+      reportedMillis = nowMillis;
+      if (nowMillis - stalledLastMillis >= BACKOFF_LIMITS_MAX * limitMillis) {
+        backoffMillis = 0;
+      }
+    } else {
+      stalledLastMillis = nowMillis;
+    }
+    isAnyOverdue = overdue.isPresent();
+    if (isAnyOverdue || !isUnproven) {
+      stall = overdue;
+    }
+  }
+
+  /** The time of an attempt counts only once it has failed: a slow one may still succeed. */
+  private boolean isOverdue(Wait wait, Start start, long nowMillis) {
+    return wait.call() > 0
+        ? nowMillis - start.millis() >= limitMillis
+        : attemptMillis - start.millis() >= limitMillis
+            && attempts - start.attempts() >= ATTEMPTS_MIN;
+  }
+
+  Optional<Stall> stall() {
+    return stall;
+  }
+
+  boolean isRebuildDue(long nowMillis) {
+    return isAnyOverdue
+        && nowMillis - reportedMillis >= limitMillis / NOTICE_DIVISOR
+        && (backoffMillis == 0 || nowMillis - rebuiltMillis >= backoffMillis);
+  }
+
+  void onRebuilt(long nowMillis) {
+    isUnproven = true;
+    rebuiltMillis = nowMillis;
+    backoffMillis = Backoff.next(backoffMillis, 2 * limitMillis, BACKOFF_LIMITS_MAX * limitMillis);
+  }
+}

@@ -1,0 +1,153 @@
+package dev.mallard.node.watchdog;
+
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.DeliverySubmitter;
+import dev.mallard.chain.ValidatorList;
+import dev.mallard.keys.BridgeSigner;
+import dev.mallard.node.health.ChainMonitor;
+import dev.mallard.node.health.NodeClock;
+import dev.mallard.stake.StreamId;
+import dev.mallard.status.NodeStatus.Health;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/**
+ * Watches a node's follower, submitters and remote signer, and rebuilds one that has stalled. The
+ * streams, the journal and the connector are never rebuilt, so halts, double-signing protection and
+ * pending transactions stay. It has no thread or clock of its own. Thread-safe.
+ */
+public final class Watchdog {
+  /** The interval at which {@link #onTick} must be called. */
+  public static final int TICK_MILLIS = 1_000;
+
+  private static final String FOLLOWER = "follower";
+  private static final String SIGNER = "signer";
+
+  private final long limitMillis;
+  private final CallThreads threads;
+  private final NodeClock clock;
+  private final Map<String, WatchedPart> parts = new ConcurrentSkipListMap<>();
+
+  /** Creates a new client for the same key, without blocking. */
+  public interface KeyOpener {
+    BridgeSigner open() throws IOException;
+  }
+
+  private record Follower(ChainMonitor monitor) implements WatchedPart.Subject {
+    @Override
+    public Map<String, Long> waits() {
+      return monitor.followerWaits();
+    }
+
+    @Override
+    public long attempts() {
+      return monitor.follower().polls();
+    }
+
+    @Override
+    public void rebuild() {
+      monitor.follower().rebuild();
+    }
+  }
+
+  /**
+   * Creates a watchdog without parts.
+   *
+   * @param stallSecondsMax how long a part may go without progress; with 0, nothing is watched, and
+   *     all calls run on their callers' threads
+   */
+  public Watchdog(int stallSecondsMax, CallThreads threads, NodeClock clock) {
+    this.limitMillis = 1_000L * stallSecondsMax;
+    this.threads = threads;
+    this.clock = clock;
+  }
+
+  public boolean isOn() {
+    return limitMillis > 0;
+  }
+
+  /** A part keeps its back-off and its abandoned calls when the streams restart after a rewind. */
+  private WatchedPart part(String name) {
+    return parts.computeIfAbsent(name, _ -> new WatchedPart(name, limitMillis, threads));
+  }
+
+  /** Opens a remote signer, and returns the signer that the node must use. */
+  public BridgeSigner signer(KeyOpener opener) throws IOException {
+    if (!isOn()) {
+      return opener.open();
+    }
+    WatchedSigner signer = new WatchedSigner(part(SIGNER), opener.open(), opener);
+    part(SIGNER).watch(signer);
+    return signer;
+  }
+
+  /** Returns the connector that the follower must use. */
+  public ChainConnector followerChain(ChainConnector chain) {
+    return isOn() ? new WatchedConnector(part(FOLLOWER), chain) : chain;
+  }
+
+  /** Returns the source of validator sets that the follower must use. */
+  public ValidatorList followerValidators(ValidatorList validators) {
+    return isOn() ? new WatchedValidators(part(FOLLOWER), validators) : validators;
+  }
+
+  /** Starts watching the follower of a monitor that uses {@link #followerChain}. */
+  public void watchFollower(ChainMonitor monitor) {
+    if (isOn()) {
+      part(FOLLOWER).watch(new Follower(monitor));
+    }
+  }
+
+  /** Returns the submitter that an incoming stream must use. */
+  public DeliverySubmitter submitter(
+      ChainConnector chain, StreamId incoming, ChainMonitor monitor, BridgeSigner key) {
+    if (!isOn()) {
+      return chain.submitter(incoming);
+    }
+    WatchedPart part = part("submitter " + incoming);
+    WatchedSubmitter submitter =
+        new WatchedSubmitter(
+            part,
+            () -> chain.submitter(incoming),
+            () -> monitor.deliverable(incoming).filter(_ -> key.failureReason().isEmpty()));
+    part.watch(submitter);
+    return submitter;
+  }
+
+  /** Observes all parts, and rebuilds those that are due. Never blocks. */
+  public void onTick() {
+    parts.values().forEach(part -> part.onTick(clock.nowMillis()));
+  }
+
+  /** Returns a failing check for each stalled part, and for a key that fails to sign. */
+  public List<Health> health(BridgeSigner key) {
+    Optional<Health> signer = key.failureReason().map(Watchdog::signerHealth);
+    List<Health> checks = new ArrayList<>(signer.stream().toList());
+    parts.forEach((name, part) -> {
+      if (signer.isEmpty() || !name.equals(SIGNER)) {
+        part.health(clock.nowMillis()).ifPresent(checks::add);
+      }
+    });
+    return checks;
+  }
+
+  private static Health signerHealth(String reason) {
+    return Health.failing(
+        SIGNER,
+        reason,
+        "start the signer, or correct identity.signer and restart; until then this node signs"
+            + " nothing");
+  }
+
+  /** Returns how often each part has been rebuilt, by the name of its health check. */
+  public Map<String, Long> rebuilds() {
+    Map<String, Long> counts = new TreeMap<>();
+    parts.forEach((name, part) -> counts.put(name, part.rebuilds()));
+    return counts;
+  }
+}
