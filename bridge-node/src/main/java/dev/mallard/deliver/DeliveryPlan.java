@@ -116,6 +116,9 @@ public final class DeliveryPlan {
    */
   private long deliveredTo;
 
+  /** The account that submitted that delivery. */
+  private Optional<BridgeAddress> deliveredBy = Optional.empty();
+
   /**
    * The values that {@link #accepted} has had in the current turn, since the last reorg or change
    * of the local validators.
@@ -308,8 +311,12 @@ public final class DeliveryPlan {
     if (sequence < deliveredTo && sequence != accepted) {
       return; // A backlog of events is read after the newest ones.
     }
+    if (sequence == deliveredTo && deliveredBy.equals(Optional.of(submitter))) {
+      return; // The backlog repeats the newest event.
+    }
     long from = deliveredTo == 0 ? sequence : deliveredTo + 1;
     deliveredTo = sequence;
+    deliveredBy = Optional.of(submitter);
     boolean isOwnEarlierDelivery =
         submitter.equals(self.key()) && sequence < Math.max(highestSent, accepted);
     boolean isInTurn =

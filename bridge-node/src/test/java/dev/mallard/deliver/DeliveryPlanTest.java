@@ -189,6 +189,23 @@ class DeliveryPlanTest {
     assertEquals(Optional.of(second), restarted.currentSubmitter());
   }
 
+  @Test
+  @Tag("DLV-2")
+  void aReplayedEventOfThePreviousTurnNamesNoSubmitter() {
+    StakeTable table = Validators.ofDestination(Blocks.STREAM, 1, 1, 1, 1).table();
+    DeliveryTurns turns = new DeliveryTurns(StakeTables.only(table), 100, 64);
+    long last = 1;
+    while (turns.turnOf(last + 1) == turns.turnOf(1)) {
+      last++;
+    }
+    DeliveryPlan restarted = new DeliveryPlan(turns, LIMITS, turns.submitter(1, 0), last, last);
+    restarted.onInbox(last, 100);
+    restarted.onDelivered(last, turns.submitter(1, 2).key());
+    restarted.onDelivered(last, turns.submitter(1, 2).key());
+    restarted.onHeld(last + 1);
+    assertEquals(Optional.of(turns.submitter(last + 1, 0)), restarted.currentSubmitter());
+  }
+
   /** The event worker is slow: each event arrives after the Inbox has moved on. */
   @Test
   @Tag("DLV-2")

@@ -259,6 +259,27 @@ final class EndpointFaultsTest {
     }
   }
 
+  @Test
+  void aDeliveryLogFromAnAbandonedForkBlocksNoEvents() throws Exception {
+    try (ChainConnector chain = bridge.connector(proxy.url())) {
+      anvil.mine(1);
+      String emptyBlock = "0x" + Long.toHexString(anvil.blockNumber());
+      new Submissions(chain.submitter(bridge.incoming())).mined(bridge.delivery(1, 1));
+      proxy.inject((method, params, response) -> {
+        if (method.equals("eth_getLogs")) {
+          for (JsonNode log : response.get("result")) {
+            ((ObjectNode) log)
+                .put("blockNumber", emptyBlock)
+                .put("blockHash", "0x" + "11".repeat(32));
+          }
+        }
+      });
+      long confirmed = confirmInbox(chain);
+      proxy.clearFaults();
+      assertFalse(chain.inboxEvents(bridge.incoming(), 1, confirmed).isEmpty());
+    }
+  }
+
   /** Finalizes the newest delivery, confirms the Inbox's state, and returns that state's block. */
   private long confirmInbox(ChainConnector chain) throws Exception {
     anvil.mine(4);

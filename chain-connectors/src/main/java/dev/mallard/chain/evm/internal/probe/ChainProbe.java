@@ -190,6 +190,15 @@ public final class ChainProbe {
               + bound
               + ": transactions may wait until you raise it");
     }
+    BigInteger tip = price.tip().max(overrides.fees(Long.MAX_VALUE).priorityFeeMin());
+    if (!price.isMinimumPaid() && price.baseFee().add(tip).compareTo(price.minimum()) < 0) {
+      warnings.add(
+          "eth_gasPrice is "
+              + price.minimum()
+              + " wei, which a transaction pays only after it has stalled: if that is the chain's"
+              + " minimum price, set tip-wei-min = "
+              + price.minimum());
+    }
     long gas = Math.min(price.blockGasMax(), FeeOptions.DEFAULT.gasMax());
     if (!BlockReader.isAvalanche(header)
         && price.total().multiply(BigInteger.valueOf(gas)).compareTo(USUAL_FEE_CAP_WEI) > 0) {

@@ -214,7 +214,7 @@ public final class InboxReader {
           LogReader.Query<LogRecord> query = (first, last) -> logs(endpoint, other, first, last);
           List<InboxEvent> events =
               events(endpoint, endpoint.logs().all(from, to, query), from, to);
-          verifier.requireDeliveries(incoming.source(), events, from, to);
+          verifier.requireDeliveries(endpoint, incoming.source(), events, from, to);
           return events;
         });
   }

@@ -1,10 +1,12 @@
 package dev.mallard.chain.evm.internal.read;
 
+import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.evm.internal.abi.BridgeAbi;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
+import dev.mallard.chain.evm.internal.rpc.BlockReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.LogReader;
 import dev.mallard.chain.evm.internal.rpc.LogRecord;
@@ -58,7 +60,7 @@ public final class InboxStateVerifier {
   }
 
   /** A {@code Delivered} event. */
-  private record Delivered(Position position, long block) {}
+  private record Delivered(Position position, BlockRef block) {}
 
   /**
    * The last finalized state that passed verification.
@@ -119,7 +121,8 @@ public final class InboxStateVerifier {
             older.stream()
                 .skip(Math.max(0, older.size() - DELIVERIES_MAX))
                 .filter(it ->
-                    it.block() < next.block() && it.position().count() <= next.position().count()),
+                    it.block().number() < next.block().number()
+                        && it.position().count() <= next.position().count()),
             Stream.of(next))
         .toList();
   }
@@ -160,17 +163,24 @@ public final class InboxStateVerifier {
 
   /**
    * Detects missing logs: fails if a recently verified delivery is in blocks {@code from..to}, but
-   * none of the given events is from that delivery's block.
+   * none of the given events is from that delivery's block. A delivery whose block is not canonical
+   * is forgotten, because its log came from an abandoned fork.
    */
-  void requireDeliveries(RsmId source, List<InboxEvent> events, long from, long to)
+  void requireDeliveries(
+      RpcEndpoint endpoint, RsmId source, List<InboxEvent> events, long from, long to)
       throws EndpointFaultException {
     for (Delivered delivery : recent.getOrDefault(source, List.of())) {
-      long block = delivery.block();
+      long block = delivery.block().number();
       if (from <= block
           && block <= to
           && events.stream().noneMatch(event -> event.block().ref().number() == block)) {
-        throw new EndpointFaultException.Suspect(
-            "logs are missing: block " + block + " has a delivery");
+        BlockRef canonical = BlockReader.head(endpoint.send(RpcCall.block(block)), block).ref();
+        if (canonical.equals(delivery.block())) {
+          throw new EndpointFaultException.Suspect(
+              "logs are missing: block " + block + " has a delivery");
+        }
+        recent.computeIfPresent(
+            source, (_, all) -> all.stream().filter(it -> !it.equals(delivery)).toList());
       }
     }
   }
@@ -260,7 +270,7 @@ public final class InboxStateVerifier {
         LogRecord log = page.logs().getLast();
         AbiReader data = log.data();
         Position position = new Position(data.number(1), data.number(2), data.hash(3));
-        return new Search(Optional.of(new Delivered(position, log.block().number())), page.from());
+        return new Search(Optional.of(new Delivered(position, log.block())), page.from());
       }
       to = page.from() - 1;
       window = Math.min(blocksMax, window * WINDOW_GROWTH);

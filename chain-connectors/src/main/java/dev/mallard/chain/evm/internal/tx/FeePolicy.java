@@ -77,15 +77,18 @@ public record FeePolicy(FeeOptions options) {
    * Returns fees with the tip at least doubled, up to the maximum fee, for a pool that has refused
    * a transaction as underpriced: its minimum tip may be higher than the tip that its endpoint
    * suggests. Returns empty if the fees cannot rise further.
+   *
+   * @param withMinimum the suggested fees including a possible minimum price. They determine only
+   *     the maximum fee
    */
-  Optional<Fees> doubleTip(Fees refused, Fees suggested) {
+  Optional<Fees> doubleTip(Fees refused, Fees suggested, Fees withMinimum) {
     BigInteger step =
         refused
             .priorityFee()
             .max(TIP_STEP_MIN)
             .max(suggested.feePerGas().shiftRight(TIP_STEP_SHIFT));
     BigInteger feePerGas =
-        refused.feePerGas().add(step).min(max(suggested)).max(refused.feePerGas());
+        refused.feePerGas().add(step).min(max(withMinimum)).max(refused.feePerGas());
     Fees more = new Fees(refused.priorityFee().add(step).min(feePerGas), feePerGas);
     return more.equals(refused) ? Optional.empty() : Optional.of(more);
   }

@@ -97,6 +97,9 @@ public final class NonceQueue {
   /** The highest gas limit of one transaction, derived from the last block that was read. */
   private volatile long gasMax;
 
+  /** Whether a resend has needed the minimum price since the chain last reported none. */
+  private volatile boolean isMinimumNeeded;
+
   /**
    * The last nonce that was logged as stalled. Further fee bumps for it are logged at debug level.
    */
@@ -193,12 +196,15 @@ public final class NonceQueue {
               payer,
               chains,
               responses.getLast().object("the balance").asQuantity(),
-              largestDelivery(price));
+              largestDelivery(isMinimumNeeded ? price.withMinimum() : price));
         });
   }
 
   private void onPrice(GasPrice price) {
     gasMax = sender.gasMax(price);
+    if (price.minimum().signum() == 0) {
+      isMinimumNeeded = false;
+    }
     health.onPrice(sender.boundProblem(price));
   }
 
@@ -540,9 +546,15 @@ public final class NonceQueue {
   private boolean tryResend(
       PendingDelivery delivery, long nonce, AccountState state, boolean wereBlocksProduced)
       throws ChainUnavailableException {
-    GasPrice price =
-        sender.affordable(state.price().withMinimum(), delivery.call().gas(), state.balance());
     @Nullable Offer last = offers.get(nonce);
+    boolean isFeeTooLow = wereBlocksProduced || (last != null && last.isTooLow());
+    Duration pending = Duration.between(lastProgressAt, clock.instant());
+    GasPrice price = state.price();
+    if (price.minimum().signum() > 0 && (isFeeTooLow || pending.compareTo(STALLED_AFTER) >= 0)) {
+      isMinimumNeeded = true;
+      price = price.withMinimum();
+    }
+    price = sender.affordable(price, delivery.call().gas(), state.balance());
     Fees before = last == null ? delivery.fees() : delivery.fees().max(last.fees());
     if (before.feePerGas().signum() == 0) {
       // A price of zero is never bumped, but a later transaction may show that gas is no longer
@@ -550,12 +562,9 @@ public final class NonceQueue {
       before = unmined().stream().map(PendingDelivery::fees).reduce(before, Fees::max);
     }
     Optional<Fees> raised =
-        wereBlocksProduced || (last != null && last.isTooLow())
-            ? sender.raise(before, price)
-            : sender.raiseAfterTimeout(before, price);
+        isFeeTooLow ? sender.raise(before, price) : sender.raiseAfterTimeout(before, price);
     TransactionSender.Broadcast sent =
         broadcast(delivery.call(), nonce, raised.orElse(before), price, delivery::onOffered);
-    Duration pending = Duration.between(lastProgressAt, clock.instant());
     if (nonce == minedCount && pending.compareTo(STALLED_AFTER) >= 0) {
       health.onStalled(sent, pending, sender.raise(before, price).isEmpty());
     }
@@ -569,10 +578,11 @@ public final class NonceQueue {
         "transaction {} could not be replaced: {}",
         delivery.current().transaction(),
         sent.response());
-    boolean isHeld =
-        nonce < state.pending()
-            || (nonce == delivery.nonce() && lookup.find(delivery.hashes()).isPooled());
-    delivery.onRefused(sent.verdict(), isHeld);
+    delivery.onRefused(
+        sent.verdict(),
+        () ->
+            nonce < state.pending()
+                || (nonce == delivery.nonce() && lookup.mayBePooled(delivery.hashes())));
     return false;
   }
 }

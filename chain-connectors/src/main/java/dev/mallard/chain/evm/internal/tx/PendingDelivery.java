@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * A submitted delivery, or another contract call, that awaits inclusion in a block. Each fee bump
@@ -84,15 +85,16 @@ final class PendingDelivery {
   /**
    * Records that pools have refused to take the transaction again.
    *
-   * @param isHeld whether a pool still holds a transaction with its nonce. A refusal whose cause
+   * @param isHeld whether a pool may still hold a transaction with its nonce. A refusal whose cause
    *     may pass then does not count, because the next attempt could duplicate it under another
    *     nonce
    */
-  void onRefused(SendVerdict verdict, boolean isHeld) {
+  void onRefused(SendVerdict verdict, BooleanSupplier isHeld) {
     refusals =
         switch (verdict) {
           case TOO_LARGE, OVER_FEE_CAP, GAS_TOO_LOW -> REFUSALS_MAX;
-          case UNKNOWN, CANNOT_PAY -> isHeld ? refusals : Math.min(REFUSALS_MAX, refusals + 1);
+          case UNKNOWN, CANNOT_PAY ->
+              isHeld.getAsBoolean() ? refusals : Math.min(REFUSALS_MAX, refusals + 1);
           case ACCEPTED, NONCE_USED, OUTBID, UNDERPRICED, WRONG_TYPE -> refusals;
         };
   }

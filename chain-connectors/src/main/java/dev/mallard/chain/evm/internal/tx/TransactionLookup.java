@@ -39,6 +39,15 @@ public record TransactionLookup(RpcPool pool) {
     return status.isPooled() ? new SubmissionStatus.Pending(sent) : new SubmissionStatus.Dropped();
   }
 
+  /** Returns whether a pool holds one of the transactions; true if the look-up fails. */
+  boolean mayBePooled(List<Hash32> hashes) {
+    try {
+      return find(hashes).isPooled();
+    } catch (ChainUnavailableException unknown) {
+      return true;
+    }
+  }
+
   Status find(List<Hash32> hashes) throws ChainUnavailableException {
     return pool.tip()
         .readFresh(

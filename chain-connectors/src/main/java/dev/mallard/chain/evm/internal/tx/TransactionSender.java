@@ -93,6 +93,11 @@ public final class TransactionSender {
         price.blockGasMax() - price.blockGasMax() / GAS_LIMIT_MARGIN_DIVISOR);
   }
 
+  /** Returns the number of blocks without a transaction after which its fee counts as too low. */
+  long bumpAfterBlocks() {
+    return policy.options().bumpAfterBlocks();
+  }
+
   /** Returns the fees for a new transaction. */
   public Fees suggest(GasPrice price) {
     return isLegacy(price) ? suggestMinimal(price) : policy.suggest(price.baseFee(), price.tip());
@@ -223,7 +228,8 @@ public final class TransactionSender {
 
       Optional<Fees> next =
           switch (verdict) {
-            case UNDERPRICED -> policy.doubleTip(fees, suggest(price.withMinimum()));
+            case UNDERPRICED ->
+                policy.doubleTip(fees, suggest(price), suggest(price.withMinimum()));
             case OVER_FEE_CAP -> attempts == 1 ? reducedFees(fees, price) : Optional.empty();
             case WRONG_TYPE ->
                 isLegacy == wasLegacy ? switchType(isLegacy, price) : Optional.empty();

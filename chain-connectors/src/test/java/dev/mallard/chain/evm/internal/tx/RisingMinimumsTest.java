@@ -47,6 +47,10 @@ final class RisingMinimumsTest {
 
   private final List<Fees> offered = new CopyOnWriteArrayList<>();
   private Instant now = Instant.now();
+
+  /** Whether the last offer was dropped. Only then does a command's clock run fast. */
+  private volatile boolean isDropped;
+
   @AutoClose private Anvil anvil;
   @AutoClose private MisbehavingRpc proxy;
 
@@ -77,8 +81,10 @@ final class RisingMinimumsTest {
           Transaction1559 typed = (Transaction1559) sent.getTransaction();
           Fees fees = new Fees(typed.getMaxPriorityFeePerGas(), typed.getMaxFeePerGas());
           offered.add(fees);
-          return Math.min(fees.feePerGas().longValue(), baseFee + fees.priorityFee().longValue())
-              < minimum;
+          isDropped =
+              Math.min(fees.feePerGas().longValue(), baseFee + fees.priorityFee().longValue())
+                  < minimum;
+          return isDropped;
         },
         "Known transaction");
   }
@@ -107,7 +113,9 @@ final class RisingMinimumsTest {
   private SubmissionStatus.Mined pay(Runnable afterPricing) throws IOException {
     TransactionTemplate payment =
         new TransactionTemplate(TestBridge.OTHER_ADDRESS.toHex(), BigInteger.ONE, "0x", 21_000);
-    TimedWait wait = new TimedWait(Duration.ofMinutes(1), _ -> {}, () -> now = now.plusSeconds(3));
+    TimedWait wait =
+        new TimedWait(
+            Duration.ofMinutes(5), _ -> {}, () -> now = now.plusMillis(isDropped ? 10_000 : 100));
     return new EvmNode(proxy.url())
         .transactions(CHAIN)
         .transact(new CredentialsSigner(TestBridge.KEY), 0, payment, _ -> afterPricing.run(), wait);
@@ -125,6 +133,12 @@ final class RisingMinimumsTest {
   private SubmissionStatus stall(NonceQueue queue, Submission.Sent sent) throws IOException {
     now = now.plus(NonceQueue.BLOCKS_TIMEOUT);
     return queue.check(sent);
+  }
+
+  /** Mines blocks without a transaction, and returns its status after that. */
+  private SubmissionStatus passOver(NonceQueue queue, Submission.Sent sent) throws IOException {
+    anvil.mine(3);
+    return stall(queue, sent);
   }
 
   private void useBaseFee(long wei) {
@@ -157,12 +171,101 @@ final class RisingMinimumsTest {
   void commandsAndNodesPayAHighMinimumAtTheFirstStall() throws IOException {
     report(4 * GWEI, 0, 10 * GWEI);
     dropBelow(10 * GWEI, 3_500_000_000L);
-    assertTrue(pay(() -> {}).success());
+    assertTrue(pay(() -> anvil.mine(3)).success());
     NonceQueue queue = queue(ChainProfile.NONE);
-    SubmissionStatus _ = stall(queue, send(queue, 21_000));
+    SubmissionStatus _ = passOver(queue, send(queue, 21_000));
     Fees first = fees(0, 8 * GWEI);
     Fees second = fees(7 * GWEI, 15 * GWEI);
     assertEquals(List.of(first, second, first, second), offered);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void withoutBlocksAHighGasPriceIsPaidOnlyAfterTwoMinutes(boolean isCommand) throws IOException {
+    report(GWEI, 0, 100 * GWEI);
+    dropBelow(100 * GWEI, GWEI);
+    if (isCommand) {
+      assertTrue(pay(() -> {}).success());
+    } else {
+      NonceQueue queue = queue(ChainProfile.NONE);
+      Submission.Sent sent = send(queue, 21_000);
+      SubmissionStatus _ = stall(queue, sent);
+      now = now.plus(NonceQueue.STALLED_AFTER);
+      SubmissionStatus _ = queue.check(sent);
+    }
+    assertEquals(2_250_000_001L, offered.get(1).feePerGas().longValue());
+    assertTrue(offered.getLast().feePerGas().longValue() >= 100 * GWEI);
+  }
+
+  @Test
+  void fundsCountAHighMinimumOnceAResendHasNeededIt() throws IOException {
+    report(4 * GWEI, 0, 10 * GWEI);
+    dropBelow(10 * GWEI, 4 * GWEI);
+    NonceQueue queue = queue(ChainProfile.NONE);
+    Submission.Sent sent = send(queue, 21_000);
+    assertEquals(8 * GWEI, fundedFeePerGas(queue));
+    SubmissionStatus _ = passOver(queue, sent);
+    assertEquals(15 * GWEI, fundedFeePerGas(queue));
+    report(4 * GWEI, 0, 4 * GWEI);
+    assertEquals(8 * GWEI, fundedFeePerGas(queue));
+    report(4 * GWEI, 0, 500 * GWEI);
+    assertEquals(8 * GWEI, fundedFeePerGas(queue));
+  }
+
+  private static long fundedFeePerGas(NonceQueue queue) throws IOException {
+    return queue.funds(TestBridge.OTHER_ADDRESS, 1).delivery().longValueExact() / queue.gasMax();
+  }
+
+  @Test
+  void theProbeWarnsOfAMinimumThatAFirstOfferDoesNotPay() throws IOException {
+    assertEquals("[]", probeWarnings(ChainProfile.NONE));
+    report(400, 0, 1000);
+    assertEquals("[]", probeWarnings(ChainProfile.NONE));
+    report(GWEI, 0, 10 * GWEI);
+    String warnings = probeWarnings(ChainProfile.NONE);
+    assertTrue(warnings.contains("tip-wei-min = 10000000000"), warnings);
+    assertEquals("[]", probeWarnings(ChainProfile.NONE.with(ProfileKey.TIP_WEI_MIN, 10 * GWEI)));
+  }
+
+  private String probeWarnings(ChainProfile profile) throws IOException {
+    return new EvmNode(proxy.url(), profile).probe(false).warnings().toString();
+  }
+
+  @Test
+  void anUnderpricedTipRisesByNoShareOfAHighGasPrice() throws IOException {
+    report(GWEI, 0, 500 * GWEI);
+    List<Long> tips = new CopyOnWriteArrayList<>();
+    proxy.refuse(
+        sent -> {
+          tips.add(((Transaction1559) sent.getTransaction()).getMaxPriorityFeePerGas().longValue());
+          return tips.size() == 1;
+        },
+        "transaction underpriced");
+    Submission.Sent _ = send(queue(ChainProfile.NONE), 21_000);
+    assertEquals(List.of(0L, 2 * GWEI / 32), tips);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFailedLookUpNeitherHidesARefusalNorGivesUpATransaction(boolean isRefusalFinal)
+      throws IOException {
+    anvil.stopMining();
+    NonceQueue queue = queue(ChainProfile.NONE);
+    Submission.Sent sent = send(queue, 21_000);
+    anvil.rpc("anvil_dropAllTransactions");
+    proxy.refuse(any -> true, isRefusalFinal ? "intrinsic gas too low" : "insufficient funds");
+    proxy.inject((method, params, response) -> {
+      if (method.equals("eth_getTransactionByHash")) {
+        response.putObject("error").put("code", -32601).put("message", "method not found");
+      }
+    });
+    if (isRefusalFinal) {
+      assertInstanceOf(SubmissionStatus.Dropped.class, stall(queue, sent));
+      return;
+    }
+    for (int round = 0; round < 3; round++) {
+      assertInstanceOf(SubmissionStatus.Pending.class, stall(queue, sent));
+    }
   }
 
   @Test
@@ -170,7 +273,7 @@ final class RisingMinimumsTest {
     report(GWEI, 0, 10 * GWEI);
     dropBelow(10 * GWEI, GWEI);
     NonceQueue queue = queue(ChainProfile.NONE.with(ProfileKey.FEE_WEI_MAX, 5 * GWEI));
-    SubmissionStatus _ = stall(queue, send(queue, 21_000));
+    SubmissionStatus _ = passOver(queue, send(queue, 21_000));
     assertEquals(BigInteger.valueOf(5 * GWEI), offered.getLast().feePerGas());
   }
 
@@ -263,7 +366,12 @@ final class RisingMinimumsTest {
   void aCommandRaisesItsTipWhenTheBaseFeeFallsBelowTheMinimum() throws IOException {
     report(20 * GWEI, 0, 20 * GWEI);
     dropBelow(10 * GWEI, GWEI);
-    assertTrue(pay(() -> report(GWEI, 0, 10 * GWEI)).success());
+    Runnable fall =
+        () -> {
+          report(GWEI, 0, 10 * GWEI);
+          anvil.mine(3);
+        };
+    assertTrue(pay(fall).success());
     assertEquals(2, offered.size());
   }
 
