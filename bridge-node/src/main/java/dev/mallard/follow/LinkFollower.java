@@ -172,7 +172,10 @@ public final class LinkFollower {
 
   /** Adds the reads that are due and have not succeeded, as {@link ChainFollower#waits} does. */
   void addWaits(Map<String, Long> waits) {
-    open.addWaits(waits, Optional.ofNullable(cursor), listener::isReadWanted);
+    open.addWaits(
+        waits,
+        Optional.ofNullable(cursor),
+        () -> listener.isReadWanted() && !recovery.awaitsCheckpoint());
   }
 
   /**

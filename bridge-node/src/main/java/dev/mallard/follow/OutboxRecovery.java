@@ -38,4 +38,12 @@ public interface OutboxRecovery {
   default boolean isStalled() {
     return false;
   }
+
+  /**
+   * Returns whether reads are stalled and a checkpoint can be expected. The follower then waits for
+   * other nodes, and has no work of its own.
+   */
+  default boolean awaitsCheckpoint() {
+    return false;
+  }
 }

@@ -85,6 +85,11 @@ public final class CheckpointSync implements OutboxRecovery {
   }
 
   @Override
+  public boolean awaitsCheckpoint() {
+    return isStalled() && (replay != null || isBehindDestination());
+  }
+
+  @Override
   public void onRead() {
     failures = 0;
     replay = null;

@@ -10,6 +10,7 @@ import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.Continuity;
 import dev.mallard.chain.DeliverySubmitter;
+import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.Funds;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
@@ -48,6 +49,9 @@ public final class FakeChain implements ChainConnector {
   public volatile OutboxRead.@Nullable FinalityBroken finalityViolation;
   public volatile boolean hasEmptyBlocks = true;
   public volatile OptionalLong sent = OptionalLong.empty();
+
+  public volatile List<EndpointStatus> endpoints = List.of();
+  public volatile int endpointQuorum = 1;
 
   /** Runs within each read of the Outbox. */
   public volatile Runnable onOutboxRead = () -> {};
@@ -100,6 +104,16 @@ public final class FakeChain implements ChainConnector {
   @Override
   public Continuity continuity() {
     return continuity;
+  }
+
+  @Override
+  public List<EndpointStatus> endpoints() {
+    return endpoints;
+  }
+
+  @Override
+  public int endpointQuorum() {
+    return endpointQuorum;
   }
 
   @Override

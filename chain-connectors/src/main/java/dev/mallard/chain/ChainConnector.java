@@ -349,6 +349,11 @@ public interface ChainConnector extends AutoCloseable {
     return List.of();
   }
 
+  /** Returns how many of the {@link #endpoints} must respond for a read to succeed. */
+  default int endpointQuorum() {
+    return 1;
+  }
+
   /** Returns the endpoint states and counters for status pages. */
   ChainHealth health();
 

@@ -1,5 +1,6 @@
 package dev.mallard.chain;
 
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -13,6 +14,7 @@ public final class Fence {
 
   private final AtomicLong requests = new AtomicLong();
   private volatile boolean isClosed;
+  private volatile Duration allowance = Duration.ZERO;
 
   /** A blocking operation. */
   @FunctionalInterface
@@ -36,15 +38,29 @@ public final class Fence {
    * @throws ClosedError if the call is abandoned before or during the request
    */
   public static <T, E extends Exception> T request(Request<T, E> request) throws E {
+    return request(Duration.ZERO, request);
+  }
+
+  /**
+   * Runs a request that may be slow. If requests are nested, the innermost one's allowance applies.
+   *
+   * @param allowance how long the request may take, in addition to the node's limit for a stall
+   * @throws ClosedError if the call is abandoned before or during the request
+   */
+  public static <T, E extends Exception> T request(Duration allowance, Request<T, E> request)
+      throws E {
     if (!CURRENT.isBound()) {
       return request.run();
     }
     Fence fence = CURRENT.get();
     fence.requireOpen();
+    Duration outer = fence.allowance;
+    fence.allowance = allowance;
     try {
       return request.run();
     } finally {
       fence.requests.incrementAndGet();
+      fence.allowance = outer;
       fence.requireOpen();
     }
   }
@@ -64,6 +80,11 @@ public final class Fence {
   /** Returns the number of requests that have ended behind this fence. */
   public long requests() {
     return requests.get();
+  }
+
+  /** Returns the allowance of the request in progress, or zero. */
+  public Duration allowance() {
+    return allowance;
   }
 
   public void close() {

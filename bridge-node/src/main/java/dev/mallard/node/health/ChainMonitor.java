@@ -266,7 +266,7 @@ public final class ChainMonitor implements ChainListener {
 
   /**
    * Returns the follower's {@link ChainFollower#waits}, and an overdue block. It has none during a
-   * safety halt, or while no chain node responds.
+   * safety halt, or while too few chain nodes respond.
    */
   public Map<String, Long> followerWaits() {
     if (follower.isHalted() || chain.continuity().isInDoubt() || isUnreachable()) {
@@ -283,7 +283,8 @@ public final class ChainMonitor implements ChainListener {
   private boolean isUnreachable() {
     List<EndpointStatus> endpoints = chain.endpoints();
     if (!endpoints.isEmpty()) {
-      return endpoints.stream().allMatch(endpoint -> UNUSABLE.contains(endpoint.state()));
+      return endpoints.stream().filter(endpoint -> !UNUSABLE.contains(endpoint.state())).count()
+          < chain.endpointQuorum();
     }
     List<ChainHealth.Endpoint> urls = chain.health().endpoints();
     return !urls.isEmpty() && urls.stream().noneMatch(url -> url.lastError().isEmpty());

@@ -1,6 +1,7 @@
 package dev.mallard.node.watchdog;
 
 import dev.mallard.stake.internal.Backoff;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +31,10 @@ final class StallTimer {
   private long attemptMillis;
   private long returns;
 
-  /** Whether the part was rebuilt, and none of its calls has returned since. */
+  /**
+   * Whether a rebuild has abandoned a call, and none has returned since. It also ends for a part
+   * that is idle once the limit has passed again.
+   */
   private boolean isUnproven;
 
   private long backoffMillis;
@@ -41,8 +45,13 @@ final class StallTimer {
    * Something that a part waits for. It has made progress if it is no longer equal.
    *
    * @param call the number of the call that has not returned, or 0 for work that calls leave undone
+   * @param allowanceMillis how long the call may take in addition to the limit
    */
-  record Wait(String what, long call, long position) {}
+  record Wait(String what, long call, long position, long allowanceMillis) {
+    Wait(String what, long call, long position) {
+      this(what, call, position, 0);
+    }
+  }
 
   /**
    * A part's state at one moment.
@@ -64,7 +73,9 @@ final class StallTimer {
   void observe(Observation now, long nowMillis) {
     attemptMillis = now.attempts() == attempts ? attemptMillis : nowMillis;
     attempts = now.attempts();
-    isUnproven &= now.returns() == returns;
+    isUnproven &=
+        now.returns() == returns
+            && (hasCall(now.waits()) || nowMillis - rebuiltMillis < limitMillis);
     returns = now.returns();
     Map<Wait, Start> open = new LinkedHashMap<>();
     for (Wait wait : now.waits()) {
@@ -90,10 +101,14 @@ final class StallTimer {
     }
   }
 
+  private static boolean hasCall(Collection<Wait> waits) {
+    return waits.stream().anyMatch(wait -> wait.call() > 0);
+  }
+
   /** The time of an attempt counts only once it has failed: a slow one may still succeed. */
   private boolean isOverdue(Wait wait, Start start, long nowMillis) {
     return wait.call() > 0
-        ? nowMillis - start.millis() >= limitMillis
+        ? nowMillis - start.millis() >= limitMillis + wait.allowanceMillis()
         : attemptMillis - start.millis() >= limitMillis
             && attempts - start.attempts() >= ATTEMPTS_MIN;
   }
@@ -109,7 +124,7 @@ final class StallTimer {
   }
 
   void onRebuilt(long nowMillis) {
-    isUnproven = true;
+    isUnproven = hasCall(starts.keySet());
     rebuiltMillis = nowMillis;
     backoffMillis = Backoff.next(backoffMillis, 2 * limitMillis, BACKOFF_LIMITS_MAX * limitMillis);
   }

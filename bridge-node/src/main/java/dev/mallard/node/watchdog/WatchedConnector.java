@@ -256,6 +256,11 @@ final class WatchedConnector implements ChainConnector {
   }
 
   @Override
+  public int endpointQuorum() {
+    return chain.endpointQuorum();
+  }
+
+  @Override
   public List<EndpointStatus> endpoints() {
     return chain.endpoints();
   }

@@ -66,6 +66,10 @@ final class WatchedPart {
       this.number = number;
     }
 
+    StallTimer.Wait asWait() {
+      return new StallTimer.Wait(what, number, fence.requests(), fence.allowance().toMillis());
+    }
+
     void fail(String reason) {
       outcome.complete(() -> {
         throw new ChainUnavailableException(reason);
@@ -141,8 +145,7 @@ final class WatchedPart {
   private synchronized void onObserved(
       Subject current, Map<String, Long> work, long attempts, long nowMillis) {
     List<StallTimer.Wait> waits = new ArrayList<>();
-    running.forEach(
-        call -> waits.add(new StallTimer.Wait(call.what, call.number, call.fence.requests())));
+    running.forEach(call -> waits.add(call.asWait()));
     work.forEach((what, position) -> waits.add(new StallTimer.Wait(what, 0, position)));
     timer.observe(new StallTimer.Observation(waits, attempts, returns), nowMillis);
     if (timer.isRebuildDue(nowMillis) && abandoned.size() < ABANDONED_MAX) {

@@ -49,6 +49,7 @@ final class WatchedSubmitter implements DeliverySubmitter, WatchedPart.Subject {
 
   @Override
   public Submission submit(Delivery delivery) throws ChainUnavailableException {
+    isVerdictDue = true;
     Submission result = call("a delivery to be sent", current -> () -> current.submit(delivery));
     onResult(
         switch (result) {

@@ -80,6 +80,23 @@ final class StallTimerTest {
   }
 
   @Test
+  void aRebuiltPartWhoseWorkIsGoneIsHealthy() {
+    runUntil(120, s -> new Observation(WORK, s, s));
+    runUntil(121, _ -> new Observation(List.of(), 120, 120));
+    assertEquals(List.of(120L), rebuilds);
+    assertEquals(Optional.empty(), timer.stall());
+  }
+
+  @Test
+  void aPartThatIsNotCalledAfterAnAbandonedCallBecomesHealthy() {
+    runUntil(120, _ -> new Observation(List.of(new Wait("a call", 1, 0)), 0, 0));
+    runUntil(219, _ -> new Observation(List.of(), 1, 0));
+    assertTrue(timer.stall().isPresent());
+    runUntil(220, _ -> new Observation(List.of(), 1, 0));
+    assertEquals(Optional.empty(), timer.stall());
+  }
+
+  @Test
   void aRebuiltPartStaysUnhealthyUntilACallReturns() {
     runUntil(120, _ -> new Observation(List.of(new Wait("a call", 1, 0)), 0, 0));
     runUntil(130, _ -> new Observation(List.of(new Wait("a call", 2, 0)), 1, 0));

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.bundle.Blocks;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.follow.LinkFollower;
@@ -53,6 +54,7 @@ final class WatchedFollowerTest implements LinkListener {
   private final List<Long> eventPositions = new ArrayList<>();
   @AutoClose private final StuckCall stuck = new StuckCall();
   private volatile boolean isWindowOpen = true;
+  private volatile boolean isCheckpointExpected;
 
   @BeforeEach
   void start() {
@@ -65,7 +67,12 @@ final class WatchedFollowerTest implements LinkListener {
                 Optional.empty(),
                 90,
                 this,
-                OutboxRecovery.NONE,
+                new OutboxRecovery() {
+                  @Override
+                  public boolean awaitsCheckpoint() {
+                    return isCheckpointExpected;
+                  }
+                },
                 eventTasks::add));
     watchdog.watchFollower(monitor);
     poll();
@@ -135,6 +142,30 @@ final class WatchedFollowerTest implements LinkListener {
     chain.sent = OptionalLong.of(1);
     isWindowOpen = false;
     assertNoStall(this::nextBlock);
+  }
+
+  @Test
+  void failingReadsAreAStallOnlyWithAQuorumOfEndpoints() {
+    chain.endpoints =
+        List.of(
+            new EndpointStatus("a", EndpointStatus.State.HEALTHY, true, ""),
+            new EndpointStatus("b", EndpointStatus.State.FAILING, false, "down"));
+    chain.endpointQuorum = 2;
+    chain.isUnreachable = true;
+    assertNoStall(this::poll);
+    chain.endpointQuorum = 1;
+    rig.pass(3 + LIMIT_SECONDS, this::poll);
+    assertEquals(List.of("follower"), failing());
+  }
+
+  @Test
+  void anUnreadableOutboxIsAStallOnlyIfNoCheckpointIsExpected() {
+    chain.isOutboxUnreachable = true;
+    isCheckpointExpected = true;
+    assertNoStall(this::nextBlock);
+    isCheckpointExpected = false;
+    rig.pass(3 + LIMIT_SECONDS, this::nextBlock);
+    assertEquals(List.of("follower"), failing());
   }
 
   @Test

@@ -19,6 +19,7 @@ import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.replica.destination.DestinationStatus;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -155,9 +156,40 @@ final class WatchedSubmitterTest {
   }
 
   @Test
+  void aSlowRequestIsAStallOnlyAfterItsAllowance() throws Exception {
+    first =
+        () ->
+            Fence.request(
+                Duration.ofSeconds(600),
+                () -> {
+                  var _ = Fence.request(() -> true);
+                  stuck.run();
+                  return SENT;
+                });
+    Future<Submission> caller = inBackground(() -> submitter.submit(DELIVERY));
+    stuck.awaitCalls(1);
+    rig.pass(600 + LIMIT_SECONDS, this::tick);
+    assertEquals(Optional.empty(), part.health(rig.nowMillis()));
+    rig.pass(1 + NOTICE_SECONDS, this::tick);
+    assertEquals(1, part.rebuilds());
+    assertThrows(ExecutionException.class, caller::get);
+  }
+
+  @Test
   void failuresOnASoundChainAreAStall() throws Exception {
     assertTrue(isRebuilt(WatchedSubmitterTest::refuse));
     assertEquals(SENT, submitter.submit(DELIVERY));
+  }
+
+  @Test
+  void probesDoNotHideFailingSubmissions() throws Exception {
+    first = WatchedSubmitterTest::refuse;
+    for (int second = 0; second < REBUILD_SECONDS; second++) {
+      assertThrows(ChainUnavailableException.class, () -> submitter.submit(DELIVERY));
+      var _ = submitter.hasRecovered();
+      rig.pass(1, this::tick);
+    }
+    assertEquals(1, part.rebuilds());
   }
 
   @Test

@@ -2,7 +2,6 @@ package dev.mallard.chain.cometbft;
 
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.ChainUnavailableException;
-import dev.mallard.chain.Fence;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -94,7 +93,7 @@ final class CometNodes {
   private <T> Optional<T> query(Node node, Request<T> request) {
     Instant begin = clock.instant();
     try {
-      T response = Fence.request(() -> request.send(node.rpc));
+      T response = request.send(node.rpc);
       node.lastError = "";
       return Optional.of(response);
     } catch (IOException e) {

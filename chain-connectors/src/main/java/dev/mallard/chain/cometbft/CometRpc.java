@@ -1,5 +1,6 @@
 package dev.mallard.chain.cometbft;
 
+import dev.mallard.chain.Fence;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.chain.http.HttpStatusException;
 import java.io.IOException;
@@ -72,7 +73,8 @@ final class CometRpc implements BlockSource {
             + transaction.toBase64String()
             + "\"]}";
     try {
-      return parser.admission(http.post(call.getBytes(StandardCharsets.US_ASCII)));
+      return parser.admission(
+          Fence.request(() -> http.post(call.getBytes(StandardCharsets.US_ASCII))));
     } catch (HttpStatusException refusal) {
       return parser.admission(errorBody(refusal));
     }
@@ -80,7 +82,7 @@ final class CometRpc implements BlockSource {
 
   private byte[] get(String path) throws IOException {
     try {
-      return http.getOrThrow(path);
+      return Fence.request(() -> http.getOrThrow(path));
     } catch (HttpStatusException refusal) {
       return errorBody(refusal);
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.mallard.chain.Fence;
 import dev.mallard.chain.generated.etcd.AlarmRequest;
 import dev.mallard.chain.generated.etcd.AlarmType;
 import dev.mallard.chain.generated.etcd.CompactionRequest;
@@ -362,12 +363,17 @@ public final class EtcdClient implements AutoCloseable {
   @Deprecated
   public ProtoMessage call(String method, ProtoWriter request) throws IOException {
     return new ProtoMessage(
-        Bytes.wrap(channel.call(method, request.toBytes().toArrayUnsafe(), RESPONSE_TIMEOUT)));
+        Bytes.wrap(send(method, request.toBytes().toArrayUnsafe(), RESPONSE_TIMEOUT)));
   }
 
   private <Q extends MessageLite, A> A call(EtcdMethod<Q, A> method, Q request, Duration timeout)
       throws IOException {
-    return parse(method, channel.call(method.name(), request.toByteArray(), timeout));
+    return parse(method, send(method.name(), request.toByteArray(), timeout));
+  }
+
+  /** A request is no stall before its timeout, which is long for maintenance. */
+  private byte[] send(String method, byte[] request, Duration timeout) throws IOException {
+    return Fence.request(timeout, () -> channel.call(method, request, timeout));
   }
 
   /**

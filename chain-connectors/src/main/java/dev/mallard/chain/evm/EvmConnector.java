@@ -431,6 +431,11 @@ public final class EvmConnector implements ChainConnector {
   }
 
   @Override
+  public int endpointQuorum() {
+    return pool.quorum();
+  }
+
+  @Override
   public List<EndpointStatus> endpoints() {
     return pool.statuses();
   }

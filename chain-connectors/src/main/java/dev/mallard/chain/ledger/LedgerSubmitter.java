@@ -12,6 +12,7 @@ import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,12 @@ final class LedgerSubmitter implements DeliverySubmitter {
 
   /** The limit for entries of which the block records only the outcomes: four full payloads. */
   private static final long EXECUTED_BYTES_MAX = 6 << 20;
+
+  /**
+   * How long a recipient may work without completing a fenced request. It may know nothing of the
+   * {@link Fence}, or wait for another stream's maintenance.
+   */
+  private static final Duration RECIPIENT_ALLOWANCE = Duration.ofHours(1);
 
   private final LedgerDesk client;
   private final Optional<Recipient> recipient;
@@ -110,6 +117,7 @@ final class LedgerSubmitter implements DeliverySubmitter {
     }
     try {
       return Fence.request(
+          RECIPIENT_ALLOWANCE,
           () -> recipient.get().execute(delivery.stream().source(), delivery.entries()));
     } catch (IOException e) {
       throw new ChainUnavailableException(String.valueOf(e.getMessage()), e);

@@ -17,7 +17,8 @@ public interface Recipient {
   /**
    * Executes delivered entries. It is called before the ledger block that records the delivery is
    * written. Several nodes may call it with the same entries, concurrently or after a crash, so
-   * each entry must take effect only once, and every call must return the same outcome for it.
+   * each entry must take effect only once, and every call must return the same outcome for it. The
+   * node may interrupt and repeat a call that has shown no progress for more than an hour.
    *
    * @param entries the next certified entries of the stream, including system entries
    * @return the outcome of each entry

@@ -4,6 +4,7 @@ import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.Fence;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.ledger.Ledger;
 import dev.mallard.chain.ledger.LedgerConnector;
@@ -157,10 +158,11 @@ final class StallRecoveryTest {
 
   private NodeEnvironment stallingEnvironment(RsmId id) {
     Recipient recipient =
-        (_, entries) -> {
-          hangIf(isSubmitterStuck);
-          return Collections.nCopies(entries.size(), Outcome.EXECUTED);
-        };
+        (_, entries) ->
+            Fence.request(() -> {
+              hangIf(isSubmitterStuck);
+              return Collections.nCopies(entries.size(), Outcome.EXECUTED);
+            });
     return new NodeEnvironment() {
       @Override
       public ChainConnector chain(NodeConfig config, BridgeSigner key) {

@@ -244,12 +244,8 @@ final class CopySpaceReclaimer {
       isAwaitingTurn = true;
       return before;
     }
-    try {
-      LOG.info("defragmenting {}, with {}", etcd.name(), before);
-      etcd.defragment();
-    } finally {
-      lock.release();
-    }
+    LOG.info("defragmenting {}, with {}", etcd.name(), before);
+    lock.releaseAfter(etcd::defragment);
     Capacity after = new Capacity(etcd.status());
     defragmentedBytes = after.status().dbBytes();
     return after;

@@ -39,6 +39,11 @@ final class DefragmentLock {
 
   private long awaitedNanos;
 
+  /** A request that the member continues even if its client stops waiting. */
+  interface Maintenance {
+    void run() throws IOException;
+  }
+
   DefragmentLock(EtcdLedger ledger, LongSupplier nanoClock) {
     this.etcd = ledger.member();
     this.ticketPrefix = ledger.prefix().plus("defragment/tickets/");
@@ -93,6 +98,24 @@ final class DefragmentLock {
       etcd.delete(key(lowest));
     }
     return held != NONE;
+  }
+
+  /**
+   * Runs a request, and releases the lock once etcd has responded. Without a response, as after an
+   * interrupt, the member may still be busy, so the turn is left to expire like a crashed holder's.
+   */
+  void releaseAfter(Maintenance request) throws IOException {
+    long ticket = held;
+    held = NONE;
+    try {
+      request.run();
+      held = ticket;
+    } catch (EtcdException refusal) {
+      held = ticket;
+      throw refusal;
+    } finally {
+      release();
+    }
   }
 
   /** Releases the lock if this instance holds it. After a failure, a later call releases it. */

@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.Fence;
 import dev.mallard.chain.etcd.EtcdException;
 import dev.mallard.chain.etcd.EtcdLedger;
 import dev.mallard.chain.etcd.EtcdMember;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.Transaction;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -73,6 +75,31 @@ final class DefragmentLockTest {
     first.release();
 
     assertFalse(first.tryAcquire(TURN));
+  }
+
+  @Test
+  void anInterruptedHolderLeavesItsTurnToExpire() throws IOException {
+    assertTrue(first.tryAcquire(TURN));
+    assertThrows(
+        InterruptedIOException.class,
+        () ->
+            first.releaseAfter(() -> {
+              throw new InterruptedIOException();
+            }));
+    first.release();
+    assertFalse(second.tryAcquire(TURN));
+    nanos += TURN.toNanos();
+    assertFalse(second.tryAcquire(TURN), "this attempt ends the other turn");
+    assertTrue(second.tryAcquire(TURN));
+  }
+
+  @Test
+  void aResponseEndsTheTurnAndShowsProgress() throws IOException {
+    assertTrue(first.tryAcquire(TURN));
+    first.releaseAfter(ledger.member()::defragment);
+    Fence fence = new Fence();
+    assertTrue(fence.run(() -> second.tryAcquire(TURN)));
+    assertTrue(fence.requests() > 0);
   }
 
   @Test

@@ -22,7 +22,7 @@ final class RecoveryProbe {
   private volatile Optional<Refused> refused = Optional.empty();
 
   /** The highest gas limit that {@link #simulation} considers. A higher result is no estimate. */
-  private long simulationGasMax;
+  private volatile long simulationGasMax;
 
   /** Whether {@link #simulation} is that of the refused delivery, and not of a later one. */
   private volatile boolean isRefusedSimulated;
@@ -55,6 +55,7 @@ final class RecoveryProbe {
   RecoveryProbe copy() {
     RecoveryProbe copy = new RecoveryProbe(pool, queue, payer);
     copy.simulation = simulation;
+    copy.simulationGasMax = simulationGasMax;
     copy.refused = refused;
     copy.isRefusedSimulated = isRefusedSimulated;
     return copy;

@@ -284,6 +284,16 @@ final class PoolRefusalsTest {
   }
 
   @Test
+  void aSuccessorsProbeOffersTheNewEstimate() throws Exception {
+    proxy.refuse(any -> true, "out of gas quota");
+    assertTrue(problem().contains("out of gas quota"));
+    raiseGasMinimum(new AtomicLong(), "too little gas for data");
+    DeliverySubmitter successor = submitter.successor().orElseThrow();
+    assertThrows(ChainUnavailableException.class, successor::hasRecovered);
+    assertTrue(successor.hasRecovered());
+  }
+
+  @Test
   void aProbeOffersTheNewEstimate() throws Exception {
     proxy.refuse(any -> true, "out of gas quota");
     assertTrue(problem().contains("out of gas quota"));
