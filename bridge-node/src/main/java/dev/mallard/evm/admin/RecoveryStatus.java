@@ -279,13 +279,25 @@ public final class RecoveryStatus {
     if (!isSourcePaused()) {
       return Optional.of(
           ("Payouts on chain " + source.id() + " are not held: any account can deliver the")
-              + " forgers' refunds, and release those that are due");
+              + " forgers' refunds, and release those that are due"
+              + (refunds.inFlight() > 0 && !canPause(source, destination)
+                  ? ". " + cooldownAdvice()
+                  : ""));
     }
     BigInteger end = callView(source.bridge().pausedUntil(destination.number()));
     return Optional.of(
         ("Keep payouts on chain " + source.id() + " held until the last refund is cancelled: ")
             + adminCommand(source, "TokenBridge.prolongPause " + destination.id())
             + (" must execute before " + time(end)));
+  }
+
+  /** The Inbox has a pause and a cooldown of its own, and a refund passes the rate limit. */
+  private String cooldownAdvice() throws IOException {
+    return "The guardian cannot pause payouts yet, so it must stop deliveries with "
+        + command(source, "call", "Inbox.setPaused " + destination.id() + " true")
+        + ". Then set a tiny rate limit for each token with "
+        + adminCommand(source, "TokenBridge.setLimit TOKEN " + destination.id() + " 1 1")
+        + ", resume, deliver the refunds, and cancel them before they are due";
   }
 
   private boolean isPaused() throws IOException {
@@ -389,9 +401,7 @@ public final class RecoveryStatus {
     if (refunds.inFlight() > 0) {
       return isSourcePaused()
           ? "new validators on chain " + source.id() + " must deliver the refunds; then cancel them"
-          : "the guardian cannot pause yet, so delay the refunds with a tiny rate limit for each token: "
-              + adminCommand(source, "TokenBridge.setLimit TOKEN " + destination.id() + " 1 1")
-              + "; then deliver and cancel them before they are due, and restore the limit";
+          : cooldownAdvice();
     }
     if (!destination.version().has(REWIND)) {
       return "contracts version 1 cannot re-anchor a stream: keep payouts held, and deploy a"

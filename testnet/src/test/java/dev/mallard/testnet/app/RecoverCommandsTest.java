@@ -408,6 +408,10 @@ final class RecoverCommandsTest {
     assertContains(
         lapsed, "Payouts on chain 94 are not held", "only after payouts on chain 94 are paused");
     assertFalse(lapsed.contains("mallard deliver"), lapsed);
+    String stop = "council call Inbox.setPaused 93 true --at 94";
+    assertContains(lapsed, stop, "TokenBridge.setLimit TOKEN 93 1 1 --at 94");
+    run(stop + admin);
+    assertTrue(source.inbox.isPaused(origin.id).send());
     source.rpc.order("evm_revert", snapshot);
     Forger relay = new Forger(origin, source, List.of(origin.key(0), origin.key(1)));
     relay.deliver(relay.pending(), 3);
