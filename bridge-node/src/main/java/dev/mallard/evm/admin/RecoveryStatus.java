@@ -293,11 +293,17 @@ public final class RecoveryStatus {
 
   /** The Inbox has a pause and a cooldown of its own, and a refund passes the rate limit. */
   private String cooldownAdvice() throws IOException {
-    return "The guardian cannot pause payouts yet, so it must stop deliveries with "
-        + command(source, "call", "Inbox.setPaused " + destination.id() + " true")
-        + ". Then set a tiny rate limit for each token with "
+    BigInteger remote = destination.number();
+    String stop =
+        callView(source.inbox().isPaused(remote))
+            ? "Deliveries are stopped only until "
+                + time(callView(source.inbox().pausedUntil(remote)))
+            : "The guardian cannot pause payouts yet. Unless the Inbox's pause is cooling down too, it must stop deliveries with "
+                + command(source, "call", "Inbox.setPaused " + destination.id() + " true");
+    return (stop + ". Set a tiny rate limit for each token at once, with ")
         + adminCommand(source, "TokenBridge.setLimit TOKEN " + destination.id() + " 1 1")
-        + ", resume, deliver the refunds, and cancel them before they are due";
+        + ". Only after those calls have executed, resume, deliver the refunds, and cancel them before they are due."
+        + " Restore the limits only after the last cancellation has executed";
   }
 
   private boolean isPaused() throws IOException {

@@ -160,7 +160,7 @@ final class WatchedSubmitterTest {
     first =
         () ->
             Fence.request(
-                Duration.ofSeconds(600),
+                Duration.ofMinutes(10),
                 () -> {
                   var _ = Fence.request(() -> true);
                   stuck.run();

@@ -411,7 +411,12 @@ final class RecoverCommandsTest {
     String stop = "council call Inbox.setPaused 93 true --at 94";
     assertContains(lapsed, stop, "TokenBridge.setLimit TOKEN 93 1 1 --at 94");
     run(stop + admin);
-    assertTrue(source.inbox.isPaused(origin.id).send());
+    Instant end =
+        Instant.ofEpochSecond(source.inbox.pausedUntil(origin.id).send().longValueExact());
+    assertContains(
+        runFailing("recover status --from 94"),
+        "Deliveries are stopped only until " + end,
+        "Restore the limits");
     source.rpc.order("evm_revert", snapshot);
     Forger relay = new Forger(origin, source, List.of(origin.key(0), origin.key(1)));
     relay.deliver(relay.pending(), 3);
