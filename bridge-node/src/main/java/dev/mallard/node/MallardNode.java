@@ -108,14 +108,7 @@ public final class MallardNode implements AutoCloseable {
     ServicesView provided = new ServicesView(services);
     // This can fail, so it comes before Vert.x starts its threads.
     ValidatorList registry = NodeUpkeep.validatorList(config, chain);
-    ChainStatus chainStatus =
-        new ChainStatus(
-            RunningNode.settings(config, key),
-            chain::hasEmptyBlocks,
-            chain::endpoints,
-            config.chain().familyConfig().isLedger()
-                ? new RestoreDiagnosis(Optional.of(config.chain().id()))
-                : RestoreDiagnosis.NONE);
+    ChainStatus chainStatus = chainStatus(config, key, chain);
     this.vertx = startVertx();
     this.view =
         new LiveView(
@@ -156,6 +149,17 @@ public final class MallardNode implements AutoCloseable {
     return config.identity().key() instanceof KeyLocation.Signer
         ? watchdog.signer(() -> environment.key(config, scheme))
         : environment.key(config, scheme);
+  }
+
+  private static ChainStatus chainStatus(
+      NodeConfig config, BridgeSigner key, ChainConnector chain) {
+    return new ChainStatus(
+        RunningNode.settings(config, key),
+        chain::hasEmptyBlocks,
+        chain::endpoints,
+        config.chain().familyConfig().isLedger()
+            ? new RestoreDiagnosis(Optional.of(config.chain().id()))
+            : RestoreDiagnosis.NONE);
   }
 
   private NodeMetrics metrics(ServicesView provided) {
