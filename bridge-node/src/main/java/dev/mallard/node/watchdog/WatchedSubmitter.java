@@ -7,6 +7,7 @@ import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.replica.destination.DestinationStatus;
 import dev.mallard.stake.Hash32;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -103,10 +104,14 @@ final class WatchedSubmitter implements DeliverySubmitter, WatchedPart.Subject {
       return Map.of();
     }
     long delivered = stream.get().delivered();
+    Map<String, Long> waits = new LinkedHashMap<>();
     if (isVerdictDue && stream.get().held() > delivered) {
-      return Map.of("the delivery of bundle " + (delivered + 1), verdicts.get());
+      waits.put("the delivery of bundle " + (delivered + 1), verdicts.get());
     }
-    return isFailing ? Map.of("the chain to accept deliveries", successes.get()) : Map.of();
+    if (isFailing) {
+      waits.put("the chain to accept deliveries", successes.get());
+    }
+    return waits;
   }
 
   @Override

@@ -193,6 +193,15 @@ final class WatchedSubmitterTest {
   }
 
   @Test
+  void deliveriesByOtherReplicasDoNotHideFailingSubmissions() {
+    assertTrue(
+        isRebuilt(() -> {
+          delivered = rig.nowMillis() / 10_000;
+          return refuse();
+        }));
+  }
+
+  @Test
   void endlessDeferralsAreAStall() {
     assertTrue(isRebuilt(() -> new Submission.NotYet("later")));
   }
