@@ -45,6 +45,11 @@ public interface ChainTraits {
     return true;
   }
 
+  /** Returns whether block timestamps stay behind after a halt, and catch up only gradually. */
+  default boolean timestampsLagAfterHalt() {
+    return false;
+  }
+
   /** Returns the longest payload whose failure reaches its sender without a claim ([AVM-4]). */
   default int answeredBytesMax() {
     return Integer.MAX_VALUE;

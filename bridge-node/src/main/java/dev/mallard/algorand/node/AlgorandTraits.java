@@ -39,6 +39,11 @@ final class AlgorandTraits implements ChainTraits {
   }
 
   @Override
+  public boolean timestampsLagAfterHalt() {
+    return true;
+  }
+
+  @Override
   public boolean hasRangeQueries() {
     return false;
   }

@@ -114,7 +114,7 @@ public final class ChainStatus {
       Supplier<List<EndpointStatus>> endpoints,
       RestoreDiagnosis restores) {
     this.headAgeSecondsMax = settings.headAgeSecondsMax();
-    this.lag = new HeadLag(ageSecondsMaxWithGrace());
+    this.lag = new HeadLag(ageSecondsMaxWithGrace(), settings.traits().timestampsLagAfterHalt());
     this.waitSecondsMax = settings.waitSecondsMax();
     this.trustLeftMin = Duration.ofHours(settings.trustHoursMin());
     this.hasEmptyBlocks = hasEmptyBlocks;

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * block must also be old by the wall clock, because timestamps that once ran ahead grow slowly for
  * a while. So neither a wrong wall clock nor a step of it alone looks like a lag.
  *
- * <p>A delay that shrinks steadily is no lag either: after a halt, Algorand's timestamps catch up
- * by at most 25 s for each block. Thread-safe.
+ * <p>On Algorand, a delay that shrinks steadily is no lag either: after a halt, its timestamps
+ * catch up by at most 25 s for each block. Thread-safe.
  */
 final class HeadLag {
   /** The two clocks may drift apart by one part in this many. */
@@ -26,6 +26,7 @@ final class HeadLag {
   private static final int CATCHING_UP_ARRIVALS = 8;
 
   private final long secondsMax;
+  private final boolean timestampsLagAfterHalt;
   private @Nullable BlockHead last;
   private long lastMillis;
   private int equalTimestamps;
@@ -41,8 +42,9 @@ final class HeadLag {
   /** The number of arrivals that must still catch up before the lag is no longer reported. */
   private int arrivalsToRecover;
 
-  HeadLag(long secondsMax) {
+  HeadLag(long secondsMax, boolean timestampsLagAfterHalt) {
     this.secondsMax = secondsMax;
+    this.timestampsLagAfterHalt = timestampsLagAfterHalt;
   }
 
   /** Records the arrival of a new latest block. */
@@ -61,7 +63,7 @@ final class HeadLag {
     lagSeconds = Math.min(lag, lastLagSeconds);
     if (before == null || lagSeconds <= secondsMax) {
       arrivalsToRecover = 0;
-    } else if (isCatchingUp(before, block, nowMillis - lastMillis)) {
+    } else if (timestampsLagAfterHalt && isCatchingUp(before, block, nowMillis - lastMillis)) {
       arrivalsToRecover = Math.max(0, arrivalsToRecover - 1);
     } else {
       arrivalsToRecover = CATCHING_UP_ARRIVALS;
@@ -86,7 +88,7 @@ final class HeadLag {
             && block.timestampSeconds() < before.timestampSeconds());
   }
 
-  /** Returns the lag in seconds, if it exceeds the limit and does not shrink steadily. */
+  /** Returns the lag in seconds, if it exceeds the limit and no halt explains it. */
   synchronized OptionalLong excessive() {
     return arrivalsToRecover > 0 ? OptionalLong.of(lagSeconds) : OptionalLong.empty();
   }

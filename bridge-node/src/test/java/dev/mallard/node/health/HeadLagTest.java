@@ -3,10 +3,14 @@ package dev.mallard.node.health;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.algorand.node.AlgorandNodeFeeds;
 import dev.mallard.bundle.Blocks;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHeads;
+import dev.mallard.guide.ChainTraits;
+import dev.mallard.stake.BridgeAddress;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -93,15 +97,32 @@ final class HeadLagTest {
     assertTrue(arrive(5, 1, 1) && arrive(1, 600, 1) && arrive(1, 1, 600));
   }
 
+  @Test
+  void aChainNodeThatSyncsAfterAnOutageIsReportedUntilItHasCaughtUp() {
+    assertTrue(arrive(5, 12, 12) && arrive(1, 3_612, 12));
+    arrive(400, 4, 12);
+    assertFalse(isHealthy(), "400 s behind");
+    arrive(50, 4, 12);
+    assertTrue(isHealthy());
+  }
+
+  private void useAlgorand() {
+    ChainTraits traits = new AlgorandNodeFeeds().traits();
+    var settings = new ChainMonitor.Settings(BridgeAddress.ZERO, 1_000, 30, 600, 72, traits);
+    status = new ChainStatus(settings, () -> true, List::of, RestoreDiagnosis.NONE);
+  }
+
   /** An Algorand block's timestamp is at most 25 s after that of its predecessor. */
   @Test
   void timestampsThatCatchUpAfterAHaltAreNoLag() {
+    useAlgorand();
     assertTrue(arrive(5, 3, 3) && arrive(1, 3_600, 3));
     assertTrue(arrive(163, 3, 25) && arrive(20, 3, 3));
   }
 
   @Test
   void aDelayThatStopsShrinkingIsALagUntilItShrinksSteadily() {
+    useAlgorand();
     assertTrue(arrive(5, 3, 3) && arrive(1, 3_600, 3) && arrive(10, 3, 25));
     assertFalse(arrive(1, 3, 4));
     for (int i = 0; i < 20; i++) {
