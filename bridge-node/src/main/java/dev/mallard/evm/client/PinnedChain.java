@@ -36,6 +36,12 @@ public final class PinnedChain extends DeployedChain {
     return newest(file(), chain(), version);
   }
 
+  /** Returns a copy pinned at the block with the given number. */
+  public PinnedChain at(long block) throws IOException {
+    var number = DefaultBlockParameter.valueOf(BigInteger.valueOf(block));
+    return new PinnedChain(file(), chain(), version, header(chain(), number));
+  }
+
   @Override
   public ContractsVersion version() {
     return version;

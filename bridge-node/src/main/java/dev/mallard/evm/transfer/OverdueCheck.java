@@ -39,8 +39,7 @@ public final class OverdueCheck {
   /** Returns the message's age if it was sent and is overdue. The search may be slow. */
   public static Optional<Duration> age(DeployedChain source, MessageId id) throws IOException {
     PinnedChain head = PinnedChain.newest(source.file(), source.chain(), source.version());
-    BigInteger destination = BigInteger.valueOf(id.stream().destination().value());
-    if (id.index() > callView(head.outbox().stream(destination)).component1().longValueExact()) {
+    if (!isSent(head, id)) {
       return Optional.empty();
     }
     long now = Math.max(head.time().getEpochSecond(), Instant.now().getEpochSecond());
@@ -50,13 +49,34 @@ public final class OverdueCheck {
         waited < OVERDUE_SECONDS
             ? OVERDUE_SECONDS
             : OVERDUE_SECONDS + 2 * finalityLag(source, head.time().getEpochSecond());
-    if (waited >= limit) {
+    if (waited >= limit && (search.obstacle().isEmpty() || !wasSentAfter(head, id, now - limit))) {
       return Optional.of(Duration.ofSeconds(search.isLogOmitted() ? limit : waited));
     }
     if (search.obstacle().isPresent()) {
       throw search.obstacle().get();
     }
     return Optional.empty();
+  }
+
+  private static boolean isSent(PinnedChain chain, MessageId id) throws IOException {
+    BigInteger destination = BigInteger.valueOf(id.stream().destination().value());
+    return id.index() <= callView(chain.outbox().stream(destination)).component1().longValueExact();
+  }
+
+  /**
+   * Returns whether the Outbox still lacked the message in a block from shortly before a time in
+   * Unix seconds. A missing log alone proves no age, because an RPC's logs may lag its state.
+   */
+  private static boolean wasSentAfter(PinnedChain head, MessageId id, long seconds) {
+    try {
+      PinnedChain older = head;
+      for (long span = 1; older.time().getEpochSecond() > seconds && older.block() > 0; span *= 2) {
+        older = head.at(Math.max(0, head.block() - span));
+      }
+      return !isSent(older, id);
+    } catch (IOException pruned) {
+      return false;
+    }
   }
 
   /**

@@ -150,6 +150,23 @@ final class QuotedWaitTest extends HolderTestBase {
   }
 
   @Test
+  void aNewMessageIsNotOverdueOnlyBecauseItsLogIsMissing() throws Exception {
+    chains.a.advanceTime(Duration.ofHours(2));
+    v2.transfer("--amount 1");
+    MessageId id = MessageId.parse(v2.a.lastMessageId(v2.b)).orElseThrow();
+    chains.a.rpc.order("anvil_mine", 4, 1);
+    ChainFile file = ChainFile.read(v2.a.file());
+    try (DialectProxy proxy = new DialectProxy(file.rpc());
+        TransferClient client =
+            Families.of(file).transfers().open(file.withRpc(URI.create(proxy.url())))) {
+      proxy.setRules(List.of(DialectRules.result("eth_getLogs", List.of())));
+      assertThrows(IOException.class, () -> client.overdue(id));
+    } finally {
+      v2.deliver(id.toString()).expect(0);
+    }
+  }
+
+  @Test
   void aMessageIsOverdueAlsoAfterItsLogIsPruned() throws Exception {
     chains.a.advanceTime(Duration.ofHours(2)); // Ahead of the wall clock, which then plays no part.
     v2.transfer("--amount 1");
