@@ -27,8 +27,8 @@ public final class CoverageReader {
 
   /**
    * Returns the coverage of the current validator set's members whose nodes have sent a heartbeat
-   * in the last day. It is unknown while a QBFT header adapter holds a stale list. It makes up to
-   * three calls for each member.
+   * in the last day. It is unknown while a QBFT adapter reports a stale list. It makes up to three
+   * calls for each member.
    */
   public static StakeCoverage ofRunningNodes(DeployedChain deployment) throws IOException {
     StakeRegistry registry = deployment.registry();
@@ -48,8 +48,11 @@ public final class CoverageReader {
     return of(module, registry, running);
   }
 
-  /** Returns whether the module is a header adapter whose list differs from the chain's. */
+  /** Returns whether the module is a QBFT adapter whose list differs from the chain's. */
   private static boolean hasStaleList(StakeModule module) throws IOException {
+    if (module.source() instanceof QbftContractSource contract) {
+      return contract.isAbandoned();
+    }
     return module.source() instanceof QbftHeaderSource source
         && source.discrepancy(module.address()).isPresent();
   }

@@ -26,9 +26,7 @@ public record QbftContractSource(ChainClient chain, BridgeAddress contract) impl
       return Optional.empty();
     }
     QbftContractSource source = new QbftContractSource(chain, configured.get());
-    return source.compareWithConsensus() == Comparison.DIFFERENT
-        ? Optional.empty()
-        : Optional.of(source);
+    return source.isAbandoned() ? Optional.empty() : Optional.of(source);
   }
 
   /** The result of comparing the contract's list with that of Besu's consensus. */
@@ -37,6 +35,11 @@ public record QbftContractSource(ChainClient chain, BridgeAddress contract) impl
     UNAVAILABLE,
     EQUAL,
     DIFFERENT
+  }
+
+  /** Returns whether Besu's consensus lists other validators than this contract. */
+  boolean isAbandoned() throws IOException {
+    return compareWithConsensus() == Comparison.DIFFERENT;
   }
 
   private Comparison compareWithConsensus() throws IOException {

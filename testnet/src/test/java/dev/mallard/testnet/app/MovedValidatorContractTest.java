@@ -1,11 +1,16 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.DialectRules.result;
+import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.deploy.DeploymentCheck;
+import dev.mallard.evm.stake.CoverageReader;
 import dev.mallard.evm.stake.QbftContractSource;
 import dev.mallard.evm.stake.Source;
 import dev.mallard.evm.stake.Sources;
@@ -89,6 +94,27 @@ final class MovedValidatorContractTest {
     assertTrue(source(ABANDONED).discrepancy(BridgeAddress.ZERO).isPresent());
     assertEquals(Optional.empty(), Sources.detect(client).source());
     assertEquals(Optional.empty(), source(PRESENT).caveat());
+  }
+
+  @Test
+  void deployTakesOnlyThePresentContractAndALaterMoveIsNoticed() throws IOException {
+    serve(BESU, result(CONSENSUS, List.of(proposer)));
+    assertContains(TestCli.runFailing(deploy(ABANDONED)), "other validators");
+    TestCli.run(deploy(PRESENT));
+    DeployedChain deployed = new DeployedChain(chain.file(), client);
+    assertFalse(DeploymentCheck.run(deployed).toString().contains("other validators"));
+    assertTrue(CoverageReader.ofRunningNodes(deployed).share().isPresent());
+
+    serve(BESU, result(CONSENSUS, List.of(proposer, REMOVED)));
+    assertContains(DeploymentCheck.run(deployed).toString(), "other validators");
+    assertTrue(CoverageReader.ofRunningNodes(deployed).share().isEmpty());
+  }
+
+  private String[] deploy(BridgeAddress contract) {
+    String[] command =
+        chain.deployCommand("--stake=chain", "--validator-contract=" + contract.toHex());
+    command[1] = "--rpc=" + proxy.url();
+    return command;
   }
 
   @Test
