@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
       "Change a validator's stake, effective from the next epoch.",
       "A bond cannot be partly withdrawn: to lower its stake, the validator leaves and rejoins,"
           + " which takes a minute.",
-      "On a BFT chain its operator delegates or undelegates."
+      "On a BFT chain its operator delegates or undelegates. On Besu, 0 votes it out and 1 votes it in."
     })
 final class StakeCommand extends DevCommand {
   @Mixin private FolderOption folder = new FolderOption();

@@ -25,6 +25,7 @@ final class StartOptions {
         "eth: Ethereum's proof of stake with geth and Lodestar; built and installed on first use.",
         "avalanche: an Avalanche L1 of four validators with avalanchego and subnet-evm; built on"
             + " first use.",
+        "besu: four Besu nodes with QBFT, whose validators are the bridge's. Needs besu on the PATH.",
         "etcd: a cluster without contracts, as etcd,etcd or etcd,evm; built on first use.",
         "cometbft: CometBFT without contracts, as cometbft,evm; built on first use.",
         "algorand: four algod nodes, with one other chain: algorand, eth or evm. Needs algod and goal on the PATH."
@@ -37,7 +38,7 @@ final class StartOptions {
       description =
           "Stakes of each chain's validators, one node process each; 1 to 19 per chain, 1 to 10 on"
               + " bft and cometbft (default: 40,30,20,10/25,25,25,25, and 40,30,30 for further"
-              + " chains).")
+              + " chains). A besu chain always has 1,1,1,1.")
   private @Nullable String stakes;
 
   @Option(
@@ -63,7 +64,7 @@ final class StartOptions {
     if (members != null) {
       throw new IllegalArgumentException("--members is for etcd; other chains take --stakes");
     }
-    String stakeSpec = stakes == null ? StakeSpec.defaults(families.size()) : stakes;
+    String stakeSpec = stakes == null ? StakeSpec.defaults(families) : stakes;
     return new NetworkPlan(folder, StakeSpec.parse(stakeSpec, families.size()), families);
   }
 }

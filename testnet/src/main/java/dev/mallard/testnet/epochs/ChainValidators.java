@@ -29,6 +29,9 @@ public abstract class ChainValidators implements AutoCloseable {
 
   /** Connects to the chain that {@code side} describes. */
   public static ChainValidators open(NetworkFolder folder, Side side) throws IOException {
+    if (side.isBesu()) {
+      return new QbftValidatorClient(folder, side);
+    }
     return side.isAlgorand()
         ? new AlgorandValidatorClient(folder, side)
         : new ValidatorClient(folder, side);

@@ -7,7 +7,6 @@ import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import dev.mallard.testnet.localnet.chain.StakingModule;
 import dev.mallard.testnet.localnet.state.NetworkState.Side;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -33,7 +32,7 @@ final class EvmEpochLog implements EpochLog {
     this.chain = side.client();
     this.registry = chain.load(StakeRegistry::load, side.deployed().registry());
     this.inbox = chain.load(Inbox::load, side.deployed().inbox());
-    this.unit = side.hasStakingModule() ? StakingModule.WEI_PER_VOTING_POWER : BigInteger.ONE;
+    this.unit = side.stakeUnit();
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.validator.Operator;
 import dev.mallard.evm.validator.OutlookReader;
 import dev.mallard.evm.validator.Registration;
 import dev.mallard.family.validator.EpochOutlook;
@@ -27,7 +28,7 @@ import java.util.Optional;
  * account that set up the chain. On a chain with a staking module, the validators' operators
  * delegate in the module instead.
  */
-public final class ValidatorClient extends ChainValidators {
+public sealed class ValidatorClient extends ChainValidators permits QbftValidatorClient {
   private static final int OWNER = 0;
 
   /** The gas funds that the account of a new key receives, in wei. */
@@ -37,6 +38,7 @@ public final class ValidatorClient extends ChainValidators {
   private final ChainClient chain;
   private final BridgeAddress address;
   private final StakeRegistry registry;
+  private final BigInteger unit;
 
   /**
    * The folder that contains each chain node's home folder, with its operator's account; present
@@ -51,16 +53,17 @@ public final class ValidatorClient extends ChainValidators {
     this.chain = side.client();
     this.address = BridgeAddress.fromHex(side.deployed().registry());
     this.registry = chain.load(StakeRegistry::load, address.toHex());
+    this.unit = side.stakeUnit();
     this.homes = side.chainNodes().getFirst().home().map(Path::getParent);
   }
 
   /**
    * Converts a stake from wei to the unit of the {@code --stakes} option, which is one unit of
-   * voting power on a chain with a staking module, and otherwise one wei.
+   * voting power where the chain's own validators are the bridge's, and otherwise one wei.
    */
   @Override
   BigInteger units(BigInteger wei) {
-    return homes.isPresent() ? wei.divide(StakingModule.WEI_PER_VOTING_POWER) : wei;
+    return wei.divide(unit);
   }
 
   @Override
@@ -79,25 +82,29 @@ public final class ValidatorClient extends ChainValidators {
   }
 
   private void fund(BridgeAddress account, BigInteger wei) throws IOException {
-    execute(new Registration(address, Wallet.open(chain, OWNER), account).planFunding(wei));
+    execute(new Registration(address, owner(), account).planFunding(wei));
   }
 
   @Override
   public void join(Node node, BigInteger stake) throws IOException {
     if (homes.isPresent()) {
-      StakingModule operator = operator(node, homes.get());
-      BigInteger wei = stake.multiply(StakingModule.WEI_PER_VOTING_POWER);
+      StakingModule operator = stakingModule(node, homes.get());
+      BigInteger wei = stake.multiply(unit);
       fund(operator.address(), wei.add(GAS_FUNDS));
       operator.setBonded(wei);
-      if (!Await.until(TIMEOUT, POLL, () -> isStakeRecorded(node, wei))) {
-        throw new IOException(
-            "the StakeRegistry has not recorded that "
-                + chain.currency().exact(wei)
-                + " are bonded");
-      }
+      awaitRecorded(node, wei);
       return;
     }
     register(node, stake);
+  }
+
+  /** Registers the validator, and waits until the registry has its weight from the stake module. */
+  final void awaitRecorded(Node node, BigInteger wei) throws IOException {
+    Optional<String> failure = Await.failure(TIMEOUT, POLL, () -> isStakeRecorded(node, wei));
+    if (failure.isPresent()) {
+      throw new IOException(
+          "the StakeRegistry has not recorded a stake of " + units(wei) + failure.get());
+    }
   }
 
   private void register(Node node, BigInteger bond) throws IOException {
@@ -142,7 +149,7 @@ public final class ValidatorClient extends ChainValidators {
     String end = registry.endEpoch().encodeFunctionCall();
     if (chain.revertReason(address.toHex(), end).isEmpty()) {
       try {
-        chain.transact(Wallet.open(chain, OWNER), address.toHex(), BigInteger.ZERO, end);
+        chain.transact(owner(), address.toHex(), BigInteger.ZERO, end);
       } catch (IOException failure) {
         if (chain.revertReason(address.toHex(), end).isEmpty()) {
           throw failure;
@@ -151,28 +158,39 @@ public final class ValidatorClient extends ChainValidators {
     }
   }
 
-  /**
-   * Returns the registration of a node's key. The owner's wallet is opened on every call, because
-   * other clients may send from the same account.
-   */
   private Registration registration(Node node) throws IOException {
-    Wallet owner =
-        homes.isPresent() ? operator(node, homes.get()).wallet() : Wallet.open(chain, OWNER);
-    return new Registration(address, owner, BridgeAddress.fromHex(node.key()));
+    return new Registration(address, operator(node), BridgeAddress.fromHex(node.key()));
+  }
+
+  /** Returns the account that manages a node's key in the registry. */
+  Operator operator(Node node) throws IOException {
+    return new Operator.Direct(
+        homes.isPresent() ? stakingModule(node, homes.get()).wallet() : owner());
+  }
+
+  /** Opens the owner's wallet on every call, because other clients may send from its account. */
+  final Wallet owner() throws IOException {
+    return Wallet.open(chain, OWNER);
+  }
+
+  /** Returns the account that has registered a node's key, if any. */
+  final Optional<BridgeAddress> registrant(Node node) throws IOException {
+    return Optional.of(BridgeAddress.fromHex(callView(registry.ownerOf(node.key()))))
+        .filter(account -> !account.equals(BridgeAddress.ZERO));
   }
 
   /**
    * Returns a staking module client for the operator account that registered the node's key. If the
    * key is not registered, it uses the operator of the chain node that has the node's index.
    */
-  private StakingModule operator(Node node, Path parent) throws IOException {
-    BridgeAddress owner = BridgeAddress.fromHex(callView(registry.ownerOf(node.key())));
-    if (owner.equals(BridgeAddress.ZERO)) {
+  private StakingModule stakingModule(Node node, Path parent) throws IOException {
+    Optional<BridgeAddress> owner = registrant(node);
+    if (owner.isEmpty()) {
       return StakingModule.open(chain, parent.resolve("node" + node.index()));
     }
     for (int index = 0; Files.exists(parent.resolve("node" + index)); index++) {
       StakingModule operator = StakingModule.open(chain, parent.resolve("node" + index));
-      if (operator.address().equals(owner)) {
+      if (operator.address().equals(owner.get())) {
         return operator;
       }
     }

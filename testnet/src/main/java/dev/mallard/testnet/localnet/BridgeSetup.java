@@ -17,9 +17,10 @@ import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.evm.gateway.GatewayContract;
 import dev.mallard.evm.gateway.GatewayLink;
+import dev.mallard.evm.stake.Source;
+import dev.mallard.evm.validator.Operator;
 import dev.mallard.evm.validator.Registration;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.testnet.localnet.chain.StakingModule;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.Parallel;
 import dev.mallard.testnet.localnet.process.Progress;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.web3j.abi.datatypes.Utf8String;
 
@@ -136,15 +138,17 @@ final class BridgeSetup {
     ChainFile file =
         ContractDeployment.predictChainFile(
                 chain, deployment.chain().rpcUrl(), admin, List.of(BridgeAddress.fromHex(token)))
-            .with(ChainFamily.listing(chain.chainId()));
+            .with(ChainFamily.listing(chain.chainId()))
+            .with(ChainFamily.profile(chain.chainId()));
+    Optional<Source> source = deployment.source();
     RegistryRules rules =
         rules(
-            deployment.operators().isEmpty()
+            source.isEmpty()
                 ? RegistryRules.StakeLocation.REGISTRY
                 : RegistryRules.StakeLocation.STAKING_MODULE);
     execute(
         new ContractDeployment(
-                new WritableChain(file, chain, admin), admin.address(), rules, safeguards)
+                new WritableChain(file, chain, admin), admin.address(), rules, safeguards, source)
             .transactionPlan());
     return new WritableChain(
         GatewayContract.install(new WritableChain(file, chain, admin)), chain, admin);
@@ -154,10 +158,7 @@ final class BridgeSetup {
     for (int i = 0; i < deployment.validators().size(); i++) {
       Deployment.Member validator = deployment.validators().get(i);
       ValidatorKeys keys = validator.keys();
-      Wallet owner =
-          deployment.operators().isEmpty()
-              ? end.wallet()
-              : StakingModule.open(end.chain(), deployment.operators().get(i)).wallet();
+      Operator owner = deployment.operator(i, end.file().registry(), end.wallet());
       execute(
           new Registration(end.file().registry(), owner, keys.bridge().address())
               .planJoin(keys.bridge(), validator.endpoint(), validator.stake()));

@@ -4,6 +4,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.chain.AlgodChain;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.localnet.chain.AvalancheChain;
+import dev.mallard.testnet.localnet.chain.BesuChain;
 import dev.mallard.testnet.localnet.chain.BftChain;
 import dev.mallard.testnet.localnet.chain.CometChain;
 import dev.mallard.testnet.localnet.chain.EtcdChain;
@@ -70,6 +71,7 @@ record ChainStarter(NetworkPlan plan, LocalNetwork network, Progress progress) {
           new AnvilChain(
               id, /* port= */ 0, SLOTS_IN_AN_EPOCH, ACCOUNTS, plan.isPruned(), folder, started);
       case BFT -> new BftChain(built(BftChain.PROGRAM), id, stakes, folder, started);
+      case BESU -> new BesuChain(id, stakes.size(), folder, started);
       case COMETBFT -> new CometChain(built(CometChain.PROGRAM), id, stakes, folder, started);
       case ETCD ->
           new EtcdChain(built(EtcdChain.PROGRAM), id, stakes.size(), login(), folder, started);

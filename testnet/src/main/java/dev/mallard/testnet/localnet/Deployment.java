@@ -1,12 +1,24 @@
 package dev.mallard.testnet.localnet;
 
 import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.stake.CosmosSource;
+import dev.mallard.evm.stake.Source;
+import dev.mallard.evm.stake.Sources;
+import dev.mallard.evm.validator.AuthorizedOperator;
+import dev.mallard.evm.validator.Operator;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.localnet.chain.BesuChain;
 import dev.mallard.testnet.localnet.chain.ContractChain;
+import dev.mallard.testnet.localnet.chain.QbftNodeKey;
+import dev.mallard.testnet.localnet.chain.StakingModule;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A chain on which the bridge's contracts are to be deployed, and the validators to register on it.
@@ -22,11 +34,35 @@ record Deployment(ContractChain chain, ChainClient client, List<Member> validato
   /** The keys, stake and endpoint that a validator registers. */
   record Member(ValidatorKeys keys, BigInteger stake, Endpoint endpoint) {}
 
+  /** Returns the source of the validators' weights, or empty if they post bonds. */
+  Optional<Source> source() throws IOException {
+    if (chain instanceof BesuChain) {
+      Sources.Detection found = Sources.detect(client);
+      return Optional.of(found.source().orElseThrow(() -> new IOException(found.describe())));
+    }
+    return operators().isEmpty() ? Optional.empty() : Optional.of(new CosmosSource(client));
+  }
+
+  /** Returns the account that registers the bridge key of the validator with the given index. */
+  Operator operator(int index, BridgeAddress registry, Wallet admin) throws IOException {
+    if (chain instanceof BesuChain) {
+      return AuthorizedOperator.resolve(
+          registry,
+          admin,
+          validators.get(index).keys().bridge().address(),
+          Optional.of(new QbftNodeKey(index).authorize(registry, admin)));
+    }
+    return new Operator.Direct(
+        operators().isEmpty()
+            ? admin
+            : StakingModule.open(client, operators().get(index)).wallet());
+  }
+
   /**
    * Returns the home folder of each validator's chain node, which contains its operator's account
    * for the staking module. The list is empty if the chain has no staking module.
    */
-  List<Path> operators() {
+  private List<Path> operators() {
     return chain.nodes().stream().flatMap(node -> node.home().stream()).toList();
   }
 }

@@ -3,6 +3,7 @@ package dev.mallard.testnet.localnet;
 import dev.mallard.certify.Protection;
 import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.client.NodeApi;
+import dev.mallard.testnet.localnet.chain.BesuChain;
 import dev.mallard.testnet.localnet.chain.BftChain;
 import dev.mallard.testnet.localnet.chain.EtcdChain;
 import dev.mallard.testnet.localnet.node.JavaCommand;
@@ -125,11 +126,12 @@ public final class LocalNetwork implements AutoCloseable {
   }
 
   /**
-   * Returns a timeout, which is longer with Algorand: its algods leave the bridge nodes less CPU
-   * time.
+   * Returns a timeout, which is longer with Algorand or Besu: their nodes leave the bridge nodes
+   * less CPU time.
    */
   public Duration scaled(Duration timeout) {
-    return state().hasAlgorand() ? timeout.multipliedBy(3) : timeout;
+    boolean isBusy = state().hasAlgorand() || state().sides().stream().anyMatch(Side::isBesu);
+    return isBusy ? timeout.multipliedBy(3) : timeout;
   }
 
   private synchronized Side side(int side) {
@@ -258,11 +260,17 @@ public final class LocalNetwork implements AutoCloseable {
     saveSide(side, side(side).withChainNode(index, node.withProcess(process)));
   }
 
-  /** Adds a node to a BFT chain. The node's operator can then make it a validator. */
-  public synchronized void addChainNode(int side) throws IOException {
+  /** Adds a node to a BFT or Besu chain. It follows the chain, and can become a validator. */
+  public void addChainNode(int side) throws IOException {
     Side chain = side(side);
-    ChainNode added = BftChain.join(chain, folder, this::onStarted);
-    saveSide(side, chain.withChainNode(chain.chainNodes().size(), added));
+    ChainNode added =
+        chain.isBesu()
+            ? BesuChain.join(chain, folder, this::onStarted)
+            : BftChain.join(chain, folder, this::onStarted);
+    // The node may take a minute to sync, so the lock is held only to record it.
+    synchronized (this) {
+      saveSide(side, side(side).withChainNode(chain.chainNodes().size(), added));
+    }
   }
 
   /**

@@ -1,9 +1,9 @@
 package dev.mallard.testnet.localnet;
 
-import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.chain.AlgodChain;
+import dev.mallard.testnet.localnet.chain.BesuChain;
 import dev.mallard.testnet.localnet.chain.CometChain;
 import dev.mallard.testnet.localnet.chain.ContractChain;
 import dev.mallard.testnet.localnet.chain.LocalChain;
@@ -90,6 +90,9 @@ public final class NetworkStarter {
   private void run(String main) throws IOException {
     if (plan.chains().contains(ChainFamily.ALGORAND)) {
       AlgodChain.requirePrograms();
+    }
+    if (plan.chains().contains(ChainFamily.BESU)) {
+      BesuChain.requireProgram();
     }
     requireNoRunningNetwork();
     requireEmptyFolder();
@@ -258,7 +261,7 @@ public final class NetworkStarter {
         BridgeAddress.fromHex(contracts.bridge()),
         contracts.deploymentBlock(),
         List.of(BridgeAddress.fromHex(contracts.token())),
-        ChainProfile.NONE,
+        ChainFamily.profile(side.chainId()),
         ChainFamily.listing(side.chainId()),
         contracts.gateway().map(BridgeAddress::fromHex));
   }

@@ -69,7 +69,8 @@ final class MallardTestnetTest {
         err.toString().contains("--stakes '1,2' has the stakes of 1 chain, but the network has 2"),
         err::toString);
     assertEquals(2, run("demo", "--chains", "geth"));
-    assertTrue(err.toString().contains("write avalanche, etcd, eth, evm or bft"), err::toString);
+    assertTrue(
+        err.toString().contains("write avalanche, besu, etcd, eth, evm or bft"), err::toString);
     assertEquals(2, run("demo", "--chains", "etcd,bft"));
     assertTrue(err.toString().contains("only as etcd,etcd or etcd,evm"), err::toString);
     assertEquals(2, run("demo", "--app", "reconcile"));

@@ -4,6 +4,8 @@ import dev.mallard.chain.evm.EvmVersion;
 import dev.mallard.contracts.TestValidatorList;
 import dev.mallard.evm.client.ContractBuild;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.testnet.localnet.chain.QbftGenesis;
+import dev.mallard.testnet.localnet.chain.QbftNodeKey;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -13,10 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.web3j.crypto.Hash;
-import org.web3j.rlp.RlpEncoder;
-import org.web3j.rlp.RlpList;
-import org.web3j.rlp.RlpString;
-import org.web3j.rlp.RlpType;
 import org.web3j.utils.Numeric;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -25,9 +23,6 @@ import tools.jackson.databind.node.ObjectNode;
 /** A GoQuorum network with QBFT, free gas and a block every second. */
 final class GoQuorumNetwork extends ClientNetwork {
   static final String VALIDATOR_CONTRACT = "0x" + "0".repeat(36) + "8888";
-
-  /** The test account of the first node key. Node keys have no funds, so they cannot transact. */
-  private static final int FIRST_KEY = 20;
 
   private static final String GENESIS =
       """
@@ -68,8 +63,7 @@ final class GoQuorumNetwork extends ClientNetwork {
   void start() throws IOException {
     Path genesis = Files.writeString(folder().resolve("genesis.json"), genesis().toString());
     for (int validator : VALIDATORS) {
-      Files.writeString(
-          keyFile(validator), Numeric.toHexStringNoPrefix(Wallet.testKey(FIRST_KEY + validator)));
+      Files.writeString(keyFile(validator), new QbftNodeKey(validator).privateKey());
       CommandResult.runOrThrow(
           "geth", "--datadir", dataFolder(validator).toString(), "init", genesis.toString());
       launch(
@@ -94,7 +88,8 @@ final class GoQuorumNetwork extends ClientNetwork {
           .put("balance", FUNDS.toString());
     }
     if (list == ValidatorList.IN_HEADERS) {
-      return genesis.put("extraData", extraData(VALIDATORS));
+      return genesis.put(
+          "extraData", QbftGenesis.extraData(VALIDATORS.stream().map(this::address).toList()));
     }
     genesis
         .withObject("/config/qbft")
@@ -114,7 +109,7 @@ final class GoQuorumNetwork extends ClientNetwork {
           word(elements.add(BigInteger.valueOf(validator))),
           word(Numeric.toBigInt(address(validator))));
     }
-    return genesis.put("extraData", extraData(List.of()));
+    return genesis.put("extraData", QbftGenesis.extraData(List.of()));
   }
 
   /** Returns the runtime code, which follows the INVALID opcode that ends the constructor. */
@@ -123,29 +118,13 @@ final class GoQuorumNetwork extends ClientNetwork {
     return "0x" + creation.substring(creation.indexOf("fe60806040") + "fe".length());
   }
 
-  /** Returns QBFT's extra data: a vanity, the validators, no vote, round 0 and no seals. */
-  private String extraData(List<Integer> validators) {
-    List<RlpType> addresses =
-        validators.stream()
-            .<RlpType>map(index -> RlpString.create(Numeric.hexStringToByteArray(address(index))))
-            .toList();
-    return Numeric.toHexString(
-        RlpEncoder.encode(
-            new RlpList(
-                RlpString.create(new byte[32]),
-                new RlpList(addresses),
-                new RlpList(),
-                RlpString.create(0),
-                new RlpList())));
-  }
-
   private static String word(BigInteger value) {
     return Numeric.toHexStringWithPrefixZeroPadded(value, 64);
   }
 
   @Override
   String address(int validator) {
-    return Wallet.testCredentials(FIRST_KEY + validator).getAddress();
+    return new QbftNodeKey(validator).address().toHex();
   }
 
   @Override

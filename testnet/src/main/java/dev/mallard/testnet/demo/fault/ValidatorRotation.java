@@ -87,7 +87,7 @@ public final class ValidatorRotation {
     BigInteger count = BigInteger.valueOf(stakes.size());
     BigInteger averageStake =
         stakes.stream().reduce(count, BigInteger::add).subtract(BigInteger.ONE).divide(count);
-    if (before.hasStakingModule()) {
+    if (before.usesChainValidators()) {
       network.addChainNode(side);
     }
     Node newcomer = start(averageStake);
@@ -128,7 +128,9 @@ public final class ValidatorRotation {
     validators.replaceKey(old, next);
     validators.endEpoch();
     await(next.name() + " is running", () -> network.api(next).isLive());
-    if (handover.leaving().isEmpty()) {
+    if (before.isBesu()) {
+      skipped.add("no stake can move on chain " + before.chainId() + ": QBFT has equal weights");
+    } else if (handover.leaving().isEmpty()) {
       skipped.add(
           "half of chain "
               + before.chainId()

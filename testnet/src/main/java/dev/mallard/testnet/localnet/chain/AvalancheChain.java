@@ -131,7 +131,6 @@ public final class AvalancheChain extends ContractChain {
    */
   @Override
   public void startClock() throws IOException {
-    long newest = nodes.getFirst().blockNumber().orElse(0);
-    await("has a node that lacks block " + newest, node -> node.blockNumber().orElse(-1) >= newest);
+    awaitBlockOf(nodes.getFirst());
   }
 }

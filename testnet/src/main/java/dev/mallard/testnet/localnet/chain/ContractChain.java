@@ -5,6 +5,7 @@ import dev.mallard.evm.client.Wallet;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.process.OnStarted;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.localnet.state.NetworkState.ChainNode;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -49,6 +50,12 @@ public abstract class ContractChain extends LocalChain {
    * until the bridge nodes can read the contracts. The default does nothing.
    */
   public void startClock() throws IOException {}
+
+  /** Waits until every chain node has the block that is now the newest of the given node. */
+  final void awaitBlockOf(ChainNode source) throws IOException {
+    long newest = source.blockNumber().orElse(0);
+    await("has a node that lacks block " + newest, node -> node.blockNumber().orElse(-1) >= newest);
+  }
 
   /** Returns the RPC URL of the chain's first node. */
   public URI rpcUrl() {

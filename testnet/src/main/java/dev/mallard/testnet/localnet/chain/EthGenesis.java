@@ -32,17 +32,23 @@ final class EthGenesis {
 
   /** Returns the genesis file for {@code geth init}, in which the test accounts are funded. */
   static String json(RsmId id) {
+    ObjectNode genesis = shanghai(id).put("difficulty", "0");
+    genesis.withObject("/config").put("terminalTotalDifficulty", 0);
+    return genesis.toPrettyString();
+  }
+
+  /** Returns the part of a genesis file that does not depend on the consensus. */
+  static ObjectNode shanghai(RsmId id) {
     ObjectNode genesis = JsonMapper.shared().createObjectNode();
     ObjectNode config = genesis.putObject("config").put("chainId", id.value());
     FORKS.forEach(fork -> config.put(fork + "Block", 0));
-    config.put("terminalTotalDifficulty", 0).put("shanghaiTime", 0);
-    ObjectNode accounts =
-        genesis.put("difficulty", "0").put("gasLimit", "30000000").putObject("alloc");
+    config.put("shanghaiTime", 0);
+    ObjectNode accounts = genesis.put("gasLimit", "30000000").putObject("alloc");
     for (int i = 0; i < ACCOUNTS; i++) {
       accounts
           .putObject(Wallet.testCredentials(i).getAddress())
           .put("balance", WEI_EACH.toString());
     }
-    return genesis.toPrettyString();
+    return genesis;
   }
 }

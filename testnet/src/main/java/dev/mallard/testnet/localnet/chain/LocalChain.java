@@ -50,8 +50,9 @@ public abstract class LocalChain {
   }
 
   /**
-   * Returns the chain's processes. BFT, CometBFT and etcd chains have one per validator, in index
-   * order. On other chains, the number of processes does not depend on the bridge's validators.
+   * Returns the chain's processes. BFT, Besu, CometBFT and etcd chains have one per validator, in
+   * index order. On other chains, the number of processes does not depend on the bridge's
+   * validators.
    */
   public List<ChainNode> nodes() {
     return List.copyOf(nodes);

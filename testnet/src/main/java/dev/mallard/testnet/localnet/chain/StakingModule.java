@@ -25,9 +25,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** A client for a BFT chain's staking module, acting as the operator of one validator. */
 public final class StakingModule {
-  /** The stake, in wei, that gives one unit of voting power. */
-  public static final BigInteger WEI_PER_VOTING_POWER = BigInteger.TEN.pow(18);
-
   private static final String STAKING = "0x0000000000000000000000000000000000000800";
   private static final String BECH32 = "0x0000000000000000000000000000000000000400";
 

@@ -118,24 +118,25 @@ public final class NodeConfigText {
           + '"';
     }
     NetworkState.Contracts contracts = local.deployed();
-    return String.format(
-        Locale.ROOT,
-        """
-        rpc-urls = ["%s"]
-        web-socket-url = "%s"
-        outbox = "%s"
-        inbox = "%s"
-        registry = "%s"
-        bridge = "%s"
-        deployment-block = %d\
-        """,
-        chainNode.rpcUrl(),
-        chainNode.webSocketUrl(),
-        contracts.outbox(),
-        contracts.inbox(),
-        contracts.registry(),
-        contracts.bridge(),
-        contracts.deploymentBlock());
+    return ChainFamily.profile(local.chainId()).toToml()
+        + String.format(
+            Locale.ROOT,
+            """
+            rpc-urls = ["%s"]
+            web-socket-url = "%s"
+            outbox = "%s"
+            inbox = "%s"
+            registry = "%s"
+            bridge = "%s"
+            deployment-block = %d\
+            """,
+            chainNode.rpcUrl(),
+            chainNode.webSocketUrl(),
+            contracts.outbox(),
+            contracts.inbox(),
+            contracts.registry(),
+            contracts.bridge(),
+            contracts.deploymentBlock());
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.localnet.state;
 
+import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.family.chain.ChainListing;
 import dev.mallard.stake.RsmId;
 import java.util.ArrayList;
@@ -37,7 +38,10 @@ public enum ChainFamily {
    */
   COMETBFT(61_001, "CometBFT", "", ""),
   /** An Algorand network of four algod nodes. */
-  ALGORAND(41_001, "Algorand", "Algo", "ALGO");
+  ALGORAND(41_001, "Algorand", "Algo", "ALGO"),
+
+  /** A QBFT chain of four Besu nodes, whose validators are the bridge's. */
+  BESU(51_001, "Besu", "Ether", "ETH");
 
   /** The default value of {@code --chains}. */
   public static final String DEFAULT = "evm";
@@ -87,6 +91,11 @@ public enum ChainFamily {
     return ChainListing.NONE;
   }
 
+  /** Returns the profile settings that nodes and commands need for a local EVM chain. */
+  public static ChainProfile profile(long chainId) {
+    return BESU.containsChainId(chainId) ? ChainProfile.INSTANT : ChainProfile.NONE;
+  }
+
   /**
    * Parses a {@code --chains} value such as {@code bft,evm}: one family per chain, or a single
    * family for two chains.
@@ -122,7 +131,7 @@ public enum ChainFamily {
   }
 
   private static String usageHint() {
-    return "write avalanche, etcd, eth, evm or bft for two chains of that kind, or list the kinds"
+    return "write avalanche, besu, etcd, eth, evm or bft for two chains of that kind, or list the kinds"
         + " of 2 to "
         + NetworkPlan.CHAINS_MAX
         + " chains, as in bft,bft,evm; or cometbft,evm; or algorand,evm";

@@ -3,7 +3,7 @@ package dev.mallard.testnet.localnet.state;
 import java.math.BigInteger;
 import java.util.List;
 
-/** The limits on the number and stakes of validators in local BFT, CometBFT and Algorand chains. */
+/** The limits on the number and stakes of validators in local chains. */
 final class LocalStakeLimits {
   /**
    * The maximum number of validators of a BFT or CometBFT chain. Each chain node takes 200 MiB of
@@ -62,6 +62,20 @@ final class LocalStakeLimits {
       throw new IllegalArgumentException(
           ("--stakes: a cometbft chain has at most " + VALIDATORS_MAX)
               + (" validators, each with a stake of at most " + VALIDATOR_POWER_MAX));
+    }
+  }
+
+  /**
+   * Checks that a local Besu chain can have these stakes.
+   *
+   * @throws IllegalArgumentException if it cannot; the message gives the valid stakes
+   */
+  static void checkBesu(List<BigInteger> stakes) {
+    if (!StakeSpec.text(stakes).equals(StakeSpec.BESU)) {
+      throw new IllegalArgumentException(
+          "--stakes: a besu chain has four validators of equal weight; write "
+              + StakeSpec.BESU
+              + " for it");
     }
   }
 

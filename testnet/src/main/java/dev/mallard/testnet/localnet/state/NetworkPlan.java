@@ -68,6 +68,8 @@ public record NetworkPlan(
     for (int side = 0; side < chains.size(); side++) {
       if (chains.get(side) == ChainFamily.BFT) {
         LocalStakeLimits.checkBft(stakes.chains().get(side));
+      } else if (chains.get(side) == ChainFamily.BESU) {
+        LocalStakeLimits.checkBesu(stakes.chains().get(side));
       } else if (chains.get(side) == ChainFamily.ALGORAND) {
         requireAlgorandPair(chains);
         LocalStakeLimits.checkAlgorand(stakes.chains().get(side));

@@ -87,6 +87,20 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
       return chainNodes.getFirst().home().isPresent();
     }
 
+    /** Returns whether the chain's own validators are the bridge's, so that none posts a bond. */
+    public boolean usesChainValidators() {
+      return hasStakingModule() || isBesu();
+    }
+
+    /** Returns the weight in an EVM chain's StakeRegistry of one unit of {@code --stakes}. */
+    public BigInteger stakeUnit() {
+      return usesChainValidators() ? BigInteger.TEN.pow(18) : BigInteger.ONE;
+    }
+
+    public boolean isBesu() {
+      return ChainFamily.BESU.containsChainId(chainId);
+    }
+
     /** Returns the RPC URL of the chain's first node. */
     public String rpcUrl() {
       return chainNodes.getFirst().rpcUrl();
@@ -127,7 +141,7 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
 
     /**
      * Returns whether a validator's chain node serves no other bridge node, so that killing it
-     * affects only that validator. Always false unless this is a BFT or Avalanche chain.
+     * affects only that validator. Always false unless this is a BFT, Besu or Avalanche chain.
      */
     public boolean hasOwnChainNode(int validator) {
       if (validator >= chainNodes.size()) {
@@ -135,7 +149,7 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
       }
       return ChainFamily.AVALANCHE.containsChainId(chainId)
           ? validator + chainNodes.size() >= nodes.size()
-          : chainNodeOf(validator).home().isPresent();
+          : usesChainValidators();
     }
 
     /**

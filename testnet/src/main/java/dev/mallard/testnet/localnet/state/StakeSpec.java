@@ -2,6 +2,7 @@ package dev.mallard.testnet.localnet.state;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,6 +16,9 @@ import java.util.stream.Stream;
 public record StakeSpec(List<List<BigInteger>> chains) {
   /** The maximum number of validators per chain, limited because each runs as a local process. */
   public static final int VALIDATORS_MAX = 19;
+
+  /** The only stakes of a Besu chain, since QBFT gives each validator one vote. */
+  static final String BESU = "1,1,1,1";
 
   /**
    * The default validator stakes, one string per chain. A network with more chains uses the last
@@ -34,9 +38,17 @@ public record StakeSpec(List<List<BigInteger>> chains) {
 
   /** Returns the default stakes for the given number of chains, in command-line form. */
   public static String defaults(int chains) {
+    return defaults(Collections.nCopies(chains, ChainFamily.EVM));
+  }
+
+  /** Returns the default stakes for chains of the given families, in command-line form. */
+  public static String defaults(List<ChainFamily> chains) {
     List<String> stakes = new ArrayList<>();
-    for (int i = 0; i < chains; i++) {
-      stakes.add(DEFAULTS.get(Math.min(i, DEFAULTS.size() - 1)));
+    for (int i = 0; i < chains.size(); i++) {
+      stakes.add(
+          chains.get(i) == ChainFamily.BESU
+              ? BESU
+              : DEFAULTS.get(Math.min(i, DEFAULTS.size() - 1)));
     }
     return String.join("/", stakes);
   }

@@ -158,7 +158,7 @@ final class StakingModuleTest {
   }
 
   private static BigInteger votes(long count) {
-    return StakingModule.WEI_PER_VOTING_POWER.multiply(BigInteger.valueOf(count));
+    return BigInteger.TEN.pow(18).multiply(BigInteger.valueOf(count));
   }
 
   /** Returns the stakes of the current epoch's validators, in key order. */

@@ -68,6 +68,18 @@ final class ChainFamilyTest {
     }
   }
 
+  @Test
+  void aBesuChainHasFourValidatorsOfEqualWeight() {
+    List<ChainFamily> chains = ChainFamily.parse("evm,besu");
+    StakeSpec defaults = StakeSpec.parse(StakeSpec.defaults(chains), 2);
+    assertEquals(
+        "40,30,20,10/1,1,1,1", new NetworkPlan(folder(), defaults, chains).stakes().toString());
+    for (String stakes : List.of("1/1,1,1", "1/1,1,1,2")) {
+      StakeSpec other = StakeSpec.parse(stakes, 2);
+      assertThrows(IllegalArgumentException.class, () -> new NetworkPlan(folder(), other, chains));
+    }
+  }
+
   private static NetworkPlan plan(String stakes) {
     return new NetworkPlan(folder(), StakeSpec.parse(stakes, 2), ChainFamily.parse("bft"));
   }
