@@ -15,6 +15,7 @@ from mallard.entries import (
     PAYLOAD_BYTES_MAX,
     Address20,
     Header,
+    application_address,
     entry_hash,
     existing_application,
     has_flag,
@@ -47,6 +48,8 @@ class Messages(Receipts):
             return UInt64(EXPIRED), Bytes()
         elif has_flag(header, UInt64(FLAG_ASK)):
             reason = Bytes(b"Algorand has no read-only calls")
+        elif self._is_payout_barred(source, header.recipient):
+            reason = Bytes(b"the validator set has expired")
         else:
             recipient = self._callable(header.recipient)
             if recipient != 0:
@@ -79,6 +82,17 @@ class Messages(Receipts):
     @subroutine
     def _send(self, destination: UInt64, payload: Bytes) -> None:
         arc4.abi_call(Outbox.send_system, destination, Address20(op.bzero(20)), payload, app_id=self.outbox)
+
+    @subroutine
+    def _is_payout_barred(self, source: UInt64, callee: Address20) -> bool:
+        """Return whether the callee is the TokenBridge, and the source's validator set has expired ([AVM-8]).
+
+        A pending or kept entry leaves no payout to cancel, so forgers could otherwise save it until a hold has ended.
+        """
+        if Global.latest_timestamp <= self.sources[source].table_end:
+            return False
+        token_bridge, _exists = op.AppGlobal.get_ex_uint64(self.outbox, b"token_bridge")
+        return callee == application_address(Application(token_bridge))
 
     @subroutine
     def _callable(self, address: Address20) -> UInt64:

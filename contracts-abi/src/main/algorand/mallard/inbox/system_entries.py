@@ -87,6 +87,8 @@ class SystemEntries(Messages):
         self, destination: UInt64, index: UInt64, outcome: UInt64, sender: Address20, answer: Bytes, sent: Bytes
     ) -> None:
         """Call a sender that is an application. If it fails, the AVM aborts the group."""
+        # Aborting leaves the entry pending or kept, so a genuine refund can be repeated after the set's replacement.
+        assert not self._is_payout_barred(destination, sender), "the validator set has expired"
         application = self._callable(sender)
         if application != 0:
             itxn.ApplicationCall(

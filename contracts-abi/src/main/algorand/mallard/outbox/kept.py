@@ -58,6 +58,9 @@ class KeptEntries(History):
     def release(self, chain: UInt64, entry_hash: Hash) -> None:
         """Delete a kept entry, or abort if there is none; for the Inbox and the TokenBridge."""
         self._require_caller(self.inbox if Global.caller_application_id == self.inbox.id else self.token_bridge)
+        if Global.caller_application_id == self.token_bridge.id:
+            # The TokenBridge's claims bypass the Inbox, which makes this check for all other refunds ([AVM-8]).
+            assert Global.latest_timestamp <= self.streams[chain].table_end, "the validator set has expired"
         assert entry_hash in self.kept, "the entry is not kept"
         del self.kept[entry_hash]
         self.streams[chain].reserve += KEPT_DEPOSIT

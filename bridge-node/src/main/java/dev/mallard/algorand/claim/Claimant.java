@@ -5,6 +5,7 @@ import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
+import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.chain.algorand.internal.token.Tickets;
@@ -68,6 +69,18 @@ record Claimant(AlgorandChain chain, TokenReader tokens, Optional<AccountKey> ke
     return end.isAfter(Instant.EPOCH) && chain.time().isBefore(end)
         ? Optional.of("the bridge is paused until " + end)
         : Optional.empty();
+  }
+
+  /** Describes why no claim or retry can refund a transfer to a chain now, if so ([AVM-8]). */
+  Optional<String> refundObstacle(RsmId remote) throws IOException {
+    Instant end = Instant.ofEpochSecond(stream(remote).tableEnd());
+    if (chain.time().isAfter(end)
+        && chain.reader().globals().generation().filter(Generation.V0_3_0::equals).isEmpty()) {
+      return Optional.of(
+          ("the validator set of chain " + remote + " expired at " + end)
+              + "; repeat the command once the administrator has replaced it");
+    }
+    return pause(remote);
   }
 
   /** Returns the record of a sent transfer, also while its refund waits. */

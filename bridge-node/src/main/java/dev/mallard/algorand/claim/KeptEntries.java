@@ -88,7 +88,9 @@ final class KeptEntries {
       throws IOException {
     String name = Retry.responseName(message, answer.id());
     Transaction call = chain.apps().inbox().retry(claimant.signer(), remote, answer.entry());
-    Optional<String> obstacle = claimant.pause(remote);
+    boolean isRefund =
+        answer.answer().filter(payload -> payload.sender().equals(claimant.bridge())).isPresent();
+    Optional<String> obstacle = isRefund ? claimant.refundObstacle(remote) : claimant.pause(remote);
     long fee = Claimant.CALL_MICROALGOS;
     if (obstacle.isEmpty()
         && chain.reader().isKept(answer.hash())

@@ -99,7 +99,13 @@ final class OpenClaims {
               .tokens()
               .client()
               .claim(claimant.signer(), transfer.refundTo(), cancellation.entry());
-      addClaim(transfer.id(), ClaimText.refund(transfer.id()), cancellation, List.of(), call);
+      addClaim(
+          transfer.id(),
+          ClaimText.refund(transfer.id()),
+          cancellation,
+          List.of(),
+          call,
+          claimant.refundObstacle(streams.remote()));
     }
   }
 
@@ -184,7 +190,13 @@ final class OpenClaims {
                 claimant.signer(), streams.remote(), cancellation.entry(), subject.entry(), before);
     AlgorandPlan.Step proof =
         new AccumulatorProof(claimant, streams.outgoing(), subject.id()).step();
-    addClaim(subject.id(), ClaimText.resend(subject.id()), cancellation, List.of(proof), call);
+    addClaim(
+        subject.id(),
+        ClaimText.resend(subject.id()),
+        cancellation,
+        List.of(proof),
+        call,
+        claimant.pause(streams.remote()));
   }
 
   private void addClaim(
@@ -192,7 +204,8 @@ final class OpenClaims {
       String description,
       LoggedEntry cancellation,
       List<AlgorandPlan.Step> proof,
-      Transaction call)
+      Transaction call,
+      Optional<String> obstacle)
       throws IOException {
     List<String> next = new ArrayList<>();
     List<AlgorandPlan.Step> steps = new ArrayList<>(proof);
@@ -204,7 +217,7 @@ final class OpenClaims {
             cancellation,
             call,
             result -> next.addAll(nextSteps(id, result))));
-    add(id, claimant.pause(streams.remote()), claimant.plan(steps), next);
+    add(id, obstacle, claimant.plan(steps), next);
   }
 
   private void add(MessageId id, Optional<String> obstacle, Plan plan, List<String> next) {

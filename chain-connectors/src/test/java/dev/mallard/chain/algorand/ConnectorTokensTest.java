@@ -1,6 +1,7 @@
 package dev.mallard.chain.algorand;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
@@ -119,6 +120,28 @@ final class ConnectorTokensTest {
     settleInTurn();
 
     assertEquals(expected, new Views(connector).outcomesAfter(startRound));
+  }
+
+  @Tag("AVM-8")
+  @Test
+  void entriesOfAnExpiredSetAreSettledWithoutAPayout() throws Exception {
+    Origin algo = peer.registerHome(0);
+    refund(peer.send(holder, 0, 10));
+    OutboxEntry answer = remote.entries().getLast();
+    arrival(Outcome.FAILED, algo, 1, holder.address());
+    remote.acceptAll();
+    bridge.passSeconds(remote.source().tableEnd() + 1 - bridge.now());
+    long before = bridge.balance(holder.address());
+
+    settleInTurn();
+    assertEquals(1, remote.source().pending(), "only the answer waits for its window");
+    remote.passWindow(answer, 1);
+    settleInTurn();
+
+    assertEquals(0, remote.source().pending());
+    assertEquals(expected, new Views(connector).outcomesAfter(startRound));
+    assertTrue(bridge.reader().isKept(remote.hash(answer.index())));
+    assertEquals(before, bridge.balance(holder.address()));
   }
 
   private void settleInTurn() throws IOException {

@@ -10,6 +10,7 @@ import dev.mallard.evm.client.SentSearch.Sent;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
@@ -105,6 +106,38 @@ final class AlgorandClaimTest extends ManualHolderTestBase {
     assertEquals(algo + ALGO, holder.spendable());
     assertEquals(ether.add(ETHER), ether());
     assertEquals(0, holding(holder, tokens.wrappedEther));
+  }
+
+  @Tag("AVM-8")
+  @Test
+  void refundsOnAlgorandWaitForTheReplacementOfAnExpiredSet() throws IOException {
+    MessageId failed = sendFailing(0);
+    deliver(0, failed);
+    for (Sent sent : bridge.evm.sent()) {
+      bridge.accept(sent.entry());
+      bridge.passRounds(ManualBridge.WINDOW_ROUNDS);
+      bridge.giveUp(sent.entry());
+    }
+    tokens.limitOnEvm(tokens.wrappedAlgo, true);
+    MessageId cancelled = tokens.sendToEvm(holder, 0, ALGO, EVM_HOLDER);
+    deliver(0, cancelled, "is delivered: executed");
+    tokens.cancelLastOnEvm();
+    deliverNext(claim(cancelled, "There is no open claim"));
+    long algo = holder.spendable();
+    bridge.advanceTime(Duration.ofDays(32));
+
+    for (MessageId id : List.of(failed, cancelled)) {
+      claim(id, "is blocked: the validator set of chain 31337 expired at");
+    }
+    cli.expect(0, "council call Outbox.announceReplacement 31337 --at 4160" + bridge.asAdmin);
+    bridge.advanceTime(Duration.ofDays(1));
+    bridge.beginEpochs();
+    cli.expect(0, "council call Inbox.renewTable 31337 --at 4160" + bridge.asAdmin);
+
+    for (MessageId id : List.of(failed, cancelled)) {
+      claim(id, id + " is refunded");
+    }
+    assertEquals(algo + 2 * ALGO, holder.spendable());
   }
 
   @Test

@@ -36,6 +36,8 @@ public record Generation(
               + " deposited again can take the whole escrow",
           "the administrator cannot hold payouts, so forged deliveries are paid again once the"
               + " guardian's pause has ended",
+          "forgers can store transfers, answers and claims, and have them paid after their"
+              + " validator set has expired",
           "one large payout can delay all later payouts of its token for up to 7 days",
           "a validator that joins with a large stake and leaves again can raise the stake floor"
               + " above the remaining stake, which stops epochs and, in the end, exits",

@@ -3,6 +3,7 @@ package dev.mallard.chain.algorand.internal.token;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.stake.BridgeAddress;
@@ -106,6 +107,20 @@ class RateLimitTest {
       bridge.passSeconds(7 * DAY);
 
       assertEquals(0, waitOf(CAPACITY));
+    }
+
+    @Test
+    void aStoredClaimIsPaidAfterTheSetHasExpired() throws IOException {
+      OutboxEntry sent = send(algo, CAPACITY);
+      OutboxEntry cancellation = peer.cancel(sent);
+      remote.deliver(cancellation);
+      bridge.passSeconds(remote.source().tableEnd() + 1 - bridge.now());
+
+      assertPaysOnce(
+          algo,
+          CAPACITY,
+          holder.address(),
+          client.claim(bridge.user(), TestPeer.ticket(sent), cancellation));
     }
 
     @Test
