@@ -54,13 +54,15 @@ public record GasPrice(
     BigInteger price = quantity(responses.get(2)).orElse(BigInteger.ZERO);
     BigInteger tip = suggested.orElse(price.subtract(baseFee).max(BigInteger.ZERO));
     boolean isMinimum = mayBeMinimum(price, baseFee, tip);
+    // A chain without a base fee or a suggested tip is free only if eth_gasPrice is zero too.
+    boolean isOnlyPrice = baseFee.add(tip).signum() == 0;
     return new GasPrice(
         latest.number("number"),
         hasBaseFee,
         baseFee,
         tip,
         isMinimum ? price : BigInteger.ZERO,
-        isMinimum && price.compareTo(FIRST_OFFER_MINIMUM_MAX) <= 0,
+        isMinimum && (isOnlyPrice || price.compareTo(FIRST_OFFER_MINIMUM_MAX) <= 0),
         gasLimit(latest));
   }
 

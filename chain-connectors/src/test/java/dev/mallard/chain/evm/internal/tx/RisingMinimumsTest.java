@@ -419,4 +419,13 @@ final class RisingMinimumsTest {
     anvil.mine(1);
     assertInstanceOf(SubmissionStatus.Mined.class, queue.check(free));
   }
+
+  @Test
+  void withoutABaseFeeOrATipAHighGasPriceIsPaidAtOnce() throws IOException {
+    report(0, 0, 5 * GWEI);
+    dropBelow(5 * GWEI, 0);
+    Submission.Sent _ = send(queue(ChainProfile.NONE), 21_000);
+    assertEquals(List.of(fees(5 * GWEI, 5 * GWEI)), offered);
+    assertEquals(5 * GWEI, new EvmNode(proxy.url()).transactions(CHAIN).feePerGas().longValue());
+  }
 }
