@@ -336,6 +336,10 @@ public final class ChainClient implements AutoCloseable {
     return transactions.feePerGas();
   }
 
+  public BigInteger feePerGasWithMinimum() throws IOException {
+    return transactions.feePerGasWithMinimum();
+  }
+
   /** Returns the maximum gas limit of a transaction. */
   public long gasMax() throws IOException {
     return transactions.gasMax();

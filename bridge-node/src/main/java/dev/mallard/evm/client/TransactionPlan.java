@@ -47,7 +47,7 @@ public record TransactionPlan(Wallet payer, BigInteger value, List<Step> steps) 
         Long.toString(chain().chainId()),
         payer.address(),
         value,
-        cost().subtract(value),
+        cost(balance).subtract(value),
         balance,
         chain().currency());
   }
@@ -76,11 +76,15 @@ public record TransactionPlan(Wallet payer, BigInteger value, List<Step> steps) 
 
   /**
    * Estimates the cost of all steps in wei: their gas at the maximum fee that a transaction would
-   * currently offer, plus {@link #value}.
+   * currently offer, plus {@link #value}. A minimum price that only a replacement pays counts if
+   * the balance covers it. It may be just another sender's price, which must not block a command.
    */
-  public BigInteger cost() throws IOException {
-    long gas = steps.stream().mapToLong(Step::gas).sum();
-    return chain().feePerGas().multiply(BigInteger.valueOf(gas)).add(value);
+  private BigInteger cost(BigInteger balance) throws IOException {
+    BigInteger gas = BigInteger.valueOf(steps.stream().mapToLong(Step::gas).sum());
+    BigInteger withMinimum = chain().feePerGasWithMinimum().multiply(gas).add(value);
+    return withMinimum.compareTo(balance) <= 0
+        ? withMinimum
+        : chain().feePerGas().multiply(gas).add(value);
   }
 
   /**

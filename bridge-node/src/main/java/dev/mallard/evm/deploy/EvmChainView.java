@@ -114,7 +114,7 @@ public record EvmChainView(DeployedChain deployment) implements ChainView {
 
   @Override
   public GasCosts gasCosts() throws IOException {
-    return new GasCosts(deployment.chain().feePerGas(), BigInteger.ZERO, SIGNER_GAS);
+    return new GasCosts(deployment.chain().feePerGasWithMinimum(), BigInteger.ZERO, SIGNER_GAS);
   }
 
   @Override

@@ -54,6 +54,14 @@ public final class TransactionClient {
     return sender.suggest(price()).feePerGas();
   }
 
+  /**
+   * Returns the maximum fee per gas, in wei, of a transaction that pays {@code eth_gasPrice} as the
+   * chain's minimum. It exceeds {@link #feePerGas} where only a replacement pays that minimum.
+   */
+  public BigInteger feePerGasWithMinimum() throws IOException {
+    return sender.suggest(price().withMinimum()).feePerGas();
+  }
+
   /** Returns the highest gas limit that a transaction may have. */
   public long gasMax() throws IOException {
     return sender.gasMax(price());
