@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -133,6 +134,15 @@ public final class HttpOptions {
       CommandLine command, Map<String, String> defaults, Map<String, String> environment) {
     PROXY.apply(command, defaults, text -> ProxySetting.parse(text, environment).apply());
     HEADERS_FILE.apply(command, defaults, file -> HeadersFile.read(path(file)).apply());
+  }
+
+  /** Returns the flag on the command line that overrides a configuration key's variable, if any. */
+  public static Optional<String> flagOverriding(CommandLine command, String variable) {
+    return Stream.of(PROXY, HEADERS_FILE)
+        .filter(
+            setting -> setting.variable().equals(variable) && setting.given(command).isPresent())
+        .map(Setting::flag)
+        .findFirst();
   }
 
   /** Returns the absolute path of the chosen CA file. */

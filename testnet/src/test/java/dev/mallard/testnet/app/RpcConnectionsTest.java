@@ -316,4 +316,24 @@ final class RpcConnectionsTest {
       assertTrue(signer.signatures() > 0);
     }
   }
+
+  @Test
+  void setUpSaysWhenAFlagOverridesAVariable() throws Exception {
+    init("overridden");
+    Files.writeString(folder.resolve("no-headers"), "");
+    String setup =
+        "validator setup --chain own.toml --remote remote.toml --dir overridden --dry-run --bond 1 --endpoint 127.0.0.1:"
+            + FreePorts.pick(1).getFirst()
+            + " --key "
+            + chain.key;
+    String file = folder.resolve("no-headers").toString();
+    // Anvil is no proxy, so the command fails after its warnings.
+    assertContains(
+        run(
+            1,
+            setup + " --proxy " + plain + " --headers-file " + file,
+            Map.of("MALLARD_HTTP_PROXY", plain.toString(), "MALLARD_HTTP_HEADERS_FILE", file)),
+        "MALLARD_HTTP_PROXY is set: --proxy overrides it only for this command",
+        "MALLARD_HTTP_HEADERS_FILE is set: --headers-file overrides it only for this command");
+  }
 }

@@ -3,6 +3,7 @@ package dev.mallard.app.cli.validator;
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.ConfigOptions;
 import dev.mallard.app.cli.ExitCode;
+import dev.mallard.app.cli.HttpOptions;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.app.cli.check.CheckCommand;
@@ -157,7 +158,14 @@ final class ValidatorSetupCommand extends BaseCommand {
     }
     warnOfUnused("on " + path + ": give it to `mallard run` too", "--set");
     for (String variable : ConfigFile.variables(System.getenv())) {
-      warn(variable + " is set, and takes precedence over the options and " + path);
+      String precedence =
+          HttpOptions.flagOverriding(command(), variable)
+              .map(flag ->
+                  ": "
+                      + flag
+                      + " overrides it only for this command, and `mallard run` prefers it to ")
+              .orElse(", and takes precedence over the options and ");
+      warn(variable + " is set" + precedence + path);
     }
     String text = update.map(ConfigUpdate::text).orElse(files.config());
     return ConfigOptions.report(
