@@ -62,15 +62,26 @@ public final class NodeApi implements BundleSource {
 
   private final String url;
   private final HttpEndpoint node;
+  private final Duration throttledMax;
 
   /** Creates a client, without a token, for the node at a base URL. */
   public NodeApi(String url) {
     this(url, new HttpEndpoint(URI.create(url), TIMEOUT, RESPONSE_BYTES_MAX));
   }
 
+  /** Creates a client whose timeout also bounds the wait for a busy node. */
+  public NodeApi(String url, Duration timeout) {
+    this(url, new HttpEndpoint(URI.create(url), timeout, RESPONSE_BYTES_MAX), timeout);
+  }
+
   private NodeApi(String url, HttpEndpoint node) {
+    this(url, node, THROTTLED_MAX);
+  }
+
+  private NodeApi(String url, HttpEndpoint node, Duration throttledMax) {
     this.url = url;
     this.node = node;
+    this.throttledMax = throttledMax;
   }
 
   /**
@@ -149,7 +160,10 @@ public final class NodeApi implements BundleSource {
       String _ = send(node, "/health/ready", JSON_MEDIA_TYPE);
       return "";
     } catch (HttpStatusException refusal) {
-      return parse(refusal.body()).map(NodeApi::reasons).orElse("responds with invalid JSON");
+      return parse(refusal.rawBody())
+          .map(NodeApi::reasons)
+          .map(node::redact)
+          .orElse("responds with invalid JSON");
     } catch (IOException unreachable) {
       return "does not respond";
     }
@@ -259,9 +273,9 @@ public final class NodeApi implements BundleSource {
   }
 
   /** Each request has its own throttle, because a node's refusal concerns only one route. */
-  private static String send(HttpEndpoint node, String path, String accept) throws IOException {
+  private String send(HttpEndpoint endpoint, String path, String accept) throws IOException {
     try {
-      byte[] body = node.withHeader("accept", accept).throttled(THROTTLED_MAX).getOrThrow(path);
+      byte[] body = endpoint.withHeader("accept", accept).throttled(throttledMax).getOrThrow(path);
       return new String(body, StandardCharsets.UTF_8);
     } catch (NoResponseException failure) {
       String problem =

@@ -28,8 +28,11 @@ final class CometRpc implements BlockSource {
   private final CometResponseParser parser;
 
   CometRpc(URI url) {
-    this.http =
-        new HttpEndpoint(url, RESPONSE_TIMEOUT, RESPONSE_BYTES_MAX).throttled(RESPONSE_TIMEOUT);
+    this(url, RESPONSE_TIMEOUT);
+  }
+
+  CometRpc(URI url, Duration timeout) {
+    this.http = new HttpEndpoint(url, timeout, RESPONSE_BYTES_MAX).throttled(timeout);
     this.parser = new CometResponseParser(http::redact);
   }
 
@@ -90,10 +93,10 @@ final class CometRpc implements BlockSource {
 
   /** CometBFT sends its JSON-RPC errors with status 500. Other refusals come from a gateway. */
   private static byte[] errorBody(HttpStatusException refusal) throws IOException {
-    if (refusal.status() != INTERNAL_ERROR || !refusal.body().stripLeading().startsWith("{")) {
+    if (refusal.status() != INTERNAL_ERROR || !refusal.rawBody().stripLeading().startsWith("{")) {
       throw new IOException(refusal.describe(), refusal);
     }
-    return refusal.body().getBytes(StandardCharsets.UTF_8);
+    return refusal.rawBody().getBytes(StandardCharsets.UTF_8);
   }
 
   /** Returns the endpoint's URL without credentials. */

@@ -208,7 +208,8 @@ public final class EvmNode {
 
   /**
    * Calls any JSON-RPC method, typically one of a test chain. Returns the result as a string, or an
-   * empty string if it has no text form.
+   * empty string if it has no text form. If the connection drops, the call is repeated, and may
+   * take effect twice.
    */
   public String ask(String method, Object... params) throws IOException {
     return endpoint.send(new RpcCall(method, List.of(params))).value().asString("");

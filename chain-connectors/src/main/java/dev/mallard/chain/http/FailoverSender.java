@@ -56,9 +56,6 @@ final class FailoverSender implements Sender {
         return sendOn(connections, Route.of(server, address, proxy, request), request, deadline);
       } catch (NoResponseException failure) {
         host.onFailed(address);
-        if (!mayRepeat(request, failure)) {
-          throw failure;
-        }
         // A server that accepted the connection says more about the fault than one that is down.
         if (reported == null || reported.reason() == Reason.NOT_CONNECTED) {
           reported = failure;
@@ -78,15 +75,11 @@ final class FailoverSender implements Sender {
     try {
       return Exchange.run(connections, route, request, deadline, transport.caSetting());
     } catch (NoResponseException failure) {
-      if (failure.reason() != Reason.DROPPED || !mayRepeat(request, failure)) {
+      if (failure.reason() != Reason.DROPPED) {
         throw failure;
       }
       return Exchange.run(connections, route, request, deadline, transport.caSetting());
     }
-  }
-
-  private static boolean mayRepeat(Request request, NoResponseException failure) {
-    return request.kind() != Request.Kind.ONCE || !failure.mayHaveArrived();
   }
 
   private synchronized HostAddresses addressesOf(Origin host) {

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * as basic authentication. The process's {@link ProxySetting} and {@link HeadersFile} apply. The
  * duration of an exchange, and the size of its response after decompression, are bounded ([G-4]).
  * Exceptions describe the failure but not the endpoint, which {@link #name} identifies, and hold no
- * secret. Thread-safe.
+ * secret. Every request may be sent more than once, so it must be idempotent, as a read or the
+ * broadcast of a signed transaction is. Thread-safe.
  */
 public final class HttpEndpoint {
   /** The name of the header that carries credentials. */
@@ -81,8 +82,8 @@ public final class HttpEndpoint {
    * class adds {@code host} to the system property {@code jdk.httpclient.allowRestrictedHeaders}. A
    * program that uses the JDK's client before this class is loaded must set that property itself.
    *
-   * @deprecated pass an {@link HttpTransport}, which also supports proxy passwords, gzip, {@link
-   *     #postOnce} and WebSockets
+   * @deprecated pass an {@link HttpTransport}, which also supports proxy passwords, gzip and
+   *     WebSockets
    */
   @Deprecated
   public HttpEndpoint(URI url, HttpClient http, Duration responseTimeout, int responseBytesMax) {
@@ -230,21 +231,10 @@ public final class HttpEndpoint {
 
   /** Posts an idempotent request of any content type. Fails as {@link #post(byte[])} does. */
   public byte[] post(String path, String contentType, byte[] body) throws IOException {
-    return post(Request.Kind.REPEATABLE, path, contentType, body);
-  }
 
-  /**
-   * Posts a request that is not idempotent: it is sent again only if the server cannot have
-   * processed it. Fails as {@link #post(byte[])} does.
-   */
-  public byte[] postOnce(String path, String contentType, byte[] body) throws IOException {
-    return post(Request.Kind.ONCE, path, contentType, body);
-  }
-
-  private byte[] post(Request.Kind kind, String path, String contentType, byte[] body)
-      throws IOException {
     Map<String, String> type = Map.of("content-type", contentType);
-    return bodyOrThrow(send(request(kind, path, type, Optional.of(Bytes.wrap(body)))));
+    return bodyOrThrow(
+        send(request(Request.Kind.REPEATABLE, path, type, Optional.of(Bytes.wrap(body)))));
   }
 
   /**
@@ -327,10 +317,6 @@ public final class HttpEndpoint {
         return response;
       }
       throttle.onLimited(pause.get(), refusal.describe());
-      if (request.kind() == Request.Kind.ONCE
-          && refusal.status() != HttpStatusException.TOO_MANY_REQUESTS) {
-        throw refusal;
-      }
     }
   }
 
@@ -345,10 +331,12 @@ public final class HttpEndpoint {
   }
 
   private HttpStatusException refusal(Response response) {
+    String body = new String(response.body().toArrayUnsafe(), StandardCharsets.UTF_8);
     return new HttpStatusException(
         response.status(),
         response.header().apply("retry-after").orElse("").strip(),
-        redact(new String(response.body().toArrayUnsafe(), StandardCharsets.UTF_8)),
+        body,
+        redact(body),
         response.header().apply("location").orElse(""));
   }
 

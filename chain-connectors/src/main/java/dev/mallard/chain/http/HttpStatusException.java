@@ -20,6 +20,7 @@ public final class HttpStatusException extends IOException {
 
   private final int status;
   private final String retryAfter;
+  private final String rawBody;
   private final String body;
   private final String location;
 
@@ -28,13 +29,14 @@ public final class HttpStatusException extends IOException {
    * if absent) and body.
    */
   public HttpStatusException(int status, String retryAfter, String body) {
-    this(status, retryAfter, body, "");
+    this(status, retryAfter, body, body, "");
   }
 
-  HttpStatusException(int status, String retryAfter, String body, String location) {
+  HttpStatusException(int status, String retryAfter, String rawBody, String body, String location) {
     super("HTTP status " + status);
     this.status = status;
     this.retryAfter = retryAfter;
+    this.rawBody = rawBody;
     this.body = body;
     this.location = location;
   }
@@ -53,6 +55,14 @@ public final class HttpStatusException extends IOException {
   /** Returns the response body, which is untrusted text. An endpoint has masked its secrets. */
   public String body() {
     return body;
+  }
+
+  /**
+   * Returns the body as it arrived, for parsing, which masking could break. Pass any text from it
+   * through {@link HttpEndpoint#redact} before showing it.
+   */
+  public String rawBody() {
+    return rawBody;
   }
 
   /** Returns the status and the start of the body, safe for logs and terminals. */

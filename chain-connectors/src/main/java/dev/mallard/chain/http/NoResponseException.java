@@ -42,10 +42,6 @@ public final class NoResponseException extends IOException {
     return reason;
   }
 
-  boolean mayHaveArrived() {
-    return reason == Reason.TIMEOUT || reason == Reason.DROPPED;
-  }
-
   /** Returns this failure with a remark in parentheses after its message. */
   NoResponseException withRemark(String remark) {
     return new NoResponseException(reason, getMessage() + " (" + remark + ")", getCause());

@@ -28,8 +28,7 @@ record Request(
   enum Kind {
     /** The request may be sent again although the server may have processed it. */
     REPEATABLE,
-    /** The request is sent again only if the server cannot have processed it. */
-    ONCE,
+
     /** A repeatable request to switch to the WebSocket protocol. */
     UPGRADE
   }

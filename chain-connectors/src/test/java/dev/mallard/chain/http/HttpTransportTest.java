@@ -51,7 +51,7 @@ final class HttpTransportTest {
             request.respond(
                 200, "", "Connection: " + (request.number() == 3 ? "close" : "keep-alive")))) {
       for (int expected : new int[] {1, 1, 1, 2, 2}) {
-        endpoint(server).postOnce("", "text/plain", new byte[1]);
+        endpoint(server).post("", "text/plain", new byte[1]);
         assertEquals(expected, server.connections());
       }
     }
@@ -83,13 +83,11 @@ final class HttpTransportTest {
   }
 
   @Test
-  void aRequestThatIsNotIdempotentIsSentOnce() throws IOException {
+  void aDroppedRequestIsRepeatedOnlyOnce() throws IOException {
     try (ScriptedServer server = new ScriptedServer(request -> request.socket().close())) {
       HttpEndpoint endpoint = endpoint(server);
-      assertThrows(NoResponseException.class, () -> endpoint.postOnce("", "a/b", new byte[1]));
-      assertEquals(1, server.requests().size());
       assertThrows(NoResponseException.class, () -> endpoint.post(new byte[1]));
-      assertEquals(3, server.requests().size());
+      assertEquals(2, server.requests().size());
     }
   }
 

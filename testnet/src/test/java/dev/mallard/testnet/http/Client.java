@@ -9,11 +9,10 @@ import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.RpcEnvironment;
 import dev.mallard.chain.evm.RpcLimits;
+import dev.mallard.chain.evm.internal.rpc.NewHeads;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.http.CaFile;
-import dev.mallard.chain.http.HttpEndpoint;
-import dev.mallard.chain.http.WebSocketConnection;
 import dev.mallard.client.NodeApi;
 import dev.mallard.config.KeyLocation;
 import dev.mallard.family.chain.ChainFileUrl;
@@ -32,7 +31,11 @@ import org.web3j.crypto.ECKeyPair;
 import org.web3j.crypto.Sign;
 import org.web3j.utils.Numeric;
 
-/** Every user of the HTTP transport, with one typical request and its valid response. */
+/**
+ * The users of the HTTP transport, each with one typical request and its valid response. The reader
+ * of etcd's metrics, {@code MemberMetrics}, is left out: it reports no failure, and uses neither a
+ * proxy nor the RPCs' CAs.
+ */
 enum Client {
   EVM_COMMAND,
   EVM_NODE,
@@ -50,7 +53,7 @@ enum Client {
   /**
    * Sends the request, and checks the result.
    *
-   * @param timeout the deadline, for the clients that do not fix their own
+   * @param timeout the deadline, except for downloads, which have a fixed one
    * @param signerCa the CA that the signer's client trusts; the others trust the RPCs' CAs
    */
   void call(URI url, Duration timeout, Optional<CaFile> signerCa) throws IOException {
@@ -59,13 +62,10 @@ enum Client {
       case EVM_NODE -> callAsNode(url, timeout);
       case WEB_SOCKET -> {
         URI socketUrl = URI.create(url.toString().replaceFirst("http", "ws"));
-        HttpEndpoint endpoint = new HttpEndpoint(socketUrl, timeout, BYTES_MAX).throttled(timeout);
-        try (WebSocketConnection socket = endpoint.openWebSocket()) {
-          assertEquals("7", socket.receive(timeout));
-        }
+        assertEquals("7", NewHeads.firstNotification(socketUrl, limits(timeout)));
       }
       case ALGOD -> assertEquals(7, new Algod(url, "", timeout).status().lastRound());
-      case COMETBFT -> assertEquals(7, CometStatus.height(url));
+      case COMETBFT -> assertEquals(7, CometStatus.height(url, timeout));
       case SIGNER -> {
         Bytes publicKey = Bytes.wrap(Numeric.toBytesPadded(KEY.getPublicKey(), 64));
         new KeyLocation.Signer(url, publicKey, signerCa)
@@ -77,15 +77,19 @@ enum Client {
         assertEquals(1, new ChainFileUrl(url, Optional.empty()).download(expected).length);
       }
       case REST -> {
-        if (!new NodeApi(url.toString()).read("/v1/status").toString().equals("7")) {
+        if (!new NodeApi(url.toString(), timeout).read("/v1/status").toString().equals("7")) {
           throw new IOException("the node sent another document");
         }
       }
     }
   }
 
+  private static RpcLimits limits(Duration timeout) {
+    return new RpcLimits(timeout, timeout, BYTES_MAX, timeout, timeout, 1);
+  }
+
   private static void callAsNode(URI url, Duration timeout) throws IOException {
-    RpcLimits limits = new RpcLimits(timeout, timeout, BYTES_MAX, timeout, timeout, 1);
+    RpcLimits limits = limits(timeout);
     try (RpcEnvironment environment = RpcEnvironment.system(limits)) {
       RpcEndpoint node =
           RpcEndpoint.ofNode(url, new RsmId(7), environment, limits, ChainProfile.NONE);
@@ -114,6 +118,7 @@ enum Client {
   void serve(Exchange request) throws IOException {
     if (this == WEB_SOCKET) {
       request.acceptWebSocket();
+      request.writeFrame(TEXT_FRAME, "{\"result\":\"0x1\"}");
       request.writeFrame(TEXT_FRAME, validBody(request));
       request.stall();
     } else {

@@ -11,6 +11,7 @@ import dev.mallard.chain.http.CaFile;
 import dev.mallard.chain.http.HeadersFile;
 import dev.mallard.chain.http.ProxySetting;
 import dev.mallard.chain.http.ServerTrust;
+import dev.mallard.client.NodeApi;
 import dev.mallard.fixture.ScriptedServer;
 import dev.mallard.fixture.ScriptedServer.Exchange;
 import dev.mallard.fixture.ScriptedServer.Script;
@@ -86,7 +87,7 @@ final class HttpConformanceTest {
     untrusted = other.context(other.issue("rpc", "CN=rpc")).getServerSocketFactory();
     ca = Optional.of(CaFile.read(own.file()));
     ServerTrust.addRpcCas(ca.get());
-    // Loading the TLS classes could otherwise exceed the shortest fixed deadline.
+    // Loading the TLS classes could otherwise exceed the shortest deadline.
     try (ScriptedServer server = tls(trusted, Client.ALGOD::serve)) {
       call(Client.ALGOD, "https://127.0.0.1:" + server.port());
     }
@@ -130,7 +131,7 @@ final class HttpConformanceTest {
     assertFails(client, "http://127.0.0.1:" + TestPorts.free(), "connection refused");
   }
 
-  /** All cases run at once, because some clients have a fixed deadline of up to 20 seconds. */
+  /** All cases run at once, because downloads have a fixed deadline of 20 seconds. */
   @Test
   void silenceAtAnyStageEndsTheExchangeAndClosesItsConnection() throws Exception {
     List<Future<?>> cases = new ArrayList<>();
@@ -423,5 +424,30 @@ final class HttpConformanceTest {
     ProxySetting.unset(Map.of("https_proxy", "http://127.0.0.1:1")).apply();
     // The wildcard address reaches this machine, but does not count as loopback.
     assertFails(client, "https://0.0.0.0:" + TestPorts.free(), "HTTPS_PROXY is set");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"EVM_COMMAND", "EVM_NODE", "ALGOD", "COMETBFT", "REST"})
+  void anErrorIsParsedBeforeItsSecretsAreMasked(Client client) throws IOException {
+    // Only a client that has parsed the body shows the slash without its escape.
+    String text = "\"no read\\/write for 2000\"";
+    String body =
+        "{\"error\":{\"code\":-32000,\"message\":"
+            + text
+            + "},\"message\":"
+            + text
+            + ",\"detail\":"
+            + text
+            + "}";
+    try (ScriptedServer server = new ScriptedServer(request -> request.respond(500, body))) {
+      HeadersFile.read(
+              Files.writeString(folder.resolve("headers"), url(server) + " X-Tenant: 2000"))
+          .apply();
+      if (client == Client.REST) {
+        assertEquals("no read/write for …", new NodeApi(url(server), TIMEOUT).notReadyReason());
+      } else {
+        assertFails(client, url(server), "no read/write for …");
+      }
+    }
   }
 }

@@ -69,7 +69,7 @@ final class NewHeadSubscription implements AutoCloseable {
   private void run() {
     while (!closed) {
       failuresInARow++;
-      try (WebSocketConnection socket = endpoint.openWebSocket()) {
+      try (WebSocketConnection socket = connect()) {
         hasWarned = false;
         listen(socket);
       } catch (InterruptedIOException e) {
@@ -102,17 +102,29 @@ final class NewHeadSubscription implements AutoCloseable {
     hasWarned |= needsOperator;
   }
 
-  /** Subscribes, and listens until the connection ends. */
-  private void listen(WebSocketConnection socket) throws IOException {
+  WebSocketConnection connect() throws IOException {
+    return endpoint.openWebSocket();
+  }
+
+  /** Requests notifications, and waits until the server accepts that. */
+  void subscribe(WebSocketConnection socket) throws IOException {
     RpcCall subscribe = new RpcCall("eth_subscribe", List.of("newHeads"));
     socket.send(new String(new JsonRpcWire().encode(List.of(subscribe)), StandardCharsets.UTF_8));
-    Duration silenceMax = limits.requestTimeout().multipliedBy(SILENCE_FACTOR);
-    if (isRefusal(socket.receive(silenceMax))) {
+    if (isRefusal(receive(socket))) {
       throw new IOException("it refused the subscription");
     }
+  }
+
+  String receive(WebSocketConnection socket) throws IOException {
+    return socket.receive(limits.requestTimeout().multipliedBy(SILENCE_FACTOR));
+  }
+
+  /** Subscribes, and listens until the connection ends. */
+  private void listen(WebSocketConnection socket) throws IOException {
+    subscribe(socket);
     failuresInARow = 0;
     while (!closed) {
-      onNewHead.accept(parseBlockHash(socket.receive(silenceMax)));
+      onNewHead.accept(parseBlockHash(receive(socket)));
     }
   }
 

@@ -198,7 +198,7 @@ public final class RpcExchange {
   private Optional<List<RpcResponse>> onStatus(HttpStatusException status, int calls)
       throws EndpointFaultException {
     String body = transport.redact(status.body());
-    Optional<RpcResponse.Failure> error = wire.error(body);
+    Optional<RpcResponse.Failure> error = wire.error(status.rawBody());
     String quoted =
         error.map(RpcResponse.Failure::toString).orElseGet(() -> JsonRpcWire.sanitize(body));
     String shown = status.getMessage() + (quoted.isEmpty() ? "" : ": " + quoted);
