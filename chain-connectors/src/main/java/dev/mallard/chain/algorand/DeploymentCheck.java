@@ -150,7 +150,9 @@ record DeploymentCheck(AlgorandOptions options) {
           component,
           false,
           String.valueOf(e.getMessage()),
-          "start algod 5 or later, or correct chain.algod-urls");
+          e instanceof AlgodException.Unreachable refused && refused.mayBeOverQuota()
+              ? "check your quota, rate limit and access key at its provider, or use another algod in chain.algod-urls"
+              : "start algod 5 or later, or correct chain.algod-urls");
     }
   }
 

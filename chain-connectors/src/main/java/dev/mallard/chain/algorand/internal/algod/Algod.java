@@ -8,6 +8,7 @@ import dev.mallard.chain.algorand.internal.tx.SignedGroup;
 import dev.mallard.chain.algorand.internal.tx.TransactionId;
 import dev.mallard.chain.algorand.internal.tx.TransactionParams;
 import dev.mallard.chain.http.Throttle;
+import dev.mallard.stake.internal.Backoff;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +31,13 @@ public final class Algod {
 
   /** Ten times the protocol's minimum fee, in microALGO. More would let algod drain a signer. */
   private static final long MIN_FEE_MAX = 10_000;
+
+  /**
+   * The pauses of these retries add up to 3.1 seconds, in which a lagging backend gains a round.
+   */
+  private static final int LAG_RETRIES = 5;
+
+  private static final Duration LAG_PAUSE_MIN = Duration.ofMillis(100);
 
   private final AlgodHttp http;
   private final AlgodHttp longPoll;
@@ -133,7 +141,7 @@ public final class Algod {
     try {
       return Optional.of(json(path, read));
     } catch (AlgodException.NotFound e) {
-      if (String.valueOf(e.getMessage()).endsWith(absent)) {
+      if (e.reason().endsWith(absent)) {
         return Optional.empty();
       }
       throw e;
@@ -200,18 +208,19 @@ public final class Algod {
    * rounds are the same group, and run once.
    *
    * @throws AlgodException.Rejected if the group fails
-   * @throws AlgodException.Unreachable also if the pool is full, or demands a higher fee
+   * @throws AlgodException.Unreachable also if the pool is full, demands a higher fee, or has not
+   *     reached the group's first round
    */
   public void send(SignedGroup group) throws AlgodException {
     try {
       http.post("/v2/transactions", "application/x-binary", group.encoded(), Function.identity());
     } catch (AlgodException.Rejected e) {
-      String reason = String.valueOf(e.getMessage());
-      PoolRefusal refusal = PoolRefusal.of(reason);
-      if (refusal == PoolRefusal.BUSY) {
-        throw unreachable(reason);
+      PoolRefusal refusal = PoolRefusal.of(e.reason());
+      if (refusal == PoolRefusal.BUSY || refusal == PoolRefusal.EARLY) {
+        throw new AlgodException.Unreachable(
+            "algod at " + name() + ": " + e.getMessage(), e.reason(), /* mayBeOverQuota= */ false);
       }
-      if (refusal == PoolRefusal.FAILED || !isInPoolOrBlock(group)) {
+      if (refusal == PoolRefusal.FAILED || !isInPoolOrBlock(group, e.reason())) {
         throw e;
       }
     }
@@ -225,7 +234,7 @@ public final class Algod {
    * @throws AlgodException.Unreachable also if there is no new block for 60 seconds
    */
   public List<PendingTransaction> sendAndWait(SignedGroup group) throws AlgodException {
-    send(group);
+    sendDespiteLag(group);
     long round = status().lastRound();
     while (!isConfirmed(group, round)) {
       long next = waitForBlockAfter(round).lastRound();
@@ -236,7 +245,11 @@ public final class Algod {
     }
     List<PendingTransaction> results = new ArrayList<>();
     for (TransactionId id : group.ids()) {
-      results.add(pendingTransaction(id));
+      PendingTransaction result = lookUpDespiteLag(id, /* isBlockExpected= */ true);
+      if (result.confirmedRound() == 0) {
+        throw unreachable("it reports transaction " + id + " as both confirmed and unconfirmed");
+      }
+      results.add(result);
     }
     return List.copyOf(results);
   }
@@ -280,11 +293,54 @@ public final class Algod {
         });
   }
 
-  private boolean isInPoolOrBlock(SignedGroup group) throws AlgodException {
+  private boolean isInPoolOrBlock(SignedGroup group, String refusal) throws AlgodException {
     try {
       return pendingTransaction(group.ids().getFirst()).poolError().isEmpty();
     } catch (AlgodException.NotFound e) {
-      return false;
+      // Behind a load balancer, the look-up may have reached another algod than the group did.
+      // A group that lists a transaction twice gets the same refusal, and has failed.
+      TransactionId first = group.ids().getFirst();
+      return group.ids().lastIndexOf(first) == 0 && PoolRefusal.isRepeatOf(first, refusal);
+    }
+  }
+
+  private void sendDespiteLag(SignedGroup group) throws AlgodException {
+    for (int retry = 0; ; retry++) {
+      try {
+        send(group);
+        return;
+      } catch (AlgodException.Unreachable e) {
+        if (retry == LAG_RETRIES || PoolRefusal.of(e.reason()) != PoolRefusal.EARLY) {
+          throw e;
+        }
+      }
+      pause(retry);
+    }
+  }
+
+  /** Repeats a look-up while algod lacks the transaction, or the block that should include it. */
+  private PendingTransaction lookUpDespiteLag(TransactionId id, boolean isBlockExpected)
+      throws AlgodException {
+    for (int retry = 0; retry < LAG_RETRIES; retry++) {
+      try {
+        PendingTransaction found = pendingTransaction(id);
+        if (!isBlockExpected || found.confirmedRound() != 0) {
+          return found;
+        }
+      } catch (AlgodException.NotFound unknown) {
+        // Another backend of a load balancer may know it.
+      }
+      pause(retry);
+    }
+    return pendingTransaction(id);
+  }
+
+  private void pause(int retry) throws AlgodException {
+    try {
+      Thread.sleep(Duration.ofNanos(Backoff.delay(LAG_PAUSE_MIN.toNanos(), retry)));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw unreachable("interrupted");
     }
   }
 
@@ -293,7 +349,8 @@ public final class Algod {
   }
 
   private boolean isConfirmed(SignedGroup group, long lastRound) throws AlgodException {
-    PendingTransaction first = pendingTransaction(group.ids().getFirst());
+    PendingTransaction first =
+        lookUpDespiteLag(group.ids().getFirst(), lastRound >= group.lastValid());
     if (first.confirmedRound() != 0) {
       return true;
     }

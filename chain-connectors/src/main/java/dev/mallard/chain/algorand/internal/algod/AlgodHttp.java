@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Set;
 import java.util.function.Function;
 import org.apache.tuweni.bytes.Bytes;
 
@@ -19,6 +20,9 @@ final class AlgodHttp {
   private static final int RESPONSE_BYTES_MAX = 8 << 20;
 
   private static final int MESSAGE_CHARS_MAX = 1_000;
+
+  /** The statuses with which gateways report a spent quota or a rate limit. */
+  private static final Set<Integer> QUOTA_STATUSES = Set.of(402, 403, 429);
 
   private final HttpEndpoint endpoint;
 
@@ -71,6 +75,9 @@ final class AlgodHttp {
       return decode.apply(Fence.request(request::send));
     } catch (HttpStatusException e) {
       throw failure(e);
+    } catch (Throttle.RateLimitedException e) {
+      throw new AlgodException.Unreachable(
+          describe(String.valueOf(e.getMessage())), "", /* mayBeOverQuota= */ true);
     } catch (HttpEndpoint.TooLongException | IllegalArgumentException e) {
       throw new AlgodException.Malformed(describe("invalid response: " + e.getMessage()));
     } catch (IOException e) {
@@ -81,19 +88,21 @@ final class AlgodHttp {
   private AlgodException failure(HttpStatusException response) {
     String reason = reason(response);
     return switch (response.status()) {
-      case 400 -> new AlgodException.Rejected(printable(reason));
+      case 400 -> new AlgodException.Rejected(printable(reason), reason);
       // Algod itself refuses a token with 401. A gateway's 403 may also mean a spent quota.
       case 401 -> new AlgodException.Unauthorized(describe("the API token is missing or wrong"));
-      case 404 -> new AlgodException.NotFound(describe(reason));
+      case 404 -> new AlgodException.NotFound(describe(reason), reason);
       default ->
           new AlgodException.Unreachable(
-              describe("HTTP status " + response.status() + ": " + reason));
+              describe("HTTP status " + response.status() + ": " + reason),
+              reason,
+              QUOTA_STATUSES.contains(response.status()));
     };
   }
 
   private static String reason(HttpStatusException response) {
     try {
-      return Json.parse(response.body().getBytes(StandardCharsets.UTF_8)).text("message");
+      return Json.parse(response.rawBody().getBytes(StandardCharsets.UTF_8)).text("message");
     } catch (IllegalArgumentException notFromAlgod) {
       return response.body();
     }

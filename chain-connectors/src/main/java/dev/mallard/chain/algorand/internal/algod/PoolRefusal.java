@@ -1,5 +1,7 @@
 package dev.mallard.chain.algorand.internal.algod;
 
+import dev.mallard.chain.algorand.internal.tx.TransactionId;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -9,6 +11,9 @@ import java.util.regex.Pattern;
 enum PoolRefusal {
   /** The pool is full, congested or not running, and has not evaluated the group. */
   BUSY,
+
+  /** The group's first valid round is ahead of this algod, which may be a lagging backend. */
+  EARLY,
   /** The pool also says this about a group that it, or a block, already holds. */
   MAYBE_REPEATED,
   FAILED;
@@ -26,7 +31,21 @@ enum PoolRefusal {
           PREFIX
               + "(transaction already in ledger|transaction \\w+ using an overlapping lease|txn dead)");
 
+  private static final Pattern ROUNDS =
+      Pattern.compile(
+          PREFIX + "txn dead: round (?<next>\\d{1,18}) outside of (?<first>\\d{1,18})--");
+
+  /** Returns whether the reason says that the pool or a block holds this very transaction. */
+  static boolean isRepeatOf(TransactionId id, String reason) {
+    return reason.matches(PREFIX + "transaction already in ledger: " + id);
+  }
+
   static PoolRefusal of(String reason) {
+    Matcher rounds = ROUNDS.matcher(reason);
+    if (rounds.lookingAt()
+        && Long.parseLong(rounds.group("next")) < Long.parseLong(rounds.group("first"))) {
+      return EARLY;
+    }
     if (BUSY_REASON.matcher(reason).lookingAt()) {
       return BUSY;
     }

@@ -324,4 +324,14 @@ final class AlgodFaultsTest {
   private static Bytes utf8(String text) {
     return Bytes.wrap(text.getBytes(UTF_8));
   }
+
+  @Test
+  void aRefusalIsClassifiedBeforeTheTokenIsMasked() throws AlgodException {
+    respond(SEND, 400, error("fee 1000 below threshold 2000"));
+    Algod numeric = new Algod(URI.create(server.url()), "1000");
+    String message = assertThrows(Unreachable.class, () -> numeric.send(SIGNED)).getMessage();
+    assertTrue(message.contains("fee … below"), message);
+    respond("", 404, error("box not found"));
+    assertTrue(new Algod(URI.create(server.url()), "box").box(1, NAME).isEmpty());
+  }
 }

@@ -1,0 +1,29 @@
+package dev.mallard.chain.algorand;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.spi.HealthCheck;
+import dev.mallard.fixture.ScriptedServer;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import org.apache.tuweni.bytes.Bytes32;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class DeploymentCheckTest {
+  @ParameterizedTest
+  @CsvSource({"402, '', quota", "403, '', quota", "429, 3000, quota", "502, '', start algod"})
+  void theRemedyFitsTheRefusal(int status, String retryAfter, String remedy) throws IOException {
+    try (ScriptedServer server =
+        new ScriptedServer(
+            request -> request.respond(status, "no", "Retry-After: " + retryAfter))) {
+      List<URI> urls = List.of(URI.create("http://127.0.0.1:" + server.port()));
+      AlgorandOptions options = new AlgorandOptions(urls, "", Bytes32.ZERO.not(), 1, 2, 3, 1);
+      HealthCheck check = new DeploymentCheck(options).liveChecks().getFirst();
+      assertFalse(check.ok());
+      assertTrue(check.remedy().contains(remedy), check::toString);
+    }
+  }
+}
