@@ -5,6 +5,7 @@ import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.LogReader;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.chain.evm.internal.rpc.RpcRetry;
 import java.io.IOException;
 import java.util.List;
@@ -21,6 +22,9 @@ import tools.jackson.databind.JsonNode;
  * the endpoint accepts.
  */
 public final class LogSearch {
+  /** Only queries this close to a search's end check their backend's height, to save calls. */
+  private static final int LAG_BLOCKS_MAX = 1_024;
+
   private final RpcEndpoint endpoint;
   private final BiFunction<Long, Long, RpcCall> callForRange;
 
@@ -29,9 +33,9 @@ public final class LogSearch {
     this.callForRange = callForRange;
   }
 
-  /** Returns all matching logs of blocks {@code from..to}, in order. */
+  /** Returns all matching logs of blocks {@code from..to}, which must exist, in order. */
   public List<Log> all(long from, long to) throws IOException {
-    return RpcRetry.run(() -> endpoint.logs().all(from, to, this::query));
+    return RpcRetry.run(() -> endpoint.logs().all(from, to, queryUpTo(to)));
   }
 
   /**
@@ -52,7 +56,8 @@ public final class LogSearch {
                 + end
                 + "; use an RPC that serves wider ranges, and raise log-range-blocks-max");
       }
-      LogReader.Page<Log> page = RpcRetry.run(() -> endpoint.logs().newest(from, end, this::query));
+      LogReader.Page<Log> page =
+          RpcRetry.run(() -> endpoint.logs().newest(from, end, queryUpTo(to)));
       Optional<Log> found = page.logs().reversed().stream().filter(filter).findFirst();
       if (found.isPresent()) {
         return found;
@@ -62,8 +67,16 @@ public final class LogSearch {
     return Optional.empty();
   }
 
-  private List<Log> query(long from, long to) throws EndpointFaultException {
-    JsonNode logs = endpoint.send(callForRange.apply(from, to)).value();
+  private LogReader.Query<Log> queryUpTo(long end) {
+    return (from, to) -> {
+      List<RpcCall> call = List.of(callForRange.apply(from, to));
+      List<RpcResponse> response =
+          end - to < LAG_BLOCKS_MAX ? endpoint.sendCheckingHeight(to, call) : endpoint.send(call);
+      return parse(response.getFirst().value());
+    };
+  }
+
+  private static List<Log> parse(JsonNode logs) throws EndpointFaultException {
     try {
       return logs.isNull()
           ? List.of()

@@ -133,21 +133,21 @@ final class HostedRpcTest {
   void aRefusedRangeShrinksAndLosesNoBlock(Response refusal) throws IOException {
     responder =
         request -> {
-          long from = Long.decode(request.at("/params/0/fromBlock").stringValue());
-          long to = Long.decode(request.at("/params/0/toBlock").stringValue());
+          JsonNode call = request.isArray() ? request.get(1) : request;
+          long from = Long.decode(call.at("/params/0/fromBlock").stringValue());
+          long to = Long.decode(call.at("/params/0/toBlock").stringValue());
           var logs =
               LongStream.rangeClosed(from, to)
                   .mapToObj(block -> Map.of("blockNumber", RpcCall.quantity(block)))
                   .toList();
-          return logs.size() > 300
-              ? refusal
-              : new Response(200, json.writeValueAsString(Map.of("result", logs)), "");
+          var both = List.of(Map.of("id", 0, "result", "0x3e8"), Map.of("id", 1, "result", logs));
+          return logs.size() > 300 ? refusal : new Response(200, json.writeValueAsString(both), "");
         };
     List<Log> logs = new EvmNode(url).logs(BridgeAddress.ZERO, List.of()).all(1, 1_000);
     assertEquals(
         LongStream.rangeClosed(1, 1_000).boxed().toList(),
         logs.stream().map(log -> log.getBlockNumber().longValue()).toList());
-    assertEquals(7, requests.get(), "two refusals, one block, four ranges");
+    assertEquals(9, requests.get(), "two refusals in a batch and alone, one block, four ranges");
   }
 
   @ParameterizedTest

@@ -19,6 +19,7 @@ import java.io.StringWriter;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,12 @@ final class ArrivalWaitTest {
   }
 
   private String respond(String request) {
+    if (request.startsWith("[")) {
+      return new JsonArray(request)
+          .stream()
+              .map(each -> respond(each.toString()))
+              .collect(Collectors.joining(",", "[", "]"));
+    }
     JsonObject call = new JsonObject(request);
     Object result =
         switch (call.getString("method")) {

@@ -225,7 +225,7 @@ public final class InboxReader {
         List.of(InboxEventDecoder.EVENTS.stream().map(Hash32::toHex).toList(), other.toHex());
     List<RpcCall> calls = new ArrayList<>(List.of(RpcCall.logs(inbox, topics, from, to)));
     payouts.ifPresent(events -> calls.add(events.call(from, to)));
-    List<RpcResponse> responses = endpoint.send(calls);
+    List<RpcResponse> responses = endpoint.sendCheckingHeight(to, calls);
     List<LogRecord> logs =
         new ArrayList<>(
             LogRecord.read(responses.getFirst(), inbox, InboxEventDecoder.EVENTS, other));

@@ -158,6 +158,29 @@ public final class RpcEndpoint {
     return responses.subList(0, calls.size());
   }
 
+  /**
+   * Sends log queries that end at the given block, and fails if their backend has not reached it.
+   * Some chain nodes return no logs for such blocks, instead of an error. If the endpoint refuses
+   * the batch, the queries are sent unchecked. That does not lower the batch limit, because their
+   * range may be the cause.
+   */
+  public List<RpcResponse> sendCheckingHeight(long block, List<RpcCall> calls)
+      throws EndpointFaultException {
+    RpcCall height = new RpcCall("eth_blockNumber", List.of());
+    List<RpcCall> batch = Stream.concat(Stream.of(height), calls.stream()).toList();
+    List<RpcResponse> responses =
+        batch.size() > batchCalls.value() ? List.of() : trySendBatch(batch).orElse(List.of());
+    if (responses.isEmpty()) {
+      return send(calls);
+    }
+    long newest = responses.getFirst().object("the newest block").asNumber();
+    if (newest < block) {
+      throw new EndpointFaultException.BlockUnknown(
+          "it lacks the logs of block " + block + ": its newest block is " + newest);
+    }
+    return responses.subList(1, responses.size());
+  }
+
   static void requireChainId(RpcResponse response, RsmId expected) throws EndpointFaultException {
     BigInteger served = response.object("the chain id").asQuantity();
     if (!served.equals(BigInteger.valueOf(expected.value()))) {

@@ -483,7 +483,7 @@ public final class NonceQueue {
 
   private SubmissionStatus checkUsedNonce(PendingDelivery delivery, long block)
       throws ChainUnavailableException {
-    Optional<SubmissionStatus.Mined> receipt = lookup.find(delivery.hashes()).mined();
+    Optional<SubmissionStatus.Mined> receipt = lookup.findAtTip(delivery.hashes()).mined();
     if (receipt.isEmpty()
         && delivery.onReceiptMissing(block) < RECEIPT_WAIT_BLOCKS
         && delivery.onReceiptMissing(clock.instant()).compareTo(BLOCKS_TIMEOUT) < 0) {

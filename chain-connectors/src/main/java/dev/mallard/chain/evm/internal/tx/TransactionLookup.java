@@ -49,9 +49,12 @@ public record TransactionLookup(RpcPool pool) {
   }
 
   Status find(List<Hash32> hashes) throws ChainUnavailableException {
-    return pool.tip()
-        .readFresh(
-            () -> pool.read("the status of a transaction", endpoint -> find(endpoint, hashes)));
+    return pool.tip().readFresh(() -> findAtTip(hashes));
+  }
+
+  /** Looks up the transactions, and fails if no backend has the newest block seen so far. */
+  Status findAtTip(List<Hash32> hashes) throws ChainUnavailableException {
+    return pool.read("the status of a transaction", endpoint -> find(endpoint, hashes));
   }
 
   /**
