@@ -59,8 +59,7 @@ public final class TestBridge {
           2,
           5_000_000);
 
-  public static final BridgeAddress OTHER_ADDRESS =
-      BridgeAddress.fromHex("0x00000000000000000000000000000000000a11ce");
+  public static final BridgeAddress OTHER_ADDRESS = RealContracts.REMOTE_INBOX;
 
   private final TestNode node;
   private final BridgeAddress dapp;

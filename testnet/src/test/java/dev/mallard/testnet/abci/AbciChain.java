@@ -37,7 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
  * A running ABCI chain with one real process per validator, driven by the commands that
  * docs/COMETBFT.md describes.
  */
-final class AbciChain implements AutoCloseable {
+public final class AbciChain implements AutoCloseable {
   static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final int PORTS_PER_NODE = 10;
 
@@ -53,7 +53,7 @@ final class AbciChain implements AutoCloseable {
    *
    * @param powers the validators' voting powers, separated by commas
    */
-  AbciChain(long id, String powers, String pause, Path parent) throws Exception {
+  public AbciChain(long id, String powers, String pause, Path parent) throws Exception {
     this.id = new RsmId(id);
     this.folder = parent.resolve("chain-" + id);
     this.program =
@@ -87,12 +87,12 @@ final class AbciChain implements AutoCloseable {
     return basePort + PORTS_PER_NODE * node;
   }
 
-  URI url(int node) {
+  public URI url(int node) {
     return URI.create("http://127.0.0.1:" + port(node));
   }
 
   /** Starts the given validators, and waits until each reports a chain head. */
-  void start(int... nodes) throws Exception {
+  public void start(int... nodes) throws Exception {
     for (int node : nodes) {
       processes.put(
           node,
@@ -121,7 +121,7 @@ final class AbciChain implements AutoCloseable {
    * Runs a command with the given validator's key and RPC, asserts that it succeeds, and returns
    * its output.
    */
-  String run(int node, String... arguments) {
+  public String run(int node, String... arguments) {
     CommandResult result = tryRun(node, arguments);
     assertTrue(result.isSuccess(), result::output);
     return result.output();
@@ -140,7 +140,7 @@ final class AbciChain implements AutoCloseable {
     return JsonMapper.shared().readTree(run(0, "get", key));
   }
 
-  void send(RsmId to, List<String> texts) {
+  public void send(RsmId to, List<String> texts) {
     // The deadline is 2^64 - 1, to exercise a value that is negative as a Java long.
     Stream<String> arguments =
         Stream.of("send", "--chain=" + to.value(), "--deadline=" + Long.toUnsignedString(-1));
@@ -151,12 +151,12 @@ final class AbciChain implements AutoCloseable {
    * Waits for the next block. A CometBFT header commits to the state after the previous block, so
    * only then can the effects of all transactions so far be proven.
    */
-  void awaitProven() throws Exception {
+  public void awaitProven() throws Exception {
     long height = get("height").longValue();
     waitFor("the next block", TIMEOUT, () -> get("height").longValue() > height);
   }
 
-  AbciConnector connector(URI... urls) {
+  public AbciConnector connector(URI... urls) {
     TrustedBlock first =
         TrustedBlock.parse("1:" + get("block/1").required("hash").stringValue()).orElseThrow();
     return new AbciConnector(

@@ -49,6 +49,9 @@ import tools.jackson.databind.JsonNode;
  * validators.
  */
 public final class RealContracts {
+  static final BridgeAddress REMOTE_INBOX =
+      BridgeAddress.fromHex("0x00000000000000000000000000000000000a11ce");
+
   private static final int VALIDATORS = 4;
   private static final int SIGNERS = 3;
 
@@ -100,7 +103,7 @@ public final class RealContracts {
   /**
    * Registers a remote chain's validator set, and sets the price of messages to that chain to zero.
    */
-  void connect(RsmId chain, Bytes validatorSet) {
+  public void connect(RsmId chain, Bytes validatorSet) {
     call(
         inbox,
         "addSource",
@@ -158,8 +161,7 @@ public final class RealContracts {
     call(
         outbox,
         "open",
-        List.of(
-            new Uint64(chain.value()), address(remoteOutbox), address(TestBridge.OTHER_ADDRESS)));
+        List.of(new Uint64(chain.value()), address(remoteOutbox), address(REMOTE_INBOX)));
     call(inbox, "addSource", List.of(new Uint64(chain.value()), tableUpdate()));
   }
 
