@@ -231,7 +231,6 @@ public final class HttpEndpoint {
 
   /** Posts an idempotent request of any content type. Fails as {@link #post(byte[])} does. */
   public byte[] post(String path, String contentType, byte[] body) throws IOException {
-
     Map<String, String> type = Map.of("content-type", contentType);
     return bodyOrThrow(
         send(request(Request.Kind.REPEATABLE, path, type, Optional.of(Bytes.wrap(body)))));
