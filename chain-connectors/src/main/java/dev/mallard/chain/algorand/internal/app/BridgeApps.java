@@ -111,7 +111,7 @@ public record BridgeApps(OutboxClient outbox, InboxClient inbox, RegistryClient 
   }
 
   /** A program can also run out of budget at the position of a check. */
-  private static boolean isCheck(String reason) {
+  public static boolean isCheck(String reason) {
     Matcher place = FAILED_AT.matcher(reason);
     return place.find()
         && (reason.contains("assert failed pc=" + place.group(2))

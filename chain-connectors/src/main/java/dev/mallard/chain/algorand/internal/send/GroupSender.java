@@ -185,8 +185,11 @@ public final class GroupSender {
         : plan;
   }
 
-  /** Programs never change, so they are identified once, at the first failure. */
+  /** Programs never change, so they are identified once, at the first failed check. */
   private String explain(Algod algod, String reason) throws AlgodException {
+    if (!BridgeApps.isCheck(reason)) {
+      return reason;
+    }
     LongFunction<Optional<CompiledApp>> known = programs;
     if (known == null) {
       known = apps.programs(algod.application(apps.outbox().id()));
