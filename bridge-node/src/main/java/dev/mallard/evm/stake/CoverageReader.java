@@ -48,10 +48,14 @@ public final class CoverageReader {
     return of(module, registry, running);
   }
 
-  /** Returns whether the module is a QBFT adapter whose list differs from the chain's. */
+  /** Returns whether the module is a QBFT adapter whose list may differ from the chain's. */
   private static boolean hasStaleList(StakeModule module) throws IOException {
     if (module.source() instanceof QbftContractSource contract) {
-      return contract.isAbandoned();
+      try {
+        return contract.isAbandoned();
+      } catch (IOException unconfirmed) {
+        return true; // An audit warns of the failed request, and must still make its other checks.
+      }
     }
     return module.source() instanceof QbftHeaderSource source
         && source.discrepancy(module.address()).isPresent();

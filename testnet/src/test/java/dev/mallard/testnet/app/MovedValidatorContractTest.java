@@ -108,6 +108,9 @@ final class MovedValidatorContractTest {
     serve(BESU, result(CONSENSUS, List.of(proposer, REMOVED)));
     assertContains(DeploymentCheck.run(deployed).toString(), "other validators");
     assertTrue(CoverageReader.ofRunningNodes(deployed).share().isEmpty());
+
+    serve(BESU, DialectRules.http(call -> call.is(CONSENSUS), 502, "Bad Gateway"));
+    assertTrue(CoverageReader.ofRunningNodes(deployed).share().isEmpty());
   }
 
   private String[] deploy(BridgeAddress contract) {
