@@ -64,16 +64,23 @@ public final class OverdueCheck {
   }
 
   /**
-   * Returns whether the Outbox still lacked the message in a block from shortly before a time in
-   * Unix seconds. A missing log alone proves no age, because an RPC's logs may lag its state.
+   * Returns whether the Outbox still lacked the message at a time in Unix seconds. A missing log
+   * alone proves no age, because an RPC's logs may lag its state.
    */
   private static boolean wasSentAfter(PinnedChain head, MessageId id, long seconds) {
     try {
-      PinnedChain older = head;
-      for (long span = 1; older.time().getEpochSecond() > seconds && older.block() > 0; span *= 2) {
-        older = head.at(Math.max(0, head.block() - span));
+      long older = Math.max(0, head.block() - SEARCHED_BLOCKS);
+      long newer = head.block() + 1;
+      // The steps grow from the newest block, because older ones may be pruned.
+      for (long step = 1; newer - older > 1; step *= 2) {
+        long probe = Math.max(newer - step, (older + newer) / 2);
+        if (head.timeOf(probe).getEpochSecond() > seconds) {
+          newer = probe;
+        } else {
+          older = probe;
+        }
       }
-      return !isSent(older, id);
+      return !isSent(head.at(older), id);
     } catch (IOException pruned) {
       return false;
     }

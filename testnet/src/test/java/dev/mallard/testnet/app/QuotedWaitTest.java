@@ -154,13 +154,18 @@ final class QuotedWaitTest extends HolderTestBase {
     chains.a.advanceTime(Duration.ofHours(2));
     v2.transfer("--amount 1");
     MessageId id = MessageId.parse(v2.a.lastMessageId(v2.b)).orElseThrow();
-    chains.a.rpc.order("anvil_mine", 4, 1);
     ChainFile file = ChainFile.read(v2.a.file());
     try (DialectProxy proxy = new DialectProxy(file.rpc());
         TransferClient client =
             Families.of(file).transfers().open(file.withRpc(URI.create(proxy.url())))) {
       proxy.setRules(List.of(DialectRules.result("eth_getLogs", List.of())));
       assertThrows(IOException.class, () -> client.overdue(id));
+
+      // Only the message's own block is old, as on a chain without empty blocks.
+      long sentIn = chains.a.client.latestBlock();
+      chains.a.advanceTime(Duration.ofHours(2));
+      chains.a.rpc.order("anvil_mine", sentIn + 7 - chains.a.client.latestBlock(), 1);
+      assertTrue(client.overdue(id).isPresent());
     } finally {
       v2.deliver(id.toString()).expect(0);
     }
