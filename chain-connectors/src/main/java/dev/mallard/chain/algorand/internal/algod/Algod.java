@@ -37,6 +37,9 @@ public final class Algod {
    */
   private static final int LAG_RETRIES = 5;
 
+  /** A backend that has not reached a group's first round gets 25.5 seconds to catch up. */
+  private static final int EARLY_RETRIES = 8;
+
   private static final Duration LAG_PAUSE_MIN = Duration.ofMillis(100);
 
   private final AlgodHttp http;
@@ -310,7 +313,7 @@ public final class Algod {
         send(group);
         return;
       } catch (AlgodException.Unreachable e) {
-        if (retry == LAG_RETRIES || PoolRefusal.of(e.reason()) != PoolRefusal.EARLY) {
+        if (retry == EARLY_RETRIES || PoolRefusal.of(e.reason()) != PoolRefusal.EARLY) {
           throw e;
         }
       }

@@ -110,7 +110,10 @@ public record BridgeApps(OutboxClient outbox, InboxClient inbox, RegistryClient 
     return id -> Optional.ofNullable(programs.get(id));
   }
 
-  /** A program can also run out of budget at the position of a check. */
+  /**
+   * Returns whether a check has failed. A program can also run out of budget at the position of a
+   * check.
+   */
   public static boolean isCheck(String reason) {
     Matcher place = FAILED_AT.matcher(reason);
     return place.find()
