@@ -197,7 +197,9 @@ public final class ChainProbe {
               + price.minimum()
               + " wei, which a transaction pays only after it has stalled: if that is the chain's"
               + " minimum price, set tip-wei-min = "
-              + price.minimum());
+              + price.minimum()
+              + ". If it is only another sender's price, give `connect` your own with"
+              + " --wei-per-gas: a first message price that is too high can be lowered only slowly");
     }
     long gas = Math.min(price.blockGasMax(), FeeOptions.DEFAULT.gasMax());
     if (!BlockReader.isAvalanche(header)

@@ -224,6 +224,7 @@ final class RisingMinimumsTest {
     report(GWEI, 0, 10 * GWEI);
     String warnings = probeWarnings(ChainProfile.NONE);
     assertTrue(warnings.contains("tip-wei-min = 10000000000"), warnings);
+    assertTrue(warnings.contains("--wei-per-gas"), warnings);
     assertEquals("[]", probeWarnings(ChainProfile.NONE.with(ProfileKey.TIP_WEI_MIN, 10 * GWEI)));
   }
 
