@@ -1,6 +1,7 @@
 package dev.mallard.evm.admin;
 
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
+import static dev.mallard.chain.evm.ContractsFeature.EXPIRY_STOPS_RETRIES;
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
 import static dev.mallard.evm.client.ContractViews.callView;
@@ -209,18 +210,7 @@ public final class RecoveryStatus {
     if (!isHealthy()) {
       String next = nextStep();
       if (awaitsRewindWithTokens()) {
-        lines.add(
-            ("  Change no rate limit on chain " + destination.id())
-                + " before the rewind: that restores its capacity for the forgers");
-        boolean mustHold = !trustedSet.isExpired() || !payouts.isEmpty();
-        if (mustHold && isPaused() && !next.equals(holdAdvice())) {
-          lines.add("  Meanwhile: " + holdAdvice());
-        }
-        if (!trustedSet.isExpired() && !isPaused()) {
-          lines.add(
-              "  Payouts are not held, and the forgers' validator set is trusted until "
-                  + (time(trustedSet.end()) + ": " + pauseAdvice()));
-        }
+        addPayoutAdvice(lines, next);
       }
       if (needsReanchor()) {
         reverseStreamAdvice().ifPresent(advice -> lines.add("  " + advice));
@@ -229,6 +219,26 @@ public final class RecoveryStatus {
       lines.add("  Next: " + next);
     }
     return lines;
+  }
+
+  /** Adds the advice on limits and pauses that the next step does not already give. */
+  private void addPayoutAdvice(List<String> lines, String next) throws IOException {
+    if (!paysStoredForgeries()) {
+      lines.add(
+          ("  Change no rate limit on chain " + destination.id())
+              + " before the rewind: that restores its capacity for the forgers");
+    }
+    boolean mustHold = !trustedSet.isExpired() || !payouts.isEmpty();
+    if (mustHold && isPaused() && !next.equals(holdAdvice())) {
+      lines.add("  Meanwhile: " + holdAdvice());
+    } else if (paysStoredForgeries() && !next.contains(storedForgeryAdvice())) {
+      lines.add("  Warning: " + storedForgeryAdvice());
+    }
+    if (!trustedSet.isExpired() && !isPaused()) {
+      lines.add(
+          "  Payouts are not held, and the forgers' validator set is trusted until "
+              + (time(trustedSet.end()) + ": " + pauseAdvice()));
+    }
   }
 
   /** The reverse stream carries the updates that keep the destination's set trusted. */
@@ -346,7 +356,35 @@ public final class RecoveryStatus {
             + time(trustedSet.end()))
         + ") and the last forged payout is cancelled"
         + (", by running " + adminCommand(destination, "TokenBridge.prolongPause " + source.id()))
-        + " before each pause ends; only then resume";
+        + " before each pause ends; "
+        + (paysStoredForgeries() ? storedForgeryAdvice() : "only then resume");
+  }
+
+  private boolean paysStoredForgeries() throws IOException {
+    return awaitsRewindWithTokens() && !destination.version().has(EXPIRY_STOPS_RETRIES);
+  }
+
+  /**
+   * Retries and claims are subject to the rate limit, so a tiny limit leaves time to cancel their
+   * payouts without a pause.
+   */
+  private String storedForgeryAdvice() throws IOException {
+    return ("chain " + destination.id() + " has version " + destination.version())
+        + " contracts, where stored forgeries (failed transfers and claims) stay payable after the"
+        + " forgers' set has expired, and the guardian cannot pause again during its cooldown."
+        + " Before payouts resume, or at once if they are not held, set a tiny rate limit for each"
+        + " token with "
+        + adminCommand(destination, "TokenBridge.setLimit TOKEN " + source.id() + " 1 1")
+        + ". Then check this status daily, and cancel new forged payouts before they are due."
+        + " Restore the limits only after `mallard recover unwind`";
+  }
+
+  private String resumeAdvice() throws IOException {
+    String resume = pauseCommand(destination, source, false);
+    return paysStoredForgeries()
+        ? storedForgeryAdvice()
+            + (". Once the tiny limits are in force, resume so that the notice runs: " + resume)
+        : "the notice runs once payouts resume: " + resume;
   }
 
   private static void list(List<String> lines, List<String> items) {
@@ -426,7 +464,7 @@ public final class RecoveryStatus {
       return holdAdvice();
     }
     if (isPaused) {
-      return "the notice runs once payouts resume: " + pauseCommand(destination, source, false);
+      return resumeAdvice();
     }
     return !hasNoticePassed()
         ? "wait until the notice ends at "

@@ -99,7 +99,14 @@ public enum ContractsFeature {
    * confirmed has expired ({@code Outbox.confirmedSetExpiry}). Earlier versions check only the
    * destination's set.
    */
-  OWN_SET_EXPIRY(2, 2);
+  OWN_SET_EXPIRY(2, 2),
+
+  /**
+   * {@code Inbox.retry} and {@code Inbox.claim} do not call the TokenBridge while the source's
+   * validator set is expired. In earlier versions, failed transfers and claims that forgers have
+   * stored stay payable after their set has expired.
+   */
+  EXPIRY_STOPS_RETRIES(2, 2);
 
   private final int sinceMajor;
   private final int sinceMinor;

@@ -1,0 +1,108 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.chain.evm.ContractsVersion.CURRENT;
+import static dev.mallard.testnet.app.HolderBridge.NATIVE;
+import static dev.mallard.testnet.app.HolderChains.OTHER;
+import static dev.mallard.testnet.app.HolderChains.tokens;
+import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.localnet.ReleasedContracts.VERSION_2_1;
+import static java.math.BigInteger.ONE;
+import static java.math.BigInteger.ZERO;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.validator.Registration;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.app.HolderChains.Chain;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests the advice of {@code mallard recover status} for a destination whose contracts pay stored
+ * forgeries after the forgers' validator set has expired.
+ */
+@Tag("system")
+final class StoredForgeryTest {
+  private static final String WARNING = "stay payable after the forgers' set has expired";
+  private static final String TINY_LIMIT = "TokenBridge.setLimit TOKEN 72 1 1 --at 71";
+
+  @Test
+  void onVersion21ATinyLimitLeavesTimeToCancelAStoredForgery(@TempDir Path temp) throws Exception {
+    try (HolderChains chains = new HolderChains(temp);
+        HolderBridge bridge = new HolderBridge(chains, VERSION_2_1, CURRENT, HolderBridge.GWEI);
+        RecoveryChain destination = new RecoveryChain(bridge.a.file());
+        RecoveryChain source = new RecoveryChain(bridge.b.file())) {
+      Chain chain = chains.a;
+      TokenBridge payer = destination.bridge;
+      String[] status = bridge.readOnlyCommand("recover", "status", "--from", "72");
+
+      // The forged transfer fails and is stored, because the escrow is still empty.
+      chain.advanceTime(Duration.ofDays(20));
+      Forger forger = new Forger(source, destination, List.of(HolderBridge.VALIDATOR));
+      Inbox.Entry stored = Forger.withFlags(forger.payout(1, tokens(5)), OutboxEntry.KEEP);
+      forger.deliver(List.of(stored), 1);
+      String holder = HolderChains.address(OTHER);
+      var deposit =
+          payer.send(NATIVE, source.id, holder, tokens(5), ZERO, ZERO, new byte[0], holder, ZERO);
+      chain.send(OTHER, payer, tokens(6), deposit);
+
+      chain.asAdmin(payer, payer.setPaused(source.id, true));
+      bridge.run("recover report").expect(0);
+      replaceValidators(chains.b, source);
+      chain.asAdmin(destination.outbox, destination.outbox.announceReplacement(source.id));
+      assertContains(nextStep(status), "keep payouts held", WARNING, TINY_LIMIT);
+
+      for (int i = 0; i < 2; i++) {
+        chain.advanceTime(Duration.ofDays(6));
+        chain.asAdmin(payer, payer.prolongPause(source.id));
+      }
+      assertContains(nextStep(status), WARNING, "cooldown", TINY_LIMIT, "setPaused 72 false");
+
+      chain.asAdmin(payer, payer.setLimit(NATIVE, source.id, ONE, ONE));
+      chain.asAdmin(payer, payer.setPaused(source.id, false));
+      chain.send(OTHER, destination.inbox, ZERO, destination.inbox.retry(source.id, stored));
+      chain.advanceTime(Duration.ofDays(1));
+      String retried = TestCli.output(status);
+      assertContains(retried, WARNING, "delayed until", "Next: cancel the forged payouts");
+      assertFalse(retried.contains("Change no rate limit"), retried);
+
+      chain.asAdmin(payer, payer.cancel(ONE));
+      assertEquals(ZERO, chain.client.balance(Forger.ACCOUNT));
+      assertEquals(tokens(5), payer.escrowed(NATIVE, source.id).send());
+    }
+  }
+
+  private static String nextStep(String[] status) {
+    return JsonReport.of(1, status).at("/streams/0/next").toString();
+  }
+
+  /** Bonds a new validator up to the stake floor, at the weekly cap, and starts an epoch. */
+  private static void replaceValidators(Chain chain, RecoveryChain source) throws Exception {
+    BridgeKey key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(OTHER));
+    BridgeAddress registry = BridgeAddress.fromHex(source.registry.getContractAddress());
+    new Registration(registry, Wallet.open(source.client, key), key.address())
+        .planJoin(key, new Endpoint("127.0.0.1", 700), ONE)
+        .remaining()
+        .execute(step -> {});
+    long floor = source.registry.stakeFloor().send().longValueExact();
+    for (long stake = 1; stake < floor; stake++) {
+      source.advanceTime(Duration.ofDays(7));
+      chain.send(OTHER, source.registry, ONE, source.registry.addStake(key.address().toHex(), ONE));
+    }
+    source.advanceTime(Duration.ofDays(1));
+    source.send(key, source.registry, source.registry.awake());
+    source.send(key, source.registry, source.registry.endEpoch());
+    source.advanceTime(Duration.ZERO);
+  }
+}
