@@ -19,6 +19,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -162,7 +163,10 @@ final class TarballIT {
     Path log = folder.resolve("log");
     Process node = start(log, "run", "--config=etc/node.toml");
     try {
-      waitFor("a start", () -> !node.isAlive() || text(log).contains("REST on"));
+      waitFor(
+          "a start",
+          Duration.ofSeconds(SECONDS_MAX),
+          () -> !node.isAlive() || text(log).contains("REST on"));
       assertEquals(200, live(restPort), () -> text(log));
       assertTrue(
           Files.isDirectory(folder.resolve("state")), "the data folder is the one given to init");

@@ -42,7 +42,7 @@ final class TokenScanTest {
 
   @BeforeEach
   void start() throws IOException {
-    node = StubHttpServer.responding(request -> respond(new JsonObject(request)).encode());
+    node = StubHttpServer.responding(this::respond);
     URI rpc = URI.create(node.url());
     BridgeAddress any = token(1);
     scan =
@@ -53,6 +53,14 @@ final class TokenScanTest {
   void stop() {
     scan.close();
     node.close();
+  }
+
+  private String respond(String request) {
+    return request.startsWith("[")
+        ? new JsonArray(
+                new JsonArray(request).stream().map(call -> respond((JsonObject) call)).toList())
+            .encode()
+        : respond(new JsonObject(request)).encode();
   }
 
   private JsonObject respond(JsonObject call) {

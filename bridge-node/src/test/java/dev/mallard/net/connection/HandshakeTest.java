@@ -59,6 +59,7 @@ class HandshakeTest {
             networks[0].isConnected(id(1))
                 && networks[0].isConnected(id(2))
                 && networks[1].isConnected(id(2))
+                && listeners[1].events().size() >= 2
                 && error(networks[0], 3).contains("unexpected node at this address"));
     assertFalse(networks[0].isConnected(id(3)));
     assertFalse(networks[2].isConnected(id(3)));
