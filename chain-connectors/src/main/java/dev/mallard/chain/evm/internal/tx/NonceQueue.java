@@ -550,7 +550,8 @@ public final class NonceQueue {
     boolean isFeeTooLow = wereBlocksProduced || (last != null && last.isTooLow());
     Duration pending = Duration.between(lastProgressAt, clock.instant());
     GasPrice price = state.price();
-    if (price.minimum().signum() > 0 && (isFeeTooLow || pending.compareTo(STALLED_AFTER) >= 0)) {
+    if (price.minimum().signum() > 0) {
+      // A timeout suffices: some chains produce no block until a transaction pays their minimum.
       isMinimumNeeded = true;
       price = price.withMinimum();
     }

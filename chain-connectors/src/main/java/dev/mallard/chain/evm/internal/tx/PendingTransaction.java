@@ -37,7 +37,6 @@ public final class PendingTransaction {
   private final TransactionSender sender;
   private final SenderAccount account;
   private final long nonce;
-  private final long firstBlock;
   private final TransactionTemplate template;
   private final Consumer<Hash32> beforeSending;
 
@@ -78,7 +77,6 @@ public final class PendingTransaction {
     this.sender = sender;
     this.account = account;
     this.nonce = nonce;
-    this.firstBlock = price.block();
     this.template = template;
     this.price = price;
     this.fees = sender.suggest(price);
@@ -96,7 +94,7 @@ public final class PendingTransaction {
       Duration interval = state == State.ACCEPTED ? NonceQueue.BLOCKS_TIMEOUT : RETRY_INTERVAL;
       Optional<IOException> rejection = Optional.empty();
       if (state == State.UNSENT || wait.elapsed().minus(sentAt).compareTo(interval) >= 0) {
-        rejection = broadcast(wait.elapsed());
+        rejection = broadcast();
         sentAt = wait.elapsed();
       }
       try {
@@ -150,18 +148,14 @@ public final class PendingTransaction {
    * its fee, size or type, or the sender's balance, returns the exception with which to stop
    * waiting.
    */
-  private Optional<IOException> broadcast(Duration pending) {
+  private Optional<IOException> broadcast() {
     boolean isFirst = state == State.UNSENT;
     try {
       if (isFirst) {
         price = sender.affordable(price, account, template);
         fees = sender.suggest(price);
       } else if (state == State.ACCEPTED) {
-        GasPrice current = sender.price();
-        boolean isStalled =
-            current.block() - firstBlock >= sender.bumpAfterBlocks()
-                || pending.compareTo(NonceQueue.STALLED_AFTER) >= 0;
-        price = sender.affordable(isStalled ? current.withMinimum() : current, account, template);
+        price = sender.affordable(sender.price().withMinimum(), account, template);
         fees = sender.raiseAfterTimeout(fees, price).orElse(fees);
       }
       TransactionSender.Broadcast sent =

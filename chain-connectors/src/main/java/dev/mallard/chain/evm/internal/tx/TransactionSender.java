@@ -93,11 +93,6 @@ public final class TransactionSender {
         price.blockGasMax() - price.blockGasMax() / GAS_LIMIT_MARGIN_DIVISOR);
   }
 
-  /** Returns the number of blocks without a transaction after which its fee counts as too low. */
-  long bumpAfterBlocks() {
-    return policy.options().bumpAfterBlocks();
-  }
-
   /** Returns the fees for a new transaction. */
   public Fees suggest(GasPrice price) {
     return isLegacy(price) ? suggestMinimal(price) : policy.suggest(price.baseFee(), price.tip());

@@ -181,7 +181,7 @@ final class RisingMinimumsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void withoutBlocksAHighGasPriceIsPaidOnlyAfterTwoMinutes(boolean isCommand) throws IOException {
+  void withoutBlocksAHighGasPriceIsPaidAfterTheFirstTimeout(boolean isCommand) throws IOException {
     report(GWEI, 0, 100 * GWEI);
     dropBelow(100 * GWEI, GWEI);
     if (isCommand) {
@@ -190,11 +190,8 @@ final class RisingMinimumsTest {
       NonceQueue queue = queue(ChainProfile.NONE);
       Submission.Sent sent = send(queue, 21_000);
       SubmissionStatus _ = stall(queue, sent);
-      now = now.plus(NonceQueue.STALLED_AFTER);
-      SubmissionStatus _ = queue.check(sent);
     }
-    assertEquals(2_250_000_001L, offered.get(1).feePerGas().longValue());
-    assertTrue(offered.getLast().feePerGas().longValue() >= 100 * GWEI);
+    assertEquals(List.of(fees(0, 2 * GWEI), fees(99_250_000_000L, 101_250_000_000L)), offered);
   }
 
   @Test
