@@ -33,6 +33,9 @@ final class OverdueWatch {
   /** The number of entries that the Outbox has at the newest block. */
   private volatile long sent;
 
+  /** Whether the last check found an outgoing message that is overdue because of the RPC. */
+  private volatile boolean wasRpcAtFault;
+
   /**
    * The problems that the node's health checks have found, which may explain an overdue message.
    *
@@ -77,13 +80,13 @@ final class OverdueWatch {
     long reported = chain.reported(source.stream());
     long executed = Math.max(free.executed(), chain.receipted(source.stream()));
     // The receipt may be among the unread events. If the whole chain is unreadable, that fault is
-    // reported as the cause.
+    // reported as the cause, and its warning lasts until those events are read.
     boolean isReceiptUnknown =
         findings.reading().isEmpty() && chain.events(source.stream()).isLate(nowMillis);
     OptionalLong remote =
         LongStream.concat(
                 unreported.overdue(source.count(), reported, nowMillis).stream()
-                    .filter(_ -> !isReceiptUnknown),
+                    .filter(_ -> !isReceiptUnknown || wasRpcAtFault),
                 unconfirmed.overdue(free.newest(), executed, nowMillis).stream())
             .max();
     OptionalLong unacked = unacknowledged.overdue(source.built(), source.quacked(), nowMillis);
@@ -95,6 +98,8 @@ final class OverdueWatch {
       Reason stage;
       if (unacked.isPresent()) {
         stage = unacknowledged(source);
+      } else if (remote.isPresent() && isReceiptUnknown && wasRpcAtFault) {
+        stage = unreadEvents(source);
       } else {
         stage = remote.isPresent() ? blocked.orElseGet(() -> unexecuted(source)) : unread(source);
       }
@@ -103,6 +108,7 @@ final class OverdueWatch {
       found.add(
           overdue(source.stream(), waited, local(local, source.halted(), findings).orElse(stage)));
     }
+    wasRpcAtFault = found.stream().anyMatch(warning -> warning.cause() == Cause.RPC);
     blocked.ifPresent(
         reason -> found.add(overdue(destination.stream(), arriving.getAsLong(), reason)));
     return found;
@@ -167,6 +173,14 @@ final class OverdueWatch {
             stream.stream().destination(),
             stream.waitsOn(),
             "see /v1/peers, and ask the other chain's operators");
+  }
+
+  private Reason unreadEvents(SourceStatus stream) {
+    return new Reason(
+        Cause.RPC,
+        stream.stream().source(),
+        "this node has not yet read the events that may hold its receipt",
+        "wait while it catches up; if the RPC fails often, add another to " + chain.rpcKey());
   }
 
   private static Reason unexecuted(SourceStatus stream) {
