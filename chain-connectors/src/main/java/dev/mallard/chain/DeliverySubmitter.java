@@ -50,6 +50,14 @@ public interface DeliverySubmitter {
   }
 
   /**
+   * Returns whether the chain has refused a transaction, and has accepted none since. After a
+   * dropped transaction, the node then calls {@link #hasRecovered} periodically. Never blocks.
+   */
+  default boolean isRefused() {
+    return false;
+  }
+
+  /**
    * Returns whether this submitter waits because the chain demands a higher fee than it may offer.
    * The node does not treat that as a stall. Never blocks.
    */

@@ -125,6 +125,11 @@ final class WatchedSubmitter implements DeliverySubmitter, WatchedPart.Subject {
   }
 
   @Override
+  public boolean isRefused() {
+    return submitter.isRefused();
+  }
+
+  @Override
   public boolean isAtFeeBound() {
     return submitter.isAtFeeBound();
   }

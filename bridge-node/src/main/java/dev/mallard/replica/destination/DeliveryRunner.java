@@ -372,8 +372,16 @@ final class DeliveryRunner {
         inFlight.addFirst(new PendingDelivery(pending.current(), transaction.to()));
       }
       case SubmissionStatus.Mined mined -> onMined(transaction, mined);
-      case SubmissionStatus.Dropped dropped -> fail("the transaction was dropped");
+      case SubmissionStatus.Dropped dropped -> onDropped();
     }
+  }
+
+  private void onDropped() {
+    String reason = "the transaction was dropped";
+    if (submitter.isRefused()) {
+      submissionFailures.onFailure(reason, loop.nowMillis());
+    }
+    fail(reason);
   }
 
   private void onMined(PendingDelivery transaction, SubmissionStatus.Mined mined) {

@@ -87,6 +87,33 @@ final class CampaignTest {
   }
 
   @Test
+  void aSilentMinimumIsPaidOnAChainThatMakesNoBlockWithoutIt() {
+    requireClean(pinned(389, Part.LOGS, Part.RESTART, Part.FEES, Part.MIN_PRICE));
+  }
+
+  @Test
+  void aNodeThatGaveUpAStalledDeliveryNoticesThatItsPoolHasRecovered() {
+    requireClean(
+        pinned(
+            375,
+            Part.POOL,
+            Part.HEAD,
+            Part.SIGNER,
+            Part.FINALITY,
+            Part.CLOCK,
+            Part.FEES,
+            Part.MIN_PRICE,
+            Part.MIN_GAS,
+            Part.CHAIN_ID));
+  }
+
+  @Test
+  void anOverdueWarningLastsWhileTheEventsOfAnOutageAreRead() {
+    requireClean(
+        pinned(481, Part.HEAD, Part.STATE, Part.LOGS, Part.NETWORK, Part.CADENCE, Part.RESTART));
+  }
+
+  @Test
   void aNodeWithAQuorumCatchesUpBehindEmptiedLogs() {
     requireClean(
         pinned(

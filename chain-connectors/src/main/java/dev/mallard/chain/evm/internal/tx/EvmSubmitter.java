@@ -85,6 +85,11 @@ public final class EvmSubmitter implements DeliverySubmitter {
   }
 
   @Override
+  public boolean isRefused() {
+    return probe.hasRefusedDelivery();
+  }
+
+  @Override
   public boolean isAtFeeBound() {
     return queue.health().isAtFeeBound();
   }
@@ -209,6 +214,9 @@ public final class EvmSubmitter implements DeliverySubmitter {
     SubmissionStatus status = queue.check(sent);
     if (status instanceof SubmissionStatus.Mined mined && !mined.success()) {
       call.ifPresent(reverted -> gasLimitPolicy.onFailed(reverted.firstIndex()));
+    }
+    if (status instanceof SubmissionStatus.Dropped && queue.health().problem().isPresent()) {
+      call.ifPresent(dropped -> probe.onGivenUp(dropped, sent.nonce()));
     }
     return status;
   }

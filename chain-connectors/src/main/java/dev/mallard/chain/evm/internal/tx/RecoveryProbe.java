@@ -88,6 +88,20 @@ final class RecoveryProbe {
   }
 
   /**
+   * Keeps a stalled delivery that the queue has given up. Nothing else would test whether its
+   * health problem has ended, because other validators may make all further deliveries.
+   */
+  void onGivenUp(DeliveryCall call, long nonce) {
+    isRefusedSimulated = false;
+    refused = Optional.of(new Refused(call, nonce, call.gas(), /* isSplittable= */ true));
+    queue.health().onGivenUp();
+  }
+
+  boolean hasRefusedDelivery() {
+    return refused.isPresent();
+  }
+
+  /**
    * Tests whether deliveries can be submitted again: repeats the last simulation, and rebroadcasts
    * the last refused delivery, if there is one and its nonce is still free, with the gas that it
    * needs now. If another validator has made that delivery meanwhile, the rebroadcast transaction

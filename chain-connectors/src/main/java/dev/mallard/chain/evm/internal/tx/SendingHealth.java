@@ -104,6 +104,13 @@ public final class SendingHealth {
   }
 
   /**
+   * Counts a transaction that was given up as rejected, so that an accepted one ends the problem.
+   */
+  synchronized void onGivenUp() {
+    refusals = Math.max(1, refusals);
+  }
+
+  /**
    * Resets the count of rejections, and the problem reported with them, because a transaction pool
    * has accepted a transaction.
    */
