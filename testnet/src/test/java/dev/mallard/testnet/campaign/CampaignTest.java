@@ -114,6 +114,20 @@ final class CampaignTest {
   }
 
   @Test
+  void aLongRefusedTransactionIsGivenUpAsSoonAsThePoolEvictsIt() {
+    requireClean(
+        pinned(
+            650,
+            Part.CADENCE,
+            Part.FORGERY,
+            Part.SIGNER,
+            Part.RESTART,
+            Part.STATE,
+            Part.MIN_GAS,
+            Part.HALT));
+  }
+
+  @Test
   void aNodeWithAQuorumCatchesUpBehindEmptiedLogs() {
     requireClean(
         pinned(

@@ -86,7 +86,7 @@ final class PendingDelivery {
    * Records that pools have refused to take the transaction again.
    *
    * @param isHeld whether a pool may still hold a transaction with its nonce. A refusal whose cause
-   *     may pass then does not count, because the next attempt could duplicate it under another
+   *     may pass then never gives it up, because the next attempt could duplicate it under another
    *     nonce
    */
   void onRefused(SendVerdict verdict, BooleanSupplier isHeld) {
@@ -94,7 +94,9 @@ final class PendingDelivery {
         switch (verdict) {
           case TOO_LARGE, OVER_FEE_CAP, GAS_TOO_LOW -> REFUSALS_MAX;
           case UNKNOWN, CANNOT_PAY ->
-              isHeld.getAsBoolean() ? refusals : Math.min(REFUSALS_MAX, refusals + 1);
+              refusals == REFUSALS_MAX - 1 && isHeld.getAsBoolean()
+                  ? refusals
+                  : Math.min(REFUSALS_MAX, refusals + 1);
           case ACCEPTED, NONCE_USED, OUTBID, UNDERPRICED, WRONG_TYPE -> refusals;
         };
   }
