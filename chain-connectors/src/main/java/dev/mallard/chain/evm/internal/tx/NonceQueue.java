@@ -44,7 +44,7 @@ import org.slf4j.event.Level;
  */
 public final class NonceQueue {
   /** The maximum number of unmined transactions. Pools accept about 64 per account. */
-  private static final int UNMINED_MAX = 32;
+  static final int UNMINED_MAX = 32;
 
   /**
    * If a delivery's nonce has been used but no receipt for the delivery appears within this many
@@ -552,8 +552,10 @@ public final class NonceQueue {
     GasPrice price = state.price();
     if (price.minimum().signum() > 0) {
       // A timeout suffices: some chains produce no block until a transaction pays their minimum.
-      isMinimumNeeded = true;
       price = price.withMinimum();
+      if (isFeeTooLow || pending.compareTo(STALLED_AFTER) >= 0) {
+        isMinimumNeeded = true;
+      }
     }
     price = sender.affordable(price, delivery.call().gas(), state.balance());
     Fees before = last == null ? delivery.fees() : delivery.fees().max(last.fees());

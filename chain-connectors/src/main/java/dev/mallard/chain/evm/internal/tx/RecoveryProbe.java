@@ -5,8 +5,10 @@ import dev.mallard.chain.Submission;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.rpc.SendVerdict;
 import dev.mallard.stake.BridgeAddress;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * Finds out whether the fault behind a failed submission has ended, by repeating the step that
@@ -26,6 +28,11 @@ final class RecoveryProbe {
 
   /** Whether {@link #simulation} is that of the refused delivery, and not of a later one. */
   private volatile boolean isRefusedSimulated;
+
+  /** The newest deliveries that a pool has accepted, by their first entry. */
+  private final NavigableMap<Long, Size> accepted = new ConcurrentSkipListMap<>();
+
+  private record Size(long gasMin, boolean isSplittable) {}
 
   /**
    * The last delivery that was broadcast and not accepted.
@@ -58,6 +65,7 @@ final class RecoveryProbe {
     copy.simulationGasMax = simulationGasMax;
     copy.refused = refused;
     copy.isRefusedSimulated = isRefusedSimulated;
+    copy.accepted.putAll(accepted);
     return copy;
   }
 
@@ -83,6 +91,11 @@ final class RecoveryProbe {
             });
     if (attempt.submission().filter(Submission.Sent.class::isInstance).isPresent()) {
       refused = Optional.empty();
+      accepted.tailMap(call.firstIndex()).clear();
+      accepted.put(call.firstIndex(), new Size(gasMin, isSplittable));
+      if (accepted.size() > NonceQueue.UNMINED_MAX) {
+        accepted.pollFirstEntry();
+      }
     }
     return attempt;
   }
@@ -92,8 +105,11 @@ final class RecoveryProbe {
    * health problem has ended, because other validators may make all further deliveries.
    */
   void onGivenUp(DeliveryCall call, long nonce) {
-    isRefusedSimulated = false;
-    refused = Optional.of(new Refused(call, nonce, call.gas(), /* isSplittable= */ true));
+    Size size = accepted.get(call.firstIndex());
+    if (refused.isEmpty() && size != null) {
+      isRefusedSimulated = false;
+      refused = Optional.of(new Refused(call, nonce, size.gasMin(), size.isSplittable()));
+    }
     queue.health().onGivenUp();
   }
 

@@ -200,7 +200,10 @@ final class RisingMinimumsTest {
     dropBelow(10 * GWEI, 4 * GWEI);
     NonceQueue queue = queue(ChainProfile.NONE);
     Submission.Sent sent = send(queue, 21_000);
-    assertEquals(8 * GWEI, fundedFeePerGas(queue));
+    anvil.stopMining();
+    SubmissionStatus _ = stall(queue, sent);
+    assertEquals(8 * GWEI, fundedFeePerGas(queue), "a short halt shows no minimum");
+    anvil.rpc("anvil_dropAllTransactions");
     SubmissionStatus _ = passOver(queue, sent);
     assertEquals(15 * GWEI, fundedFeePerGas(queue));
     report(4 * GWEI, 0, 4 * GWEI);
