@@ -33,7 +33,7 @@ final class OverdueWatch {
   /** The number of entries that the Outbox has at the newest block. */
   private volatile long sent;
 
-  /** Whether the last check found an outgoing message that is overdue because of the RPC. */
+  /** Whether the last check lacked an overdue receipt that an RPC outage may have hidden. */
   private volatile boolean wasRpcAtFault;
 
   /**
@@ -83,10 +83,17 @@ final class OverdueWatch {
     // reported as the cause, and its warning lasts until those events are read.
     boolean isReceiptUnknown =
         findings.reading().isEmpty() && chain.events(source.stream()).isLate(nowMillis);
+    OptionalLong noReceipt = unreported.overdue(source.count(), reported, nowMillis);
+    boolean isRpcAtFault =
+        noReceipt.isPresent()
+            && findings
+                .reading()
+                .map(fault -> fault.cause() == Cause.RPC)
+                .orElse(isReceiptUnknown && wasRpcAtFault);
+    wasRpcAtFault = isRpcAtFault;
     OptionalLong remote =
         LongStream.concat(
-                unreported.overdue(source.count(), reported, nowMillis).stream()
-                    .filter(_ -> !isReceiptUnknown || wasRpcAtFault),
+                noReceipt.stream().filter(_ -> !isReceiptUnknown || isRpcAtFault),
                 unconfirmed.overdue(free.newest(), executed, nowMillis).stream())
             .max();
     OptionalLong unacked = unacknowledged.overdue(source.built(), source.quacked(), nowMillis);
@@ -98,7 +105,7 @@ final class OverdueWatch {
       Reason stage;
       if (unacked.isPresent()) {
         stage = unacknowledged(source);
-      } else if (remote.isPresent() && isReceiptUnknown && wasRpcAtFault) {
+      } else if (isRpcAtFault) {
         stage = unreadEvents(source);
       } else {
         stage = remote.isPresent() ? blocked.orElseGet(() -> unexecuted(source)) : unread(source);
@@ -108,7 +115,6 @@ final class OverdueWatch {
       found.add(
           overdue(source.stream(), waited, local(local, source.halted(), findings).orElse(stage)));
     }
-    wasRpcAtFault = found.stream().anyMatch(warning -> warning.cause() == Cause.RPC);
     blocked.ifPresent(
         reason -> found.add(overdue(destination.stream(), arriving.getAsLong(), reason)));
     return found;
