@@ -65,7 +65,7 @@ record EvmSnapshot(PinnedChain pinned, RsmId remote, StreamState streams, TokenA
       throws IOException {
     Optional<StakeModule> module = StakeModule.of(pinned.chain(), pinned.registry());
     return new AuditReport.ValidatorSource(
-        CoverageReader.ofRunningNodes(pinned),
+        CoverageReader.forAudit(pinned),
         module.isEmpty()
             ? Optional.empty()
             : Optional.of(StakeTrust.describe(module.get().source())));

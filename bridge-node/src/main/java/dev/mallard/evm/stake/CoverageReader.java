@@ -48,13 +48,34 @@ public final class CoverageReader {
     return of(module, registry, running);
   }
 
-  /** Returns whether the module is a QBFT adapter whose list may differ from the chain's. */
+  /**
+   * As {@link #ofRunningNodes}, but the coverage is also unknown if Besu's list of validators
+   * cannot be read. An audit warns of that separately, and must still make its other checks.
+   */
+  public static StakeCoverage forAudit(DeployedChain deployment) throws IOException {
+    try {
+      return ofRunningNodes(deployment);
+    } catch (UnconfirmedListException unconfirmed) {
+      return new StakeCoverage(StakeSource.QBFT_CONTRACT, Optional.empty());
+    }
+  }
+
+  /** A validator contract could not be compared with the chain's consensus. */
+  private static final class UnconfirmedListException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    UnconfirmedListException(IOException cause) {
+      super(cause.getMessage(), cause);
+    }
+  }
+
+  /** Returns whether the module is a QBFT adapter whose list differs from the chain's. */
   private static boolean hasStaleList(StakeModule module) throws IOException {
     if (module.source() instanceof QbftContractSource contract) {
       try {
         return contract.isAbandoned();
-      } catch (IOException unconfirmed) {
-        return true; // An audit warns of the failed request, and must still make its other checks.
+      } catch (IOException failed) {
+        throw new UnconfirmedListException(failed);
       }
     }
     return module.source() instanceof QbftHeaderSource source

@@ -110,7 +110,8 @@ final class MovedValidatorContractTest {
     assertTrue(CoverageReader.ofRunningNodes(deployed).share().isEmpty());
 
     serve(BESU, DialectRules.http(call -> call.is(CONSENSUS), 502, "Bad Gateway"));
-    assertTrue(CoverageReader.ofRunningNodes(deployed).share().isEmpty());
+    assertThrows(IOException.class, () -> CoverageReader.ofRunningNodes(deployed));
+    assertTrue(CoverageReader.forAudit(deployed).share().isEmpty());
   }
 
   private String[] deploy(BridgeAddress contract) {
