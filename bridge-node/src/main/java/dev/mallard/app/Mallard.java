@@ -41,6 +41,7 @@ import dev.mallard.app.cli.price.PriceCommand;
 import dev.mallard.app.cli.validator.ValidatorCommand;
 import dev.mallard.chain.Printable;
 import dev.mallard.config.input.PrivateKeys;
+import dev.mallard.config.input.Urls;
 import dev.mallard.keys.AlgorandMnemonic;
 import dev.mallard.keys.SignerUnavailableException;
 import dev.mallard.node.MallardNode;
@@ -256,7 +257,8 @@ public final class Mallard extends CommandGroup {
     String message =
         AlgorandMnemonic.appearsIn(String.join(" ", arguments))
             ? PrivateKeys.PHRASE_IN_ARGUMENTS
-            : PrivateKeys.redact(lines(error.getMessage()));
+            : PrivateKeys.redact(
+                lines(Urls.maskLogins(String.valueOf(error.getMessage()), arguments)));
     command.getErr().println("mallard: " + message);
     command.getErr().println("See " + command.getCommandSpec().qualifiedName() + " --help");
 

@@ -77,4 +77,17 @@ public final class Urls {
       throw new IllegalArgumentException(cause);
     }
   }
+
+  /** Masks the user and password of each URL among the arguments, wherever a text quotes them. */
+  public static String maskLogins(String text, String... arguments) {
+    String masked = text;
+    for (String argument : arguments) {
+      int start = argument.indexOf("://");
+      int end = argument.lastIndexOf('@');
+      if (start >= 0 && end > start) {
+        masked = masked.replace(argument.substring(start, end + 1), "://…@");
+      }
+    }
+    return masked;
+  }
 }

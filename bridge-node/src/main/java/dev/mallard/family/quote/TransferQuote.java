@@ -152,7 +152,8 @@ public final class TransferQuote {
             .secondsToAvoidQueue(amount)
             .map(wait ->
                 "Send it in " + roundedUp(wait) + " (it then fits, unless others come first)")
-            .orElse(isFull ? "Send later" : "Send less");
+            .orElse(
+                isFull && amount.compareTo(bucket.capacity()) <= 0 ? "Send later" : "Send less");
     return new Warning(
         "limit",
         String.format(

@@ -3,6 +3,7 @@ package dev.mallard.chain.http;
 import dev.mallard.chain.http.NoResponseException.Reason;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +52,7 @@ final class FailoverSender implements Sender {
     Deadline deadline = Deadline.after(request.timeout());
     HostAddresses host = addressesOf(proxy.map(Proxy::origin).orElse(server));
     @Nullable NoResponseException reported = null;
-    for (InetAddress address : host.ordered(deadline)) {
+    for (InetAddress address : resolve(host, proxy.isPresent(), deadline)) {
       try {
         return sendOn(connections, Route.of(server, address, proxy, request), request, deadline);
       } catch (NoResponseException failure) {
@@ -66,6 +67,17 @@ final class FailoverSender implements Sender {
       }
     }
     throw reported == null ? deadline.expired() : reported;
+  }
+
+  private static List<InetAddress> resolve(HostAddresses host, boolean isProxy, Deadline deadline)
+      throws IOException {
+    try {
+      return host.ordered(deadline);
+    } catch (NoResponseException failure) {
+      throw isProxy && failure.reason() == Reason.MISCONFIGURED
+          ? new NoResponseException(Reason.MISCONFIGURED, "the proxy's host name does not resolve")
+          : failure;
+    }
   }
 
   /** A pooled connection may have died unnoticed, so a dropped request gets a second attempt. */

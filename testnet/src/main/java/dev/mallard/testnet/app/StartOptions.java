@@ -65,6 +65,6 @@ final class StartOptions {
       throw new IllegalArgumentException("--members is for etcd; other chains take --stakes");
     }
     String stakeSpec = stakes == null ? StakeSpec.defaults(families) : stakes;
-    return new NetworkPlan(folder, StakeSpec.parse(stakeSpec, families.size()), families);
+    return new NetworkPlan(folder, StakeSpec.parse(stakeSpec, families), families);
   }
 }

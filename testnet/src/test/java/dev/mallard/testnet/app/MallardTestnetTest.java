@@ -63,6 +63,18 @@ final class MallardTestnetTest {
   }
 
   @Test
+  void aUsageErrorShowsNoPasswordOfAUrl() {
+    assertEquals(2, run("demo", "--proxi", "http://u:hunter2@127.0.0.1:1"));
+    TestCli.assertContains(err.toString(), "'http://…@127.0.0.1:1'");
+  }
+
+  @Test
+  void theSuggestedStakesSuitTheChains() {
+    assertEquals(2, run("demo", "--chains", "besu,evm", "--stakes", "1,1,1,1"));
+    TestCli.assertContains(err.toString(), "write 1,1,1,1/25,25,25,25");
+  }
+
+  @Test
   void invalidArgumentsAreReportedBeforeAnythingStarts() {
     assertEquals(2, run("demo", "--stakes", "1,2"));
     assertTrue(

@@ -113,7 +113,7 @@ final class QuotedWaitTest extends HolderTestBase {
     v2.deliver(v2.transfer("--amount 1")).expect(0);
     assertEquals(tokens(1), wrappedBalance(v2));
 
-    sendAsQuoted(v2, 3).expect(0, "earlier transfers have exhausted it", " minutes.");
+    sendAsQuoted(v2, 3).expect(0, "earlier transfers have exhausted it", " minutes.", "Send less");
     // One more token would wait over an hour in the first bucket, so it joins the queue.
     Result queued = sendAsQuoted(v2, 1).expect(0, "wait there for 9 hours.");
     // The first bucket has held four tokens, and drains one in 1,000 s.

@@ -142,6 +142,9 @@ final class RpcConnectionsTest {
   @Test
   void anUnknownNameDoesNotResolve() throws Exception {
     assertContains(run(1, probe("none.test")), "its host name does not resolve");
+    assertContains(
+        run(1, probe("none.test"), Map.of("MALLARD_HTTP_PROXY", "http://no-proxy.test:1")),
+        "the proxy's host name does not resolve");
   }
 
   @Test

@@ -61,8 +61,13 @@ public record StakeSpec(List<List<BigInteger>> chains) {
    *     allowed form
    */
   public static StakeSpec parse(String text, int chains) {
+    return parse(text, Collections.nCopies(chains, ChainFamily.EVM));
+  }
+
+  /** Parses the stakes of chains of the given families. An error suggests their default stakes. */
+  public static StakeSpec parse(String text, List<ChainFamily> chains) {
     String[] parts = text.split("/", -1);
-    if (parts.length != chains) {
+    if (parts.length != chains.size()) {
       throw new IllegalArgumentException(
           "--stakes '"
               + text
@@ -70,7 +75,7 @@ public record StakeSpec(List<List<BigInteger>> chains) {
               + parts.length
               + (parts.length == 1 ? " chain" : " chains")
               + ", but the network has "
-              + chains
+              + chains.size()
               + "; write "
               + defaults(chains));
     }
