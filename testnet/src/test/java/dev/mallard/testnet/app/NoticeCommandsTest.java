@@ -82,7 +82,10 @@ final class NoticeCommandsTest {
     assertContains(
         TestCli.output(bridge.readOnlyCommand("audit")), "of chain 71 lapsed at", WITHDRAWAL);
     assertContains(
-        TestCli.run(bridge.readOnlyCommand("recover", "status")), "lapsed at", WITHDRAWAL);
+        TestCli.runFailing(bridge.readOnlyCommand("recover", "status")),
+        "lapsed at",
+        WITHDRAWAL,
+        "this stream is stuck");
     bridge.run("transfer --amount 1").expect(1, "lapsed at", WITHDRAWAL);
     bridge.run("council call Inbox.renewTable 71 --at 72").expect(1, "start the notice again");
 
