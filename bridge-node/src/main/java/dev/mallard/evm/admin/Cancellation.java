@@ -3,6 +3,7 @@ package dev.mallard.evm.admin;
 import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.evm.admin.CouncilCall.Invocation;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.stake.BridgeAddress;
@@ -60,15 +61,15 @@ record Cancellation(List<String> effects, boolean coversFuture, boolean isRead) 
     int found = 0;
     BigInteger number = first;
     for (int read = 0; read < READ_MAX && number.compareTo(end) <= 0; read++) {
-      var payout = callView(chain.bridge().delayed(number));
-      BigInteger amount = payout.component5();
-      if (amount.signum() != 0 && remote.map(payout.component4()::equals).orElse(true)) {
+      var payout = ContractState.delayedPayout(chain.bridge(), number);
+      BigInteger amount = payout.amount();
+      if (amount.signum() != 0 && remote.map(payout.chain()::equals).orElse(true)) {
         found++;
         if (found <= LISTED_MAX) {
-          BridgeAddress token = BridgeAddress.fromHex(payout.component1());
+          BridgeAddress token = BridgeAddress.fromHex(payout.token());
           effects.add(
-              ("it cancels payout " + number + " from chain " + payout.component4() + ": ")
-                  + (Erc20Metadata.describe(chain, token, amount) + " to " + payout.component3()));
+              ("it cancels payout " + number + " from chain " + payout.chain() + ": ")
+                  + (Erc20Metadata.describe(chain, token, amount) + " to " + payout.recipient()));
         }
       }
       number = number.add(BigInteger.ONE);

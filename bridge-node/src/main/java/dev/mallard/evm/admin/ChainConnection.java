@@ -8,6 +8,7 @@ import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
@@ -172,7 +173,9 @@ public final class ChainConnection {
             set.describe() + note,
             200_000 + 9_000L * validators.table().size(),
             () ->
-                !callView(local.inbox().stream(remoteId)).component3().equals(set.replacedEpoch()),
+                !ContractState.incoming(local.inbox(), remoteId)
+                    .epoch()
+                    .equals(set.replacedEpoch()),
             local.transaction(
                 local.inbox(), local.inbox().addSource(remoteId, validators.toUpdate().toArray())))
         .permanent(PermanentEffects.REMOTE_SET);
@@ -270,7 +273,7 @@ public final class ChainConnection {
                 + " per gas, and ")
             + (messageGas + " gas of overhead per message)"),
         80_000,
-        () -> callView(local.outbox().priceBounds(remoteId)).component1().signum() > 0,
+        () -> ContractState.priceBounds(local.outbox(), remoteId).setAt().signum() > 0,
         local.transaction(
             local.outbox(), local.outbox().setPrice(remoteId, weiPerGas, messageGas)));
   }

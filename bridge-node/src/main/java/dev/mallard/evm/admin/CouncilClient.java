@@ -8,6 +8,7 @@ import dev.mallard.contracts.Council;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.IoFunction;
 import dev.mallard.evm.client.Step;
@@ -201,7 +202,7 @@ public final class CouncilClient {
       throw new IOException("there is no proposal " + id + ": see `mallard council show`");
     }
     Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id)));
-    var support = callView(council.support(BigInteger.valueOf(id)));
+    var support = ContractState.supportOf(council, BigInteger.valueOf(id));
     BigInteger total = totalStake();
     BigInteger now = now();
     return new Proposal(
@@ -209,8 +210,8 @@ public final class CouncilClient {
         CouncilCall.describe(CouncilCall.nameOf(deployment.file(), stored.target), stored.data),
         CallNotes.read(
             deployment, CouncilCall.nameOf(deployment.file(), stored.target), stored.data),
-        new Share(support.component1(), total),
-        new Share(support.component2(), total),
+        new Share(support.stake(), total),
+        new Share(support.needed(), total),
         stored.readyAt.signum() == 0
             ? Optional.empty()
             : Optional.of(Instant.ofEpochSecond(stored.readyAt.longValueExact())),
@@ -237,8 +238,8 @@ public final class CouncilClient {
   }
 
   private List<StakeRegistry.Validator> validators() throws IOException {
-    return callView(deployment.registry().table(callView(deployment.registry().epoch())))
-        .component1();
+    return ContractState.tableOf(deployment.registry(), callView(deployment.registry().epoch()))
+        .validators();
   }
 
   /**

@@ -6,6 +6,7 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.EventQuery;
@@ -82,7 +83,7 @@ public record EvmPriceView(ChainView chain, PinnedChain pinned) implements Price
   }
 
   private PriceSchedule.Stage stage(BigInteger destination) throws IOException {
-    if (callView(pinned.outbox().stream(destination)).component1().signum() > 0) {
+    if (ContractState.outgoing(pinned.outbox(), destination).count().signum() > 0) {
       return PriceSchedule.Stage.STARTED;
     }
     boolean isBound =
@@ -105,7 +106,7 @@ public record EvmPriceView(ChainView chain, PinnedChain pinned) implements Price
   @Override
   public boolean isAnnounced(RsmId remote) throws IOException {
     return pinned.version().has(NOTICE)
-        && callView(pinned.outbox().replacementOf(number(remote))).component1().signum() != 0;
+        && ContractState.replacementOf(pinned.outbox(), number(remote)).announcedAt().signum() != 0;
   }
 
   @Override

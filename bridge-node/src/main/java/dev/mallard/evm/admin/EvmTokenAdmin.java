@@ -3,6 +3,7 @@ package dev.mallard.evm.admin;
 import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
@@ -58,7 +59,7 @@ public record EvmTokenAdmin(WritableChain chain) implements TokenAdmin {
     StakeRegistry registry = chain.registry();
     BigInteger epoch = callView(registry.epoch());
     List<StakeRegistry.Validator> set =
-        epoch.signum() == 0 ? List.of() : callView(registry.table(epoch)).component1();
+        epoch.signum() == 0 ? List.of() : ContractState.tableOf(registry, epoch).validators();
     return set.stream().map(validator -> validator.stake).reduce(BigInteger.ZERO, BigInteger::add);
   }
 

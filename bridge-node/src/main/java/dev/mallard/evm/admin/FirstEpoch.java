@@ -5,6 +5,7 @@ import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
@@ -156,7 +157,7 @@ public final class FirstEpoch {
     BigInteger count = BigInteger.valueOf(candidates.included().size());
     deployment.transaction(registry, registry.activate(count, candidates.totalStake())).execute();
     candidates.requireUnchanged(
-        stakes(callView(registry.table(BigInteger.ONE)).component1()),
+        stakes(ContractState.tableOf(registry, BigInteger.ONE).validators()),
         "The epoch has begun with the changed set: unless you trust it, deploy new contracts");
   }
 

@@ -9,6 +9,7 @@ import static dev.mallard.evm.client.RemoteSetStatus.time;
 
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.RemoteSetStatus;
 import dev.mallard.evm.client.ReplacementNotice;
@@ -247,7 +248,7 @@ public final class RecoveryStatus {
     if (reverse.end().signum() == 0 || reverse.isExpired()) {
       return Optional.empty();
     }
-    BigInteger sent = callView(destination.outbox().stream(source.number())).component1();
+    BigInteger sent = ContractState.outgoing(destination.outbox(), source.number()).count();
     String last = destination.id() + "-" + source.id() + "-" + sent;
     String trust =
         ("Chain " + source.id() + " trusts the validator set of chain " + destination.id())

@@ -6,6 +6,7 @@ import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.EvmStakeView;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.stake.CoverageReader;
@@ -39,7 +40,7 @@ record EvmSnapshot(PinnedChain pinned, RsmId remote, StreamState streams, TokenA
     StakeRegistry registry = pinned.registry();
     BigInteger epoch = callView(registry.epoch());
     List<StakeRegistry.Validator> set =
-        epoch.signum() == 0 ? List.of() : callView(registry.table(epoch)).component1();
+        epoch.signum() == 0 ? List.of() : ContractState.tableOf(registry, epoch).validators();
     BigInteger stake =
         set.stream().map(validator -> validator.stake).reduce(BigInteger.ZERO, BigInteger::add);
     boolean hasLimits = pinned.version().has(STAKE_LIMITS);

@@ -8,6 +8,7 @@ import static dev.mallard.evm.client.ContractViews.callViewIfImplemented;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.BridgedToken;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.client.SentSearch;
@@ -46,7 +47,7 @@ final class EvmTokenAccounts implements TokenAccounts {
     this.history = history;
     this.voidUntil =
         pinned.version().has(REWIND)
-            ? callView(pinned.inbox().recoveryOf(remote)).component4().longValueExact()
+            ? ContractState.recoveryOf(pinned.inbox(), remote).voidUntil().longValueExact()
             : 0;
     this.thirdChains =
         ContractViews.destinations(pinned.outbox()).stream()
@@ -117,17 +118,17 @@ final class EvmTokenAccounts implements TokenAccounts {
       if (history.released.contains(id)) {
         continue;
       }
-      var payout = callView(pinned.bridge().delayed(id));
-      if (payout.component5().signum() != 0) {
+      var payout = ContractState.delayedPayout(pinned.bridge(), id);
+      if (payout.amount().signum() != 0) {
         Optional<Hash32> cause =
             pinned.version().has(REWIND)
                 ? Optional.of(Hash32.of(callView(pinned.bridge().causeOf(id))))
                 : Optional.empty();
         payouts.add(
             new Payout(
-                BridgeAddress.fromHex(payout.component1()),
-                payout.component5(),
-                payout.component4().equals(remote),
+                BridgeAddress.fromHex(payout.token()),
+                payout.amount(),
+                payout.chain().equals(remote),
                 cause));
       }
     }

@@ -9,6 +9,7 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.admin.CallNotes;
 import dev.mallard.evm.admin.CouncilCall;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.client.ReplacementNotice;
 import dev.mallard.evm.price.PriceNotices;
@@ -135,14 +136,14 @@ final class GovernanceReader {
       return;
     }
     BigInteger id = BigInteger.valueOf(remote.value());
-    var recovery = callView(pinned.inbox().recoveryOf(id));
-    if (recovery.component1()) {
+    var recovery = ContractState.recoveryOf(pinned.inbox(), id);
+    if (recovery.isUnwinding()) {
       add(
           Kind.REWIND,
           remote,
           Optional.empty(),
           "the Inbox is being rewound to entry "
-              + recovery.component2()
+              + recovery.count()
               + " of chain "
               + remote
               + ", and accepts no delivery until that is done");

@@ -5,6 +5,7 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.EntryProof;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
@@ -56,7 +57,7 @@ final class Claim {
 
   Claimable toClaimable() throws IOException {
     String name = "The claim for " + sent.id() + " on chain " + deployment.id();
-    if (callView(deployment.inbox().recoveryOf(remote)).component1()
+    if (ContractState.recoveryOf(deployment.inbox(), remote).isUnwinding()
         || callView(deployment.inbox().isVoid(remote, cause))) {
       return new Claimable.Blocked(
           name

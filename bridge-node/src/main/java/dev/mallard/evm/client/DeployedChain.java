@@ -180,19 +180,19 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
 
   /** Returns the rate limit on a token's payouts for transfers from a chain, if there is one. */
   public Optional<RateLimit> limit(BridgeAddress token, BigInteger from) throws IOException {
-    var limit = callView(bridge.limitOf(token.toHex(), from));
-    return Optional.of(new RateLimit(limit.component1(), limit.component2(), limit.component3()))
+    var limit = ContractState.limitOf(bridge, token.toHex(), from);
+    return Optional.of(new RateLimit(limit.capacity(), limit.perSecond(), limit.room()))
         .filter(set -> set.capacity().signum() != 0);
   }
 
   /** Returns the number of entries that the Outbox has sent to a chain. */
   public long sentTo(DeployedChain destination) throws IOException {
-    return callView(outbox.stream(destination.number())).component1().longValueExact();
+    return ContractState.outgoing(outbox, destination.number()).count().longValueExact();
   }
 
   /** Returns the number of entries that the Inbox has accepted from a chain. */
   public long acceptedFrom(DeployedChain source) throws IOException {
-    return callView(inbox.stream(source.number())).component1().longValueExact();
+    return ContractState.incoming(inbox, source.number()).count().longValueExact();
   }
 
   /** Returns the version of the deployed contracts. */

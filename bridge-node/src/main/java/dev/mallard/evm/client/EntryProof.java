@@ -114,7 +114,7 @@ public final class EntryProof {
   }
 
   private long count() throws IOException {
-    return callView(deployment.outbox().stream(destination)).component1().longValueExact();
+    return ContractState.outgoing(deployment.outbox(), destination).count().longValueExact();
   }
 
   private boolean isRecorded(long count) throws IOException {

@@ -37,20 +37,19 @@ public record EvmStakeView(DeployedChain chain) implements EscrowView {
 
   @Override
   public Optional<Trusted> trusted(RsmId remote) throws IOException {
-    BigInteger epoch = callView(chain.inbox().stream(number(remote))).component3();
+    BigInteger epoch = ContractState.incoming(chain.inbox(), number(remote)).epoch();
     BigInteger end = callView(chain.inbox().tableEnd(number(remote)));
     if (epoch.signum() == 0 || ChainTime.newest(chain.chain()).compareTo(end) > 0) {
       return Optional.empty();
     }
-    var table = callView(chain.inbox().stakeTable(number(remote), epoch));
+    var table = ContractState.stakeTable(chain.inbox(), number(remote), epoch);
     List<Member> members =
-        IntStream.range(0, table.component1().size())
-            .mapToObj(i ->
-                new Member(
-                    BridgeAddress.fromHex(table.component1().get(i)), table.component2().get(i)))
+        IntStream.range(0, table.keys().size())
+            .mapToObj(
+                i -> new Member(BridgeAddress.fromHex(table.keys().get(i)), table.stakes().get(i)))
             .toList();
-    BigInteger total = table.component2().stream().reduce(BigInteger.ZERO, BigInteger::add);
-    return Optional.of(new Trusted(epoch, members, total.subtract(table.component3())));
+    BigInteger total = table.stakes().stream().reduce(BigInteger.ZERO, BigInteger::add);
+    return Optional.of(new Trusted(epoch, members, total.subtract(table.u())));
   }
 
   @Override
@@ -64,7 +63,7 @@ public record EvmStakeView(DeployedChain chain) implements EscrowView {
     List<StakeRegistry.Validator> set =
         epoch.compareTo(callView(registry.epoch())) > 0
             ? List.of()
-            : callView(registry.table(epoch)).component1();
+            : ContractState.tableOf(registry, epoch).validators();
     return Optional.of(
         set.stream()
             .map(member -> new Member(BridgeAddress.fromHex(member.bridgeKey), member.stake))
@@ -97,7 +96,7 @@ public record EvmStakeView(DeployedChain chain) implements EscrowView {
 
   @Override
   public BigInteger priceCentre(RsmId remote) throws IOException {
-    return callView(chain.outbox().priceBounds(number(remote))).component2();
+    return ContractState.priceBounds(chain.outbox(), number(remote)).weiPerGas();
   }
 
   @Override

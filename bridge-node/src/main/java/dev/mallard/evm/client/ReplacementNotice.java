@@ -40,7 +40,7 @@ public record ReplacementNotice(
         version.has(SHARED_NOTICE) && callView(deployment.outbox().isUnderNotice(remote));
     BigInteger ready =
         version.has(NOTICE)
-            ? callView(deployment.outbox().replacementOf(remote)).component2()
+            ? ContractState.replacementOf(deployment.outbox(), remote).readyAt()
             : BigInteger.ZERO;
     long chain = deployment.chain().chainId();
     if (ready.signum() == 0) {

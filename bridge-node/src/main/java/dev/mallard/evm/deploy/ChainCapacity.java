@@ -1,11 +1,10 @@
 package dev.mallard.evm.deploy;
 
-import static dev.mallard.evm.client.ContractViews.callView;
-
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.DeliveryBudget;
 import dev.mallard.chain.evm.BundleLimitsReader;
 import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.family.connect.ChainView;
@@ -135,11 +134,11 @@ public final class ChainCapacity {
    */
   public static BundleLimits recordedLimits(DeployedChain deployment, BigInteger remote)
       throws IOException {
-    var limits = callView(deployment.outbox().limits(remote));
+    var limits = ContractState.limits(deployment.outbox(), remote);
     return new BundleLimits(
-        limits.component2().intValueExact(),
-        limits.component3().intValueExact(),
-        limits.component1().longValueExact());
+        limits.entriesMax().intValueExact(),
+        limits.payloadBytesMax().intValueExact(),
+        limits.gasMax().longValueExact());
   }
 
   private static void requireVersion1(
@@ -168,7 +167,7 @@ public final class ChainCapacity {
    */
   public static boolean isConnected(DeployedChain deployment, BigInteger remote)
       throws IOException {
-    return callView(deployment.inbox().stream(remote)).component3().signum() > 0;
+    return ContractState.incoming(deployment.inbox(), remote).epoch().signum() > 0;
   }
 
   private static void requireGas(ChainClient destination, long needed, String subject)

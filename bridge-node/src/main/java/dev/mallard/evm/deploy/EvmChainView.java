@@ -13,6 +13,7 @@ import dev.mallard.chain.spi.Notation;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.RemoteSet;
 import dev.mallard.evm.client.SentSearch;
@@ -152,7 +153,7 @@ public record EvmChainView(DeployedChain deployment) implements ChainView {
 
   @Override
   public boolean hasPrice(RsmId destination) throws IOException {
-    return callView(deployment.outbox().priceBounds(number(destination))).component1().signum() > 0;
+    return ContractState.priceBounds(deployment.outbox(), number(destination)).setAt().signum() > 0;
   }
 
   @Override
@@ -165,8 +166,8 @@ public record EvmChainView(DeployedChain deployment) implements ChainView {
 
   @Override
   public ChainView.Position sent(RsmId destination) throws IOException {
-    var stream = callView(deployment.outbox().stream(number(destination)));
-    return new ChainView.Position(stream.component1(), Hash32.of(stream.component2()));
+    var stream = ContractState.outgoing(deployment.outbox(), number(destination));
+    return new ChainView.Position(stream.count(), stream.acc());
   }
 
   @Override
@@ -182,8 +183,8 @@ public record EvmChainView(DeployedChain deployment) implements ChainView {
 
   @Override
   public ChainView.Position accepted(RsmId source) throws IOException {
-    var stream = callView(deployment.inbox().stream(number(source)));
-    return new ChainView.Position(stream.component1(), Hash32.of(stream.component4()));
+    var stream = ContractState.incoming(deployment.inbox(), number(source));
+    return new ChainView.Position(stream.count(), stream.acc());
   }
 
   @Override
@@ -191,21 +192,18 @@ public record EvmChainView(DeployedChain deployment) implements ChainView {
     Inbox inbox = deployment.inbox();
     BigInteger remote = number(source);
     for (int read = 0; read < HeldSet.READS_MAX; read++) {
-      BigInteger epoch = callView(inbox.stream(remote)).component3();
+      BigInteger epoch = ContractState.incoming(inbox, remote).epoch();
       if (epoch.signum() == 0) {
         return Optional.empty();
       }
       BigInteger end = callView(inbox.tableEnd(remote));
       // If the Inbox has adopted another set meanwhile, the expiry may belong to that one.
-      if (callView(inbox.stream(remote)).component3().equals(epoch)) {
-        var table = callView(inbox.stakeTable(remote, epoch));
-        List<BridgeAddress> keys = table.component1().stream().map(BridgeAddress::fromHex).toList();
+      if (ContractState.incoming(inbox, remote).epoch().equals(epoch)) {
+        var table = ContractState.stakeTable(inbox, remote, epoch);
+        List<BridgeAddress> keys = table.keys().stream().map(BridgeAddress::fromHex).toList();
         return Optional.of(
             new HeldSet(
-                epoch,
-                end,
-                new HeldSet.Members(
-                    keys, table.component2(), table.component3(), table.component4())));
+                epoch, end, new HeldSet.Members(keys, table.stakes(), table.u(), table.r())));
       }
     }
     throw HeldSet.keepsChanging(id());
@@ -244,7 +242,7 @@ public record EvmChainView(DeployedChain deployment) implements ChainView {
   @Override
   public Optional<BigInteger> replacements(RsmId source) throws IOException {
     return deployment.version().has(REWIND)
-        ? Optional.of(callView(deployment.inbox().recoveryOf(number(source))).component5())
+        ? Optional.of(ContractState.recoveryOf(deployment.inbox(), number(source)).replacements())
         : Optional.empty();
   }
 

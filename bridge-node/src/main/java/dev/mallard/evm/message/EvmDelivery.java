@@ -11,6 +11,7 @@ import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.RemoteSetStatus;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.Step;
@@ -192,7 +193,7 @@ public final class EvmDelivery implements SelfDelivery {
       throw new IOException(
           name + " is paused for chain " + source + ": try again when the pause has ended");
     }
-    if (set.version().has(REWIND) && callView(inbox.recoveryOf(source)).component1()) {
+    if (set.version().has(REWIND) && ContractState.recoveryOf(inbox, source).isUnwinding()) {
       throw new IOException(
           name + " is being rewound after a forgery: try again when that is done");
     }
@@ -203,10 +204,10 @@ public final class EvmDelivery implements SelfDelivery {
   }
 
   private Position position() throws IOException {
-    var stream = callView(inbox.stream(source));
+    var stream = ContractState.incoming(inbox, source);
     return new Position(
-        stream.component1().longValueExact(),
-        stream.component2().longValueExact(),
-        stream.component3().longValueExact());
+        stream.count().longValueExact(),
+        stream.sequence().longValueExact(),
+        stream.epoch().longValueExact());
   }
 }

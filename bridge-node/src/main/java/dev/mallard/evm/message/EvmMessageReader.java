@@ -1,12 +1,11 @@
 package dev.mallard.evm.message;
 
-import static dev.mallard.evm.client.ContractViews.callView;
-
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.gateway.GatewayContract;
 import dev.mallard.evm.gateway.GatewayMessages;
@@ -29,13 +28,15 @@ public record EvmMessageReader(DeployedChain deployment) implements MessageReade
 
   @Override
   public long sentTo(RsmId destination) throws IOException {
-    return callView(deployment.outbox().stream(number(destination))).component1().longValueExact();
+    return ContractState.outgoing(deployment.outbox(), number(destination))
+        .count()
+        .longValueExact();
   }
 
   @Override
   public Received receivedFrom(RsmId source) throws IOException {
     return new Received(
-        callView(deployment.inbox().stream(number(source))).component1().longValueExact(), 0);
+        ContractState.incoming(deployment.inbox(), number(source)).count().longValueExact(), 0);
   }
 
   @Override

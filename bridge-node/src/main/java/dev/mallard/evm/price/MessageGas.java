@@ -3,6 +3,7 @@ package dev.mallard.evm.price;
 import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.RemoteSet;
 import dev.mallard.stake.Stake;
@@ -55,13 +56,12 @@ public final class MessageGas {
   public static Optional<Long> usual(DeployedChain source, BigInteger destination)
       throws IOException {
     Optional<NamedTable> own = RemoteSet.of(source, callView(source.registry().epoch()));
-    BigInteger epoch = callView(source.inbox().stream(destination)).component3();
+    BigInteger epoch = ContractState.incoming(source.inbox(), destination).epoch();
     if (own.isEmpty() || epoch.signum() == 0) {
       return Optional.empty();
     }
-    var remote = callView(source.inbox().stakeTable(destination, epoch));
-    long signers =
-        signersMax(own.get().table()) + signersMax(remote.component2(), remote.component3());
+    var remote = ContractState.stakeTable(source.inbox(), destination, epoch);
+    long signers = signersMax(own.get().table()) + signersMax(remote.stakes(), remote.u());
     return Optional.of(
         callView(source.outbox().messageGasFor(BigInteger.valueOf(signers))).longValueExact());
   }

@@ -6,6 +6,7 @@ import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.family.price.FeeShare;
 import dev.mallard.family.price.Price;
@@ -26,19 +27,18 @@ public final class OutboxTerms {
    */
   public static Optional<PriceBounds> bounds(PinnedChain source, BigInteger destination)
       throws IOException {
-    var bounds = callView(source.outbox().priceBounds(destination));
-    if (bounds.component1().signum() == 0) {
+    var bounds = ContractState.priceBounds(source.outbox(), destination);
+    if (bounds.setAt().signum() == 0) {
       return Optional.empty();
     }
-    Price centre = new Price(bounds.component2(), bounds.component3().longValueExact());
+    Price centre = new Price(bounds.weiPerGas(), bounds.messageGas().longValueExact());
     Optional<Instant> rangeSetAt =
         source.version().has(NOTICE)
             ? Optional.of(
                 ChainTime.instant(callView(source.outbox().priceRangeMovedAt(destination))))
             : Optional.empty();
     return Optional.of(
-        new PriceBounds(
-            new PriceRange(centre), ChainTime.instant(bounds.component1()), rangeSetAt));
+        new PriceBounds(new PriceRange(centre), ChainTime.instant(bounds.setAt()), rangeSetAt));
   }
 
   /** Returns the largest share of a fee that these contracts give to the delivering validator. */

@@ -5,6 +5,7 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.family.price.DeliveryTotals;
 import dev.mallard.stake.RsmId;
@@ -104,7 +105,7 @@ public final class RecentDeliveries {
     List<Object> all = new ArrayList<>(candidates);
     BigInteger epoch = callView(chain.registry().epoch());
     if (epoch.signum() > 0) { // A key that has resigned still validates until the epoch ends.
-      all.addAll(callView(chain.registry().table(epoch)).component1());
+      all.addAll(ContractState.tableOf(chain.registry(), epoch).validators());
     }
     return all.stream()
         .map(validator -> ((StakeRegistry.Validator) validator).bridgeKey)

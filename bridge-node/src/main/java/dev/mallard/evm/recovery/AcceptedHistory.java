@@ -1,10 +1,9 @@
 package dev.mallard.evm.recovery;
 
-import static dev.mallard.evm.client.ContractViews.callView;
-
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
@@ -46,13 +45,13 @@ public final class AcceptedHistory {
   private AcceptedHistory(DeployedChain source, DeployedChain destination) throws IOException {
     this.destination = destination;
     this.stream = new StreamId(source.id(), destination.id());
-    var inboxState = callView(destination.inbox().stream(source.number()));
+    var inboxState = ContractState.incoming(destination.inbox(), source.number());
     this.state =
         new State(
-            inboxState.component1().longValueExact(),
-            inboxState.component2().longValueExact(),
-            inboxState.component3().longValue(),
-            Hash32.of(inboxState.component4()));
+            inboxState.count().longValueExact(),
+            inboxState.sequence().longValueExact(),
+            inboxState.epoch().longValue(),
+            inboxState.acc());
   }
 
   static AcceptedHistory read(DeployedChain source, DeployedChain destination) throws IOException {

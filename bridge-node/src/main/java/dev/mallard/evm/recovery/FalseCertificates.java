@@ -10,6 +10,7 @@ import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.EntryProof;
 import dev.mallard.evm.client.SentSearch;
@@ -113,15 +114,15 @@ public final class FalseCertificates {
    * certificate or is already slashed.
    */
   public boolean exceedsFaultBound(BigInteger epoch) throws IOException {
-    var table = callView(registry.table(epoch));
+    var table = ContractState.tableOf(registry, epoch);
     BigInteger faulty = BigInteger.ZERO;
-    for (StakeRegistry.Validator validator : table.component1()) {
+    for (StakeRegistry.Validator validator : table.validators()) {
       BridgeAddress key = BridgeAddress.fromHex(validator.bridgeKey);
       if (signers.contains(key) || isSlashed(registry, version, key)) {
         faulty = faulty.add(validator.stake);
       }
     }
-    return faulty.compareTo(table.component3()) > 0;
+    return faulty.compareTo(table.r()) > 0;
   }
 
   /** Returns the signers of the forged certificates whose bonds can still be slashed. */

@@ -1,10 +1,10 @@
 package dev.mallard.evm.recovery;
 
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
-import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
@@ -42,9 +42,9 @@ public final class Rewind {
     if (!destination.version().has(REWIND)) {
       return OptionalLong.empty();
     }
-    var recovery = callView(destination.inbox().recoveryOf(divergence.source().number()));
-    return recovery.component1()
-        ? OptionalLong.of(recovery.component2().longValueExact())
+    var recovery = ContractState.recoveryOf(destination.inbox(), divergence.source().number());
+    return recovery.isUnwinding()
+        ? OptionalLong.of(recovery.count().longValueExact())
         : OptionalLong.empty();
   }
 

@@ -1,11 +1,10 @@
 package dev.mallard.evm.recovery;
 
-import static dev.mallard.evm.client.ContractViews.callView;
-
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Outbox;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.deploy.ChainCapacity;
@@ -53,11 +52,11 @@ public final class SentHistory {
   /** Reads all of the stream's logs, and checks them against the Outbox's accumulator. */
   private void replay() throws IOException {
     BigInteger to = BigInteger.valueOf(stream.destination().value());
-    var state = callView(source.outbox().stream(to));
+    var state = ContractState.outgoing(source.outbox(), to);
     lastBlock = source.chain().latestBlock();
     source.events(source.outbox(), Outbox.SENT_EVENT, to).forEach(lastBlock, this::add);
     cut();
-    if (!hasAccumulator(state.component1().longValueExact(), Hash32.of(state.component2()))) {
+    if (!hasAccumulator(state.count().longValueExact(), state.acc())) {
       throw new IOException(
           "the logs of chain "
               + stream.source()

@@ -4,6 +4,7 @@ import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.guide.StakeCoverage;
 import dev.mallard.guide.StakeSource;
@@ -40,7 +41,7 @@ public final class CoverageReader {
     if (module.isPresent()) {
       BigInteger since = ChainTime.newest(deployment.chain()).subtract(HEARTBEAT_SECONDS);
       for (String key : members(registry)) {
-        if (callView(registry.nodes(key)).component1().compareTo(since) >= 0) {
+        if (ContractState.nodeOf(registry, key).awakeAt().compareTo(since) >= 0) {
           running.add(key);
         }
       }
@@ -94,7 +95,7 @@ public final class CoverageReader {
     BigInteger epoch = callView(registry.epoch());
     return epoch.signum() == 0
         ? List.of()
-        : callView(registry.table(epoch)).component1().stream()
+        : ContractState.tableOf(registry, epoch).validators().stream()
             .map(member -> member.bridgeKey)
             .toList();
   }

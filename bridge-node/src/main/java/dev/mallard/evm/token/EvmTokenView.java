@@ -5,6 +5,7 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainText;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.family.chain.ChainDescriptor;
@@ -74,12 +75,11 @@ public record EvmTokenView(DeployedChain chain) implements TokenView {
 
   @Override
   public TokenId originOf(BridgeAddress token) throws IOException {
-    var home = callView(chain.bridge().homeOf(token.toHex()));
-    if (home.component1().longValue() <= 0) {
-      throw new IOException(label(token) + " names an invalid origin chain: " + home.component1());
+    var home = ContractState.homeOf(chain.bridge(), token.toHex());
+    if (home.chain().longValue() <= 0) {
+      throw new IOException(label(token) + " names an invalid origin chain: " + home.chain());
     }
-    return new TokenId(
-        new RsmId(home.component1().longValue()), BridgeAddress.fromHex(home.component2()));
+    return new TokenId(new RsmId(home.chain().longValue()), BridgeAddress.fromHex(home.token()));
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -67,9 +68,9 @@ public record BridgeSuccession(
    * origin chain is not {@link #origin}.
    */
   Optional<BridgeAddress> originOf(BridgeAddress wrapped) throws IOException {
-    var home = callView(holder.bridge().homeOf(wrapped.toHex()));
-    return home.component1().equals(origin.number())
-        ? Optional.of(BridgeAddress.fromHex(home.component2()))
+    var home = ContractState.homeOf(holder.bridge(), wrapped.toHex());
+    return home.chain().equals(origin.number())
+        ? Optional.of(BridgeAddress.fromHex(home.token()))
         : Optional.empty();
   }
 

@@ -5,6 +5,7 @@ import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.evm.client.EventQuery;
@@ -108,16 +109,16 @@ public final class DelayedPayouts {
       if (released.contains(delayed.id) || !filter.apply(delayed)) {
         continue;
       }
-      var stored = callView(bridge.delayed(delayed.id));
-      if (stored.component5().signum() != 0) { // A zero amount means that the payout was cancelled.
+      var stored = ContractState.delayedPayout(bridge, delayed.id);
+      if (stored.amount().signum() != 0) { // A zero amount means that the payout was cancelled.
         found.add(
             new Payout(
                 delayed.id,
                 delayed.source.longValue(),
                 delayed.index.longValue(),
-                stored.component1(),
-                stored.component5(),
-                stored.component3(),
+                stored.token(),
+                stored.amount(),
+                stored.recipient(),
                 delayed.readyAt));
       }
     }
@@ -228,7 +229,7 @@ public final class DelayedPayouts {
 
   /** Returns whether the payout has been released or cancelled. */
   public boolean isReleasedOrCancelled(Payout payout) throws IOException {
-    return callView(bridge.delayed(payout.number())).component5().signum() == 0;
+    return ContractState.delayedPayout(bridge, payout.number()).amount().signum() == 0;
   }
 
   private RemoteFunctionCall<?> call(Payout payout, Optional<BridgeAddress> to) {

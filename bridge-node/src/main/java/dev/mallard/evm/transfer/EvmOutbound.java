@@ -2,6 +2,7 @@ package dev.mallard.evm.transfer;
 
 import static dev.mallard.evm.client.ContractViews.callView;
 
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.IoFuture;
 import dev.mallard.evm.client.RefusedException;
@@ -31,15 +32,15 @@ record EvmOutbound(DeployedChain source, TokenId origin, BigInteger arrivalGas, 
     IoFuture<Boolean> isBridgePaused = IoFuture.start(source.bridge().isPaused(destination));
     IoFuture<Boolean> isOutboxPaused = IoFuture.start(source.outbox().isPaused(destination));
     IoFuture<BigInteger> arrivalGas = IoFuture.start(source.bridge().arrivalGas(destination));
-    var origin = callView(source.bridge().homeOf(token.toHex()));
-    boolean isReturn = origin.component1().equals(destination);
-    if (!isReturn && !(origin.component1().equals(source.number()) && isRegistered.get())) {
+    var origin = ContractState.homeOf(source.bridge(), token.toHex());
+    boolean isReturn = origin.chain().equals(destination);
+    if (!isReturn && !(origin.chain().equals(source.number()) && isRegistered.get())) {
       return Optional.empty();
     }
     return Optional.of(
         new EvmOutbound(
             source,
-            new TokenId(isReturn ? to : source.id(), BridgeAddress.fromHex(origin.component2())),
+            new TokenId(isReturn ? to : source.id(), BridgeAddress.fromHex(origin.token())),
             arrivalGas.get(),
             isOutboxPaused.get()
                 || (isBridgePaused.get() && !passesPause(source, destination, token))));

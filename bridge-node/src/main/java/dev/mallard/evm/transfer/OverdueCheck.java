@@ -1,11 +1,10 @@
 package dev.mallard.evm.transfer;
 
-import static dev.mallard.evm.client.ContractViews.callView;
-
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.Outbox;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.family.transfer.TransferClient;
@@ -60,7 +59,8 @@ public final class OverdueCheck {
 
   private static boolean isSent(PinnedChain chain, MessageId id) throws IOException {
     BigInteger destination = BigInteger.valueOf(id.stream().destination().value());
-    return id.index() <= callView(chain.outbox().stream(destination)).component1().longValueExact();
+    return id.index()
+        <= ContractState.outgoing(chain.outbox(), destination).count().longValueExact();
   }
 
   /**

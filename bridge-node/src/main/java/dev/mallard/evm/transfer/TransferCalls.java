@@ -3,6 +3,7 @@ package dev.mallard.evm.transfer;
 import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.BridgedToken;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.evm.client.RefusedException;
@@ -54,8 +55,8 @@ public record TransferCalls(
    * token is burnt instead.
    */
   private boolean isDeposit() throws IOException {
-    return callView(source.bridge().homeOf(request.token().toHex()))
-        .component1()
+    return ContractState.homeOf(source.bridge(), request.token().toHex())
+        .chain()
         .equals(source.number());
   }
 

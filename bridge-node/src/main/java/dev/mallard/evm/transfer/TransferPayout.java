@@ -7,6 +7,7 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.EventLogs;
 import dev.mallard.family.transfer.PayoutStatus;
@@ -66,8 +67,8 @@ public final class TransferPayout {
   private static PayoutStatus ofDelay(DeployedChain deployment, Log log) throws IOException {
     var delay = TokenBridge.getTransferDelayedEventFromLog(log);
     TokenBridge bridge = deployment.bridge();
-    var waiting = callView(bridge.delayed(delay.id));
-    if (waiting.component5().signum() == 0) {
+    var waiting = ContractState.delayedPayout(bridge, delay.id);
+    if (waiting.amount().signum() == 0) {
       long block = log.getBlockNumber().longValueExact();
       Optional<Log> released =
           new DelayedPayouts(deployment).releases(delay.id).since(block).newest();
@@ -77,9 +78,7 @@ public final class TransferPayout {
     if (callView(bridge.isPaused(delay.source))) {
       why = "until the pause ends";
     } else if (delay.readyAt.compareTo(ChainTime.now(deployment.chain())) > 0
-        && deployment
-            .limit(BridgeAddress.fromHex(waiting.component1()), delay.source)
-            .isPresent()) {
+        && deployment.limit(BridgeAddress.fromHex(waiting.token()), delay.source).isPresent()) {
       why = "for the rate limit, until " + ChainTime.instant(delay.readyAt);
     }
     return new PayoutStatus(State.DELAYED, why);

@@ -10,6 +10,7 @@ import dev.mallard.contracts.SonicStake;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.stake.StakeModule;
@@ -130,19 +131,19 @@ public record AuthorizedOperator(
   private static List<Step> planAuthorization(
       SonicStake adapter, Wallet wallet, Authorization authorization) throws IOException {
     BigInteger issuedAt = BigInteger.valueOf(authorization.issuedAt());
-    var inForce = callView(adapter.authorizations(authorization.validator().toHex()));
-    boolean isNewer = issuedAt.compareTo(inForce.component2()) > 0;
-    if (isSame(inForce.component1(), wallet.address())
+    var inForce = ContractState.authorizationOf(adapter, authorization.validator().toHex());
+    boolean isNewer = issuedAt.compareTo(inForce.issuedAt()) > 0;
+    if (isSame(inForce.owner(), wallet.address())
         && (!isNewer || authorization.signature().isEmpty())) {
       return List.of();
     }
     if (!isNewer) {
-      Instant inForceDate = ChainTime.instant(inForce.component2());
+      Instant inForceDate = ChainTime.instant(inForce.issuedAt());
       throw new IOException(
           "validator "
               + authorization.validator().toHex()
               + " has since authorized the owner "
-              + inForce.component1()
+              + inForce.owner()
               + ". That authorization is dated "
               + inForceDate
               + ", and this one is dated "
@@ -166,8 +167,8 @@ public record AuthorizedOperator(
   /** A wallet that is not the owner yet can authorize itself only if it is the validator. */
   private static List<Step> planWithoutFile(
       SonicStake adapter, Wallet wallet, BridgeAddress validator) throws IOException {
-    var inForce = callView(adapter.authorizations(validator.toHex()));
-    if (isSame(inForce.component1(), wallet.address())) {
+    var inForce = ContractState.authorizationOf(adapter, validator.toHex());
+    if (isSame(inForce.owner(), wallet.address())) {
       return List.of();
     }
     if (!isSame(validator.toHex(), wallet.address())) {
@@ -175,12 +176,12 @@ public record AuthorizedOperator(
           "validator "
               + validator.toHex()
               + " has authorized the owner "
-              + inForce.component1()
+              + inForce.owner()
               + ": give that account's key with --key, or first submit a new authorization with"
               + " `mallard validator join --authorization FILE` (rotate-key has that option too)");
     }
     BigInteger issuedAt =
-        ChainTime.newest(wallet.chain()).max(inForce.component2().add(BigInteger.ONE));
+        ChainTime.newest(wallet.chain()).max(inForce.issuedAt().add(BigInteger.ONE));
     return List.of(authorize(adapter, wallet, validator, issuedAt, new byte[0]));
   }
 
@@ -192,9 +193,9 @@ public record AuthorizedOperator(
       byte[] signature) {
     Step.Check isInForce =
         () -> {
-          var inForce = callView(adapter.authorizations(validator.toHex()));
-          return isSame(inForce.component1(), wallet.address())
-              && inForce.component2().compareTo(issuedAt) >= 0;
+          var inForce = ContractState.authorizationOf(adapter, validator.toHex());
+          return isSame(inForce.owner(), wallet.address())
+              && inForce.issuedAt().compareTo(issuedAt) >= 0;
         };
     return new Step(
         "become the owner of the bridge membership of validator " + validator.toHex(),

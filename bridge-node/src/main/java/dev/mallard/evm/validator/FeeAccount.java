@@ -7,6 +7,7 @@ import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.IoFuture;
 import dev.mallard.evm.client.RefusedException;
@@ -93,7 +94,7 @@ public final class FeeAccount implements Earnings {
    */
   @Override
   public long newestEpoch() throws IOException {
-    return callView(inbox.stream(localChain)).component3().longValue();
+    return ContractState.incoming(inbox, localChain).epoch().longValue();
   }
 
   /**
@@ -135,7 +136,7 @@ public final class FeeAccount implements Earnings {
     BigInteger unpaid = callView(outbox.deliveryFees(localChain, epoch, key.toHex()));
     BigInteger claimed = callView(outbox.deliveryFeesPaid(localChain, epoch, key.toHex()));
     BigInteger due =
-        callView(outbox.feesDue(localChain, epoch, BigInteger.valueOf(index))).component2();
+        ContractState.feesDue(outbox, localChain, epoch, BigInteger.valueOf(index)).due();
     return Optional.of(
         new EpochFees(number, index, share, paid.add(claimed), unpaid.add(claimed), due));
   }
@@ -180,11 +181,11 @@ public final class FeeAccount implements Earnings {
    */
   private Optional<Row> row(BigInteger epoch, int index) throws IOException {
     try {
-      var row = callView(inbox.validatorAt(localChain, epoch, BigInteger.valueOf(index)));
-      return Optional.of(row.component1())
+      var row = ContractState.validatorAt(inbox, localChain, epoch, BigInteger.valueOf(index));
+      return Optional.of(row.key())
           .filter(ContractViews::isNonZero)
           .map(BridgeAddress::fromHex)
-          .map(found -> new Row(index, found, row.component2(), row.component3()));
+          .map(found -> new Row(index, found, row.stake(), row.total()));
     } catch (RefusedException noSet) {
       return Optional.empty();
     }

@@ -12,6 +12,7 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.stake.StakeModule;
 import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.family.validator.EpochOutlook.Member;
@@ -82,7 +83,7 @@ public final class OutlookReader {
             callView(contract.AWAKE_SECONDS()),
             callView(contract.epochSecondsMin()),
             callView(contract.SILENT_SECONDS()),
-            callView(contract.epochs(BigInteger.ONE)).component2());
+            ContractState.epochOf(contract, BigInteger.ONE).startedAt());
     List<Member> members = new ArrayList<>();
     List<Member> formerKeys = new ArrayList<>();
     for (BridgeAddress key : keys) {
@@ -98,7 +99,7 @@ public final class OutlookReader {
     ContractsVersion version =
         ContractsVersion.read(chain.web3j(), rules.outbox().getContractAddress());
     BigInteger total = present.values().stream().reduce(BigInteger.ZERO, BigInteger::add);
-    Instant startedAt = time(callView(contract.epochs(epoch)).component2()).orElseThrow();
+    Instant startedAt = time(ContractState.epochOf(contract, epoch).startedAt()).orElseThrow();
     Optional<StakeSource> source =
         StakeModule.of(chain, contract).map(module -> module.source().kind());
     return new EpochOutlook(
@@ -136,22 +137,22 @@ public final class OutlookReader {
 
   private static Member member(
       StakeRegistry contract, BridgeAddress key, BigInteger stake, Rules rules) throws IOException {
-    var link = callView(contract.links(key.toHex()));
-    var node = callView(contract.nodes(key.toHex()));
-    boolean isListed = isNonZero(link.component1());
+    var link = ContractState.linkOf(contract, key.toHex());
+    var node = ContractState.nodeOf(contract, key.toHex());
+    boolean isListed = isNonZero(link.next());
     Optional<Instant> unbondsAt =
         isListed ? Optional.empty() : time(callView(contract.bondFreeAt(key.toHex())));
     return new Member(
         key,
         stake,
-        node.component3().equals(rules.epoch()) ? node.component4() : stake,
-        link.component2(),
+        node.inheritedIn().equals(rules.epoch()) ? node.inherited() : stake,
+        link.stake(),
         isListed,
         callAddressView(contract.ownerOf(key.toHex())).equals(RegistryReader.NOBODY),
-        node.component4().signum() > 0 && node.component3().equals(rules.epoch()),
-        time(node.component2().add(rules.epochMin())).orElseThrow(),
-        !rules.now().isAfter(time(node.component1().add(rules.heartbeatSeconds())).orElseThrow()),
-        time(node.component1().max(rules.firstEpochAt()).add(rules.silentSeconds())).orElseThrow(),
+        node.inherited().signum() > 0 && node.inheritedIn().equals(rules.epoch()),
+        time(node.bondedAt().add(rules.epochMin())).orElseThrow(),
+        !rules.now().isAfter(time(node.awakeAt().add(rules.heartbeatSeconds())).orElseThrow()),
+        time(node.awakeAt().max(rules.firstEpochAt()).add(rules.silentSeconds())).orElseThrow(),
         unbondsAt.filter(rules.now()::isBefore).isPresent()
             && !isConfirmedByAllChains(rules.outbox(), callView(contract.leftFrom(key.toHex()))),
         unbondsAt,
@@ -165,7 +166,9 @@ public final class OutlookReader {
 
   private static Map<BridgeAddress, BigInteger> table(StakeRegistry contract, BigInteger epoch)
       throws IOException {
-    return epoch.signum() == 0 ? Map.of() : stakes(callView(contract.table(epoch)).component1());
+    return epoch.signum() == 0
+        ? Map.of()
+        : stakes(ContractState.tableOf(contract, epoch).validators());
   }
 
   private static Map<BridgeAddress, BigInteger> stakes(List<?> validators) {

@@ -10,6 +10,7 @@ import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
@@ -502,12 +503,12 @@ public final class Registration implements Membership {
    * wei. The amount remains after the key has left.
    */
   public BigInteger bonded() throws IOException {
-    return callView(registry.links(key.toHex())).component2();
+    return ContractState.linkOf(registry, key.toHex()).stake();
   }
 
   /** Returns whether the key is a candidate for future epochs. */
   private boolean isListed() throws IOException {
-    return isNonZero(callView(registry.links(key.toHex())).component1());
+    return isNonZero(ContractState.linkOf(registry, key.toHex()).next());
   }
 
   private byte[] proof(BridgeSigner signer) {
