@@ -22,6 +22,7 @@ import dev.mallard.family.chain.Currency;
 import dev.mallard.family.connect.Administrator;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.Finding;
+import dev.mallard.family.connect.Finding.Code;
 import dev.mallard.family.connect.GasCosts;
 import dev.mallard.family.connect.HeldSet;
 import dev.mallard.family.connect.Severity;
@@ -76,13 +77,18 @@ public record AlgorandView(AlgorandChain chain) implements ChainView {
     if (chain.reader().registryState().isEmpty()) {
       return List.of(
           new Finding(
-              Severity.ERROR, part, "the deployment is unfinished", "repeat `mallard deploy`"));
+              Code.DEPLOYMENT_UNFINISHED,
+              Severity.ERROR,
+              part,
+              "the deployment is unfinished",
+              "repeat `mallard deploy`"));
     }
     BridgeApps apps = chain.apps();
     BridgeReader.Globals globals = chain.reader().globals();
     List<Finding> findings = new ArrayList<>();
     findings.add(
         new Finding(
+            Code.DEPLOYMENT,
             Severity.OK,
             part,
             ("Outbox " + apps.outbox().id() + ", Inbox " + apps.inbox().id())
@@ -95,7 +101,13 @@ public record AlgorandView(AlgorandChain chain) implements ChainView {
     AlgorandChain.oldContracts(globals)
         .ifPresent(old -> findings.addAll(Finding.weaknesses(part, old, remedy)));
     for (String shortened : ShortenedDelays.describe(globals.settings())) {
-      findings.add(new Finding(Severity.WARNING, part, shortened, "do not bridge assets of value"));
+      findings.add(
+          new Finding(
+              Code.SHORTENED_DELAY,
+              Severity.WARNING,
+              part,
+              shortened,
+              "do not bridge assets of value"));
     }
     return findings;
   }

@@ -8,6 +8,7 @@ import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.Finding;
+import dev.mallard.family.connect.Finding.Code;
 import dev.mallard.family.connect.Severity;
 import dev.mallard.family.connect.SourceLimits;
 import dev.mallard.stake.RsmId;
@@ -83,6 +84,7 @@ final class SourceRules {
     } else {
       findings.add(
           new Finding(
+              Code.FREE_MESSAGES,
               Severity.WARNING,
               stream,
               "messages are free, so senders can drain the ALGO of the validators that deliver them",
@@ -113,7 +115,7 @@ final class SourceRules {
   }
 
   private void refuse(String detail, String remedy) {
-    findings.add(Finding.error(stream, detail, remedy));
+    findings.add(Finding.error(Code.SOURCE_RULES, stream, detail, remedy));
   }
 
   /**

@@ -7,6 +7,7 @@ import dev.mallard.chain.evm.ProbeReport;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.evm.deploy.ChainPreflight;
 import dev.mallard.family.connect.Finding;
+import dev.mallard.family.connect.Finding.Code;
 import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -50,6 +51,7 @@ record RpcChecks(NodeConfig.Chain chain, EvmChain contracts) {
     } catch (IOException unusable) {
       rows.add(
           Finding.error(
+              Code.RPC_RESPONSE,
               component,
               "does not respond as expected: " + unusable.getMessage(),
               "check that the chain's node runs and serves its RPC to this machine, or correct"
@@ -59,8 +61,9 @@ record RpcChecks(NodeConfig.Chain chain, EvmChain contracts) {
 
   private Finding chainId(String component, long found) {
     return found == chain.id().value()
-        ? Finding.ok(component, "reachable, chain " + found)
+        ? Finding.ok(Code.RPC_CHAIN_ID, component, "reachable, chain " + found)
         : Finding.error(
+            Code.RPC_CHAIN_ID,
             component,
             "serves chain " + found + ", not " + chain.id(),
             "correct chain.rpc-urls or chain.id");
@@ -69,28 +72,35 @@ record RpcChecks(NodeConfig.Chain chain, EvmChain contracts) {
   private static List<Finding> profile(String component, ProbeReport report) {
     List<Finding> rows = new ArrayList<>();
     ChainPreflight.problems(report)
-        .forEach(problem -> rows.add(Finding.error(component, "fails the probe", problem)));
+        .forEach(problem ->
+            rows.add(Finding.error(Code.RPC_PROBE, component, "fails the probe", problem)));
     if (rows.isEmpty()) {
-      rows.add(Finding.ok(component, "passes the probe"));
+      rows.add(Finding.ok(Code.RPC_PROBE, component, "passes the probe"));
     }
-    report.warnings().forEach(warning -> rows.add(Finding.ok(component, "warning: " + warning)));
+    report
+        .warnings()
+        .forEach(warning -> rows.add(Finding.ok(Code.RPC_PROBE, component, "warning: " + warning)));
     return rows;
   }
 
   private Finding head(String component, Optional<BlockHead> head, ProbeReport report) {
     if (head.isEmpty()) {
       return Finding.error(
-          component, "returned no latest block", "wait until the chain's node has synchronised");
+          Code.RPC_HEAD,
+          component,
+          "returned no latest block",
+          "wait until the chain's node has synchronised");
     }
     long age = Math.max(0, Instant.now().getEpochSecond() - head.get().timestampSeconds());
     String detail =
         String.format(Locale.ROOT, "newest block %d is %d s old", head.get().ref().number(), age);
     if (!report.profile().hasEmptyBlocks().orElse(true)) {
-      return Finding.ok(component, detail + "; the chain builds no empty blocks");
+      return Finding.ok(Code.RPC_HEAD, component, detail + "; the chain builds no empty blocks");
     }
     return age <= chain.headAgeSecondsMax()
-        ? Finding.ok(component, detail)
+        ? Finding.ok(Code.RPC_HEAD, component, detail)
         : Finding.error(
+            Code.RPC_HEAD,
             component,
             detail + ", more than chain.head-age-seconds-max = " + chain.headAgeSecondsMax(),
             "check that the chain's node is synchronised and this machine's clock is right; if the"
@@ -99,9 +109,11 @@ record RpcChecks(NodeConfig.Chain chain, EvmChain contracts) {
 
   private static Finding finalized(String component, Optional<BlockHead> finalized) {
     return finalized
-        .map(block -> Finding.ok(component, "finalized block " + block.ref().number()))
+        .map(block ->
+            Finding.ok(Code.RPC_FINALITY, component, "finalized block " + block.ref().number()))
         .orElse(
             Finding.error(
+                Code.RPC_FINALITY,
                 component,
                 "returned no finalized block",
                 "use a node that serves the block tag \"finalized\", or wait for its first one"));
@@ -116,15 +128,17 @@ record RpcChecks(NodeConfig.Chain chain, EvmChain contracts) {
     String detail = "contract outbox at " + outbox.toHex() + ", contracts version " + version;
     return version
         .problem()
-        .map(remedy -> Finding.error(component, detail, remedy))
-        .orElse(Finding.ok(component, detail));
+        .map(remedy -> Finding.error(Code.CONTRACTS_VERSION, component, detail, remedy))
+        .orElse(Finding.ok(Code.CONTRACTS_VERSION, component, detail));
   }
 
   private static Finding code(String component, String name, BridgeAddress address, EvmNode node)
       throws IOException {
     return node.hasCode(address)
-        ? Finding.ok(component, "contract " + name + " at " + address.toHex())
+        ? Finding.ok(
+            Code.CONTRACT_ADDRESS, component, "contract " + name + " at " + address.toHex())
         : Finding.error(
+            Code.CONTRACT_ADDRESS,
             component,
             "no contract at " + address.toHex(),
             "correct chain." + name + ", or deploy it on this chain");

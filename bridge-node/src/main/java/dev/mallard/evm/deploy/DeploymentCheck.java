@@ -13,6 +13,7 @@ import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.family.connect.Finding;
+import dev.mallard.family.connect.Finding.Code;
 import dev.mallard.family.connect.Severity;
 import dev.mallard.guide.OldContracts;
 import dev.mallard.stake.BridgeAddress;
@@ -65,6 +66,7 @@ public final class DeploymentCheck {
     if (findings.isEmpty()) {
       ContractsVersion version = deployment.version();
       add(
+          Code.DEPLOYMENT,
           Severity.OK,
           "version " + version + ", and their references to each other are consistent",
           "");
@@ -75,14 +77,18 @@ public final class DeploymentCheck {
         checkSafeguards();
       }
       for (StakeModuleCheck.Warning warning : StakeModuleCheck.run(deployment)) {
-        add(Severity.WARNING, warning.detail(), warning.remedy());
+        add(Code.STAKE_MODULE, Severity.WARNING, warning.detail(), warning.remedy());
       }
     }
   }
 
   private void checkAddresses() throws IOException {
     if (deployment.chain().chainId() != file.id().value()) {
-      add(Severity.ERROR, "the rpc serves chain " + deployment.chain().chainId(), REMEDY);
+      add(
+          Code.RPC_CHAIN_ID,
+          Severity.ERROR,
+          "the rpc serves chain " + deployment.chain().chainId(),
+          REMEDY);
       return;
     }
     for (var contract :
@@ -93,6 +99,7 @@ public final class DeploymentCheck {
             Map.entry("bridge", file.bridge()))) {
       if (!deployment.chain().hasCode(contract.getValue().toHex())) {
         add(
+            Code.CONTRACT_ADDRESS,
             Severity.ERROR,
             "there is no contract at " + contract.getKey() + " " + contract.getValue().toHex(),
             REMEDY);
@@ -100,7 +107,11 @@ public final class DeploymentCheck {
     }
     for (BridgeAddress token : file.tokens()) {
       if (!token.equals(BridgeAddress.ZERO) && !deployment.chain().hasCode(token.toHex())) {
-        add(Severity.ERROR, "there is no contract at token " + token.toHex(), REMEDY);
+        add(
+            Code.CONTRACT_ADDRESS,
+            Severity.ERROR,
+            "there is no contract at token " + token.toHex(),
+            REMEDY);
       }
     }
   }
@@ -118,7 +129,11 @@ public final class DeploymentCheck {
       return;
     }
     if (!isNonZero(callView(deployment.outbox().inbox()))) {
-      add(Severity.ERROR, "the deployment is unfinished", "repeat `mallard deploy`");
+      add(
+          Code.DEPLOYMENT_UNFINISHED,
+          Severity.ERROR,
+          "the deployment is unfinished",
+          "repeat `mallard deploy`");
       return;
     }
     requireSame("Outbox's inbox", deployment.outbox().inbox(), file.inbox());
@@ -136,7 +151,11 @@ public final class DeploymentCheck {
       String key, BridgeAddress address, String contract, RemoteFunctionCall<BigInteger> chainId)
       throws IOException {
     if (!callViewIfImplemented(chainId).equals(Optional.of(deployment.number()))) {
-      add(Severity.ERROR, key + " " + address.toHex() + " is not the " + contract, REMEDY);
+      add(
+          Code.CONTRACT_ADDRESS,
+          Severity.ERROR,
+          key + " " + address.toHex() + " is not the " + contract,
+          REMEDY);
     }
   }
 
@@ -144,7 +163,11 @@ public final class DeploymentCheck {
       throws IOException {
     String found = callViewIfImplemented(view).orElse("unknown");
     if (!found.equalsIgnoreCase(expected.toHex())) {
-      add(Severity.ERROR, "the " + subject + " is " + found + ", not " + expected.toHex(), REMEDY);
+      add(
+          Code.DEPLOYMENT,
+          Severity.ERROR,
+          "the " + subject + " is " + found + ", not " + expected.toHex(),
+          REMEDY);
     }
   }
 
@@ -161,6 +184,7 @@ public final class DeploymentCheck {
               : Optional.empty();
       if (registry.isPresent() && !isSame(registry.get(), file.registry().toHex())) {
         add(
+            Code.COUNCIL,
             Severity.ERROR,
             "the administrator " + admin + " is the council of another registry, " + registry.get(),
             "ask that chain's validators who administers their contracts");
@@ -187,10 +211,11 @@ public final class DeploymentCheck {
             seconds(callView(registry.epochSecondsMin())),
             seconds(callView(registry.evidenceSeconds()))));
     for (String shortened : delays) {
-      add(Severity.WARNING, shortened, "do not bridge assets of value");
+      add(Code.SHORTENED_DELAY, Severity.WARNING, shortened, "do not bridge assets of value");
     }
     if (!isNonZero(callView(deployment.outbox().bridge()))) {
       add(
+          Code.DEPLOYMENT_UNFINISHED,
           Severity.WARNING,
           "the Outbox does not name the TokenBridge, which can neither prolong a pause nor cancel",
           "repeat `mallard deploy` before any chain is connected; afterwards it is too late");
@@ -201,8 +226,8 @@ public final class DeploymentCheck {
     return Duration.ofSeconds(uint64.min(BigInteger.valueOf(Long.MAX_VALUE)).longValueExact());
   }
 
-  private void add(Severity severity, String detail, String remedy) {
-    findings.add(new Finding(severity, part(), detail, remedy));
+  private void add(Code code, Severity severity, String detail, String remedy) {
+    findings.add(new Finding(code, severity, part(), detail, remedy));
   }
 
   private String part() {

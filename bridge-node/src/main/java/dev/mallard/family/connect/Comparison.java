@@ -1,6 +1,7 @@
 package dev.mallard.family.connect;
 
 import dev.mallard.chain.spi.Notation;
+import dev.mallard.family.connect.Finding.Code;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
@@ -68,6 +69,7 @@ public final class Comparison {
     if (one.id().equals(other.id())) {
       findings.add(
           new Finding(
+              Code.SAME_CHAIN,
               Severity.ERROR,
               "chain files",
               "both describe chain " + one.id(),
@@ -107,7 +109,7 @@ public final class Comparison {
   private void compareOutbox() throws IOException {
     Optional<ChainView.Opening> opening = source.opening(destination.id());
     if (opening.isEmpty()) {
-      add(Severity.INCOMPLETE, "the Outbox has not opened it", CONNECT);
+      add(Code.CONNECT_UNFINISHED, Severity.INCOMPLETE, "the Outbox has not opened it", CONNECT);
       return;
     }
     BridgeAddress inbox = opening.get().remoteInbox();
@@ -118,6 +120,7 @@ public final class Comparison {
       if (!destination.hasOpening()
           || destination.opening(source.id()).filter(back -> !back.namesOutbox()).isPresent()) {
         add(
+            Code.DIGEST_VERSION,
             Severity.ERROR,
             "chain "
                 + source.id()
@@ -127,6 +130,7 @@ public final class Comparison {
     } else if (source.hasOpening()
         && (inbox.equals(BridgeAddress.ZERO) || destination.hasOpening())) {
       add(
+          Code.DIGEST_VERSION,
           Severity.WARNING,
           "it was connected without naming the remote contracts in Outbox.open, so attestations do"
               + " not name their deployment"
@@ -139,6 +143,7 @@ public final class Comparison {
     BridgeAddress peer = source.boundBridge(destination.id());
     if (peer.equals(BridgeAddress.ZERO)) {
       add(
+          Code.CONNECT_UNFINISHED,
           Severity.WARNING,
           "chain "
               + source.id()
@@ -156,7 +161,11 @@ public final class Comparison {
     if (!source.currency().equals(destination.currency())
         && source.opening(destination.id()).isPresent()
         && !source.hasPrice(destination.id())) {
-      add(Severity.INCOMPLETE, "the Outbox has no price for messages", CONNECT);
+      add(
+          Code.CONNECT_UNFINISHED,
+          Severity.INCOMPLETE,
+          "the Outbox has no price for messages",
+          CONNECT);
     }
   }
 
@@ -169,6 +178,7 @@ public final class Comparison {
     if (!bound.equals(BridgeAddress.ZERO) && !bound.equals(actual)) {
       Notation notation = destination.notation();
       add(
+          Code.REMOTE_ADDRESS,
           Severity.ERROR,
           ("chain " + source.id() + " has bound " + notation.address(bound) + " as the " + contract)
               + (" of chain "
@@ -186,20 +196,32 @@ public final class Comparison {
     String replace = "the administrator of chain " + destination.id() + " must replace the set";
     findings.add(
         switch (set.state()) {
-          case MISSING -> finding(Severity.INCOMPLETE, "the Inbox has no validator set", CONNECT);
+          case MISSING ->
+              finding(
+                  Code.CONNECT_UNFINISHED,
+                  Severity.INCOMPLETE,
+                  "the Inbox has no validator set",
+                  CONNECT);
           case PROVISIONAL ->
-              finding(Severity.INCOMPLETE, held + " may change before the stream opens", CONNECT);
+              finding(
+                  Code.CONNECT_UNFINISHED,
+                  Severity.INCOMPLETE,
+                  held + " may change before the stream opens",
+                  CONNECT);
           case STALE ->
               destination.hasOpening()
-                  ? finding(Severity.ERROR, stale, replace)
-                  : finding(Severity.INCOMPLETE, stale, CONNECT);
+                  ? finding(Code.TRUSTED_SET, Severity.ERROR, stale, replace)
+                  : finding(Code.CONNECT_UNFINISHED, Severity.INCOMPLETE, stale, CONNECT);
           case FOREIGN ->
               finding(
+                  Code.TRUSTED_SET,
                   Severity.ERROR,
                   held + " is not in the source's registry with these keys, stakes and expiry",
                   FORGED);
-          case EXPIRED -> finding(Severity.WARNING, held + " has expired", replace);
-          case RIGHT -> finding(Severity.OK, held + " matches the source chain", "");
+          case EXPIRED ->
+              finding(Code.TRUSTED_SET, Severity.WARNING, held + " has expired", replace);
+          case RIGHT ->
+              finding(Code.TRUSTED_SET, Severity.OK, held + " matches the source chain", "");
         });
   }
 
@@ -212,6 +234,7 @@ public final class Comparison {
     Optional<BigInteger> longest = destination.raisedCap(source.id());
     if (longest.isPresent()) {
       add(
+          Code.TRUSTING_PERIOD,
           Severity.WARNING,
           "the Inbox would trust a forged validator set for "
               + longest.get().divide(BigInteger.valueOf(Duration.ofDays(1).toSeconds()))
@@ -231,6 +254,7 @@ public final class Comparison {
     String held = "the Inbox's accumulator after " + entries;
     if (count.compareTo(sent.count()) > 0) {
       add(
+          Code.ACCUMULATOR,
           Severity.ERROR,
           "the Inbox accepted " + entries + ", but the Outbox sent " + sent.count(),
           FORGED);
@@ -242,21 +266,23 @@ public final class Comparison {
             : source.accumulatorAt(destination.id(), count.longValue());
     if (genuine.isEmpty()) {
       add(
+          Code.ACCUMULATOR,
           Severity.WARNING,
           "could not compare " + held + ": the source's RPC node did not return that entry",
           "use a node that keeps logs, or repeat when no message is in flight");
     } else if (genuine.get().equals(accepted.acc())) {
-      add(Severity.OK, held + " matches the source chain", "");
+      add(Code.ACCUMULATOR, Severity.OK, held + " matches the source chain", "");
     } else {
-      add(Severity.ERROR, held + " does not match the source chain", FORGED);
+      add(Code.ACCUMULATOR, Severity.ERROR, held + " does not match the source chain", FORGED);
     }
   }
 
-  private void add(Severity severity, String detail, String remedy) {
-    findings.add(finding(severity, detail, remedy));
+  private void add(Code code, Severity severity, String detail, String remedy) {
+    findings.add(finding(code, severity, detail, remedy));
   }
 
-  private Finding finding(Severity severity, String detail, String remedy) {
-    return new Finding(severity, "stream " + source.id() + "-" + destination.id(), detail, remedy);
+  private Finding finding(Code code, Severity severity, String detail, String remedy) {
+    return new Finding(
+        code, severity, "stream " + source.id() + "-" + destination.id(), detail, remedy);
   }
 }

@@ -450,7 +450,8 @@ public final class Connection {
    */
   private void printWarnings(List<Finding> findings) {
     for (Finding finding : findings) {
-      if (finding.severity() == Severity.WARNING && !finding.remedy().equals(Comparison.CONNECT)) {
+      if (finding.severity() == Severity.WARNING
+          && finding.code() != Finding.Code.CONNECT_UNFINISHED) {
         dialog.println("Warning: " + finding.part() + ": " + finding.detail() + ".");
       }
     }

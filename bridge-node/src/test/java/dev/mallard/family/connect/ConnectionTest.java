@@ -174,7 +174,10 @@ final class ConnectionTest {
     assertRefused(USUAL, "as the TokenBridge of chain 101, whose file names");
     algorand.tokens.peer = Optional.empty();
     algorand.isAdmin = false;
-    algorand.objections = List.of(Finding.error("stream", "it could be blocked", "deploy again"));
+    algorand.objections =
+        List.of(
+            Finding.error(
+                Finding.Code.SOURCE_RULES, "stream", "it could be blocked", "deploy again"));
     assertRefused(USUAL, "it could be blocked");
   }
 

@@ -2,17 +2,20 @@ package dev.mallard.app.cli.check;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.mallard.family.connect.Finding;
+import dev.mallard.family.connect.Finding.Code;
 import java.io.IOException;
 import java.util.List;
 
 /**
  * The result of one check, which is also an element of the {@code check --json} output.
  *
+ * @param code identifies the check, as listed in docs/CODES.md
  * @param name the subject of the check
  * @param detail what the check observed
  * @param remedy the advice on how to fix the problem, or an empty string if the result is OK
  */
 public record CheckRow(
+    String code,
     String name,
     Result result,
     String detail,
@@ -32,31 +35,37 @@ public record CheckRow(
 
   static CheckRow of(Finding finding) {
     return switch (finding.severity()) {
-      case OK -> ok(finding.part(), finding.detail());
-      case WARNING -> warning(finding.part(), finding.detail(), finding.remedy());
-      case INCOMPLETE, ERROR -> fail(finding.part(), finding.detail(), finding.remedy());
+      case OK -> ok(finding.code(), finding.part(), finding.detail());
+      case WARNING -> warning(finding.code(), finding.part(), finding.detail(), finding.remedy());
+      case INCOMPLETE, ERROR ->
+          fail(finding.code(), finding.part(), finding.detail(), finding.remedy());
     };
   }
 
-  static CheckRow ok(String name, String detail) {
-    return new CheckRow(name, Result.OK, detail, "");
+  static CheckRow ok(Code code, String name, String detail) {
+    return new CheckRow(code.id(), name, Result.OK, detail, "");
   }
 
   /** Returns a warning, or an OK result if the remedy is empty. */
-  static CheckRow warning(String name, String detail, String remedy) {
-    return new CheckRow(name, remedy.isEmpty() ? Result.OK : Result.WARNING, detail, remedy);
+  static CheckRow warning(Code code, String name, String detail, String remedy) {
+    return new CheckRow(
+        code.id(), name, remedy.isEmpty() ? Result.OK : Result.WARNING, detail, remedy);
   }
 
-  static CheckRow fail(String name, String detail, String remedy) {
-    return new CheckRow(name, Result.FAILURE, detail, remedy);
+  static CheckRow fail(Code code, String name, String detail, String remedy) {
+    return new CheckRow(code.id(), name, Result.FAILURE, detail, remedy);
   }
 
-  static CheckRow fail(String name, IOException cause, String remedy) {
-    return fail(name, String.valueOf(cause.getMessage()), remedy);
+  static CheckRow fail(Code code, String name, IOException cause, String remedy) {
+    return fail(code, name, String.valueOf(cause.getMessage()), remedy);
   }
 
-  static CheckRow pending(String name, String detail) {
-    return new CheckRow(name, Result.PENDING, detail, "");
+  static CheckRow pending(Code code, String name, String detail) {
+    return new CheckRow(code.id(), name, Result.PENDING, detail, "");
+  }
+
+  boolean is(Code check) {
+    return code.equals(check.id());
   }
 
   /** Returns whether the check makes its command fail. */

@@ -10,6 +10,7 @@ import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.check.Checks;
+import dev.mallard.family.connect.Finding.Code;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -47,7 +48,7 @@ record InboxChecks(
         rows.addAll(run(chain, remote.id()));
       }
     } catch (IOException unreachable) {
-      rows.add(CheckRow.fail("contracts", unreachable, seeEndpoints()));
+      rows.add(CheckRow.fail(Code.INBOX, "contracts", unreachable, seeEndpoints()));
     }
     return rows;
   }
@@ -59,12 +60,15 @@ record InboxChecks(
     boolean areAddressesChecked = false;
     try {
       for (Mistake error : chain.mistakes(incoming.reverse())) {
-        rows.add(CheckRow.fail("chain." + error.key(), error.value(), error.remedy()));
+        rows.add(
+            CheckRow.fail(
+                Code.CHAIN_SETTING, "chain." + error.key(), error.value(), error.remedy()));
       }
       areAddressesChecked = true;
       InboxState state = chain.inbox(incoming, chain.heads().finalized().ref());
       rows.add(
           CheckRow.ok(
+              Code.INBOX,
               part,
               String.format(
                   Locale.ROOT,
@@ -77,11 +81,12 @@ record InboxChecks(
       if (areAddressesChecked
           && (stage.unconnected().contains(source)
               || (stage.isSetup() && awaitsFinality(chain, incoming)))) {
-        rows.add(CheckRow.pending(part, SetupStage.AWAITS_CONNECT));
+        rows.add(CheckRow.pending(Code.INBOX, part, SetupStage.AWAITS_CONNECT));
         return rows;
       }
       rows.add(
           CheckRow.fail(
+              Code.INBOX,
               part,
               unknown,
               checks().isEmpty()
@@ -112,10 +117,11 @@ record InboxChecks(
     Funds toppedUp =
         new Funds(funds.account(), funds.chains(), funds.balance().max(fundWei), funds.delivery());
     if (toppedUp.isEnoughFor(Funds.DELIVERIES_MIN)) {
-      return CheckRow.ok("coins", funds.describe(payee, unit));
+      return CheckRow.ok(Code.BALANCE, "coins", funds.describe(payee, unit));
     }
     String remedy = funds.remedy(payee, unit);
     return CheckRow.fail(
+        Code.BALANCE,
         "coins",
         funds.describe(payee, unit),
         stage.isSetup() ? "give a higher --fund, or " + remedy : remedy);

@@ -8,6 +8,7 @@ import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.check.Checks;
+import dev.mallard.family.connect.Finding.Code;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.net.PeerProbe;
 import dev.mallard.stake.BridgeAddress;
@@ -55,8 +56,8 @@ final class LiveCheck {
     for (HealthCheck check : config.chain().familyConfig().liveChecks()) {
       results.add(
           check.ok()
-              ? CheckRow.warning(check.component(), check.detail(), check.remedy())
-              : CheckRow.fail(check.component(), check.detail(), check.remedy()));
+              ? CheckRow.warning(Code.CONNECTOR, check.component(), check.detail(), check.remedy())
+              : CheckRow.fail(Code.CONNECTOR, check.component(), check.detail(), check.remedy()));
     }
     return results;
   }
@@ -116,11 +117,12 @@ final class LiveCheck {
   private Optional<BridgeSigner> bridgeKey() {
     try {
       BridgeSigner opened = dependencies.bridgeKey(config);
-      rows.add(CheckRow.ok("bridge key", "can sign, address " + opened.address()));
+      rows.add(CheckRow.ok(Code.BRIDGE_KEY, "bridge key", "can sign, address " + opened.address()));
       return Optional.of(opened);
     } catch (IOException locked) {
       rows.add(
           CheckRow.fail(
+              Code.BRIDGE_KEY,
               "bridge key",
               locked,
               "correct identity.keystore and identity.password-file, or identity.signer and"
@@ -137,16 +139,20 @@ final class LiveCheck {
             : checks.flatMap(family -> family.lostStake(config.chain(), own));
     if (lostStake.isPresent()) {
       return CheckRow.fail(
+          Code.MEMBERSHIP,
           "registry",
           own + " is not in the StakeRegistry's validator set: " + lostStake.get(),
           "become an active validator of the chain again, then see `mallard validator status`");
     }
     if (index.isEmpty() && stage.isSetup()) {
       return CheckRow.pending(
-          "registry", own + " is registered, and enters the validator set in a later epoch");
+          Code.MEMBERSHIP,
+          "registry",
+          own + " is registered, and enters the validator set in a later epoch");
     }
     return index.isPresent()
         ? CheckRow.ok(
+            Code.MEMBERSHIP,
             "registry",
             String.format(
                 Locale.ROOT,
@@ -157,19 +163,12 @@ final class LiveCheck {
                     registry.table().total().units()),
                 registry.entry(index.getAsInt()).endpoint()))
         : CheckRow.fail(
+            Code.MEMBERSHIP,
             "registry",
             own + " is not in the StakeRegistry's validator set",
             "`mallard validator join` and wait for the next epoch, or correct identity.keystore or "
                 + checks.map(family -> family.configKey("registry")).orElse("chain.registry")
                 + ". A key that has left or was replaced may still run its node");
-  }
-
-  private CheckRow failingHealth(JsonNode health) {
-    String component = health.path("component").asString("");
-    String detail = health.path("detail").asString("");
-    return stage.explains(config.chain().id(), component, detail)
-        ? CheckRow.pending("node, " + component, detail)
-        : CheckRow.fail("node, " + component, detail, health.path("remedy").asString(""));
   }
 
   /**
@@ -186,11 +185,13 @@ final class LiveCheck {
       status = Optional.empty();
     }
     if (status.isEmpty() && stage.isSetup()) {
-      return List.of(CheckRow.pending("node", "is not running here, or its status cannot be read"));
+      return List.of(
+          CheckRow.pending(Code.NODE, "node", "is not running here, or its status cannot be read"));
     }
     if (status.isEmpty()) {
       return List.of(
           CheckRow.ok(
+              Code.NODE,
               "node",
               "is not running here, or its status cannot be read. Check again once it responds: it"
                   + " learns from its peers whether remote.inbox is correct"));
@@ -201,9 +202,11 @@ final class LiveCheck {
             .path("health")
             .valueStream()
             .filter(row -> !row.path("ok").asBoolean(true))
-            .map(this::failingHealth)
+            .map(row -> stage.failingHealth(config.chain().id(), row))
             .toList();
-    return failed.isEmpty() ? List.of(CheckRow.ok("node", "is running and healthy")) : failed;
+    return failed.isEmpty()
+        ? List.of(CheckRow.ok(Code.NODE, "node", "is running and healthy"))
+        : failed;
   }
 
   private List<CheckRow> peers(Registry local, BridgeSigner key) throws InterruptedException {
@@ -234,6 +237,7 @@ final class LiveCheck {
       Registry registry = dependencies.localRegistry(config);
       rows.add(
           CheckRow.ok(
+              Code.REGISTRY,
               "registry",
               String.format(
                   Locale.ROOT,
@@ -243,9 +247,10 @@ final class LiveCheck {
       return Optional.of(registry);
     } catch (IOException unreadable) {
       rows.add(
-          stage.awaitsEpoch(config.chain().id(), unreadable.toString())
-              ? CheckRow.pending("registry", SetupStage.AWAITS_EPOCH)
+          stage.awaitsEpoch(config.chain().id(), unreadable)
+              ? CheckRow.pending(Code.REGISTRY, "registry", SetupStage.AWAITS_EPOCH)
               : CheckRow.fail(
+                  Code.REGISTRY,
                   "registry",
                   unreadable,
                   checks
@@ -282,9 +287,11 @@ final class LiveCheck {
       return Optional.of(dependencies.remoteRegistry(remote.id(), registry));
     } catch (IOException unreadable) {
       rows.add(
-          stage.awaitsEpoch(remote.id(), unreadable.toString())
-              ? CheckRow.pending("registry of chain " + remote.id(), SetupStage.AWAITS_EPOCH)
+          stage.awaitsEpoch(remote.id(), unreadable)
+              ? CheckRow.pending(
+                  Code.REGISTRY, "registry of chain " + remote.id(), SetupStage.AWAITS_EPOCH)
               : CheckRow.fail(
+                  Code.REGISTRY,
                   "registry of chain " + remote.id(),
                   unreadable,
                   remoteRemedy(remote, unreadable)));

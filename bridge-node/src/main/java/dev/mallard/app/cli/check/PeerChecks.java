@@ -1,5 +1,6 @@
 package dev.mallard.app.cli.check;
 
+import dev.mallard.family.connect.Finding.Code;
 import dev.mallard.net.PeerProbe;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -59,6 +60,7 @@ record PeerChecks(PeerProbe probe, SetupStage stage) {
   private CheckRow check(Target target) {
     if (target.endpoint().isEmpty()) {
       return CheckRow.fail(
+          Code.PEER,
           target.name(),
           "its registry entry names no host and port",
           "ask its operator to run `mallard validator join` again");
@@ -69,6 +71,7 @@ record PeerChecks(PeerProbe probe, SetupStage stage) {
       if (!response.replica().rsm().equals(target.rsm())
           || !target.key().map(response.replica().key()::equals).orElse(true)) {
         return CheckRow.fail(
+            Code.PEER,
             target.name(),
             endpoint
                 + ": validator "
@@ -79,16 +82,19 @@ record PeerChecks(PeerProbe probe, SetupStage stage) {
             "its endpoint belongs to another node: ask its operator");
       }
       return response.isCompatible()
-          ? CheckRow.ok(target.name(), endpoint + " accepts this node")
+          ? CheckRow.ok(Code.PEER, target.name(), endpoint + " accepts this node")
           : CheckRow.fail(
+              Code.PEER,
               target.name(),
               endpoint + " signs for " + response.signsFor(),
               "correct chain.inbox or the inbox of its [[remote]], or ask its operator to");
     } catch (IOException unreachable) {
       if (stage.isSetup() && isSilence(unreachable)) {
-        return CheckRow.pending(target.name(), endpoint + ": " + unreachable.getMessage());
+        return CheckRow.pending(
+            Code.PEER, target.name(), endpoint + ": " + unreachable.getMessage());
       }
       return CheckRow.fail(
+          Code.PEER,
           target.name(),
           endpoint + ": " + unreachable.getMessage(),
           "ask its operator whether it is running, and check the firewalls in between; transfers"

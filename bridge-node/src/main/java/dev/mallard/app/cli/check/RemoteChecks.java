@@ -8,6 +8,7 @@ import dev.mallard.family.check.Checks;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.Finding;
+import dev.mallard.family.connect.Finding.Code;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -42,6 +43,7 @@ final class RemoteChecks {
       } catch (Checks.Mismatch wrong) {
         rows.add(
             CheckRow.fail(
+                Code.DEPLOYMENT,
                 "contracts of chain " + remote.id(),
                 wrong,
                 "correct its [[remote]] or its chain file"));
@@ -75,10 +77,10 @@ final class RemoteChecks {
 
   private void add(List<Finding> findings) {
     for (Finding finding : findings) {
-      boolean isPending = stage.isSetup() && finding.remedy().equals(Comparison.CONNECT);
+      boolean isPending = stage.isSetup() && finding.code() == Code.CONNECT_UNFINISHED;
       rows.add(
           isPending
-              ? CheckRow.pending(finding.part(), SetupStage.AWAITS_CONNECT)
+              ? CheckRow.pending(finding.code(), finding.part(), SetupStage.AWAITS_CONNECT)
               : CheckRow.of(finding));
     }
   }
@@ -86,6 +88,7 @@ final class RemoteChecks {
   private void notCompared(NodeConfig.Remote remote, String reason, String remedy) {
     rows.add(
         CheckRow.warning(
+            Code.NOT_COMPARED,
             "connection to chain " + remote.id(),
             "could not compare the two sides: " + reason,
             remedy));

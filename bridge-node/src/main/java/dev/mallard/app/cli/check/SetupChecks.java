@@ -7,6 +7,7 @@ import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.Comparison;
+import dev.mallard.family.connect.Finding.Code;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -38,9 +39,7 @@ public record SetupChecks(
     if (endpoints.stream().anyMatch(CheckRow::fails)) {
       // On the wrong chain, the missing contracts are only a consequence.
       List<CheckRow> wrongChain =
-          endpoints.stream()
-              .filter(row -> row.fails() && row.detail().contains("serves chain"))
-              .toList();
+          endpoints.stream().filter(row -> row.fails() && row.is(Code.RPC_CHAIN_ID)).toList();
       return wrongChain.isEmpty() ? endpoints : wrongChain;
     }
     BigDecimal spendable =

@@ -1,8 +1,11 @@
 package dev.mallard.app.cli.check;
 
+import dev.mallard.family.connect.Finding.Code;
 import dev.mallard.stake.RsmId;
+import java.io.IOException;
 import java.util.Set;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The steps of a bridge's set-up that the chains show to be outstanding. A check that needs such a
@@ -29,8 +32,22 @@ record SetupStage(boolean isSetup, Set<RsmId> withoutEpoch, Set<RsmId> unconnect
    * Returns whether an error in reading a chain's registry only means that its first epoch is
    * outstanding.
    */
-  boolean awaitsEpoch(RsmId chain, String error) {
+  boolean awaitsEpoch(RsmId chain, IOException error) {
+    return awaitsEpoch(chain, error.toString());
+  }
+
+  private boolean awaitsEpoch(RsmId chain, String error) {
     return withoutEpoch.contains(chain) && NO_EPOCH.matcher(error).find();
+  }
+
+  /** Returns the row for a failing health check of the running node. */
+  CheckRow failingHealth(RsmId local, JsonNode health) {
+    String component = health.path("component").asString("");
+    String detail = health.path("detail").asString("");
+    return explains(local, component, detail)
+        ? CheckRow.pending(Code.NODE, "node, " + component, detail)
+        : CheckRow.fail(
+            Code.NODE, "node, " + component, detail, health.path("remedy").asString(""));
   }
 
   /** Returns whether a failing health check of the running node only waits for a later step. */

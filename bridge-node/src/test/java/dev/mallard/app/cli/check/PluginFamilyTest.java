@@ -18,6 +18,7 @@ import dev.mallard.chain.spi.NodeContext;
 import dev.mallard.chain.spi.NodeService;
 import dev.mallard.config.KeyLocation;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.family.connect.Finding.Code;
 import dev.mallard.fixture.TestPorts;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeSigner;
@@ -80,7 +81,9 @@ final class PluginFamilyTest {
   @Test
   void aPluginsChecksAppearInTheLiveCheck() throws Exception {
     List<CheckRow> rows = new LiveCheck(config(), FakeNodeDependencies.withRegisteredKey()).run();
-    assertTrue(rows.contains(CheckRow.fail("licence", "expired", "renew it")), rows::toString);
+    assertTrue(
+        rows.contains(CheckRow.fail(Code.CONNECTOR, "licence", "expired", "renew it")),
+        rows::toString);
   }
 
   private NodeConfig config() throws IOException {
