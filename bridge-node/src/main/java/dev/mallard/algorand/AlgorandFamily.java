@@ -4,6 +4,7 @@ import dev.mallard.algorand.account.AlgorandAccounts;
 import dev.mallard.algorand.audit.AlgorandAuditedChain;
 import dev.mallard.algorand.check.AlgorandChecks;
 import dev.mallard.algorand.claim.AlgorandClaims;
+import dev.mallard.algorand.client.AlgorandCapabilities;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.algorand.connect.AlgorandConnections;
@@ -12,6 +13,7 @@ import dev.mallard.algorand.deploy.AlgorandDeployments;
 import dev.mallard.algorand.message.AlgorandMessages;
 import dev.mallard.algorand.node.AlgorandNodeFeeds;
 import dev.mallard.algorand.pause.AlgorandPauses;
+import dev.mallard.algorand.port.AlgorandDeployment;
 import dev.mallard.algorand.price.AlgorandPriceView;
 import dev.mallard.algorand.replace.AlgorandReplacements;
 import dev.mallard.algorand.setup.AlgorandNodeSetup;
@@ -23,9 +25,11 @@ import dev.mallard.chain.algorand.AlgorandProvider;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.TomlFields;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.Family;
 import dev.mallard.family.account.Accounts;
 import dev.mallard.family.audit.Audits;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.check.Checks;
 import dev.mallard.family.claim.Claims;
@@ -33,6 +37,8 @@ import dev.mallard.family.connect.Connections;
 import dev.mallard.family.deliver.Deliveries;
 import dev.mallard.family.deploy.Deployments;
 import dev.mallard.family.message.Messages;
+import dev.mallard.family.model.Access;
+import dev.mallard.family.model.Capabilities;
 import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.pause.Pauses;
 import dev.mallard.family.price.Prices;
@@ -42,6 +48,7 @@ import dev.mallard.family.token.Tokens;
 import dev.mallard.family.transfer.Transfers;
 import dev.mallard.family.validator.Validators;
 import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
 import java.util.Optional;
 
 /** The family of Algorand networks. */
@@ -49,6 +56,16 @@ public final class AlgorandFamily implements Family {
   @Override
   public String name() {
     return AlgorandProvider.FAMILY;
+  }
+
+  @Override
+  public Capabilities capabilities() {
+    return AlgorandCapabilities.ALL;
+  }
+
+  @Override
+  public Deployment open(ChainDescriptor file, Access access) throws IOException {
+    return AlgorandDeployment.open((AlgorandChainFile) file, access);
   }
 
   @Override

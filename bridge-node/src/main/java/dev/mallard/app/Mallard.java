@@ -1,6 +1,7 @@
 package dev.mallard.app;
 
 import dev.mallard.app.cli.ChainArguments;
+import dev.mallard.app.cli.CommandChains;
 import dev.mallard.app.cli.CommandGroup;
 import dev.mallard.app.cli.CompletionCommand;
 import dev.mallard.app.cli.ExitCode;
@@ -184,6 +185,7 @@ public final class Mallard extends CommandGroup {
     } catch (IOException failure) {
       throw new CommandLine.ExecutionException(named.getLast(), describeFailure(failure), failure);
     } finally {
+      CommandChains.close(named.getLast());
       chains.reportChangedFiles();
     }
   }

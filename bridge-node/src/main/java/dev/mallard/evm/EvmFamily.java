@@ -16,11 +16,13 @@ import dev.mallard.evm.install.EvmDeployments;
 import dev.mallard.evm.message.EvmDelivery;
 import dev.mallard.evm.message.EvmMessages;
 import dev.mallard.evm.node.EvmNodeFeeds;
+import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.replace.EvmReplacements;
 import dev.mallard.evm.send.EvmTransfers;
 import dev.mallard.evm.setup.EvmNodeSetup;
 import dev.mallard.evm.token.EvmTokenView;
 import dev.mallard.evm.validator.EvmValidators;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.Family;
 import dev.mallard.family.account.Accounts;
 import dev.mallard.family.audit.Audits;
@@ -32,6 +34,8 @@ import dev.mallard.family.connect.Connections;
 import dev.mallard.family.deliver.Deliveries;
 import dev.mallard.family.deploy.Deployments;
 import dev.mallard.family.message.Messages;
+import dev.mallard.family.model.Access;
+import dev.mallard.family.model.Capabilities;
 import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.pause.Pauses;
 import dev.mallard.family.price.Prices;
@@ -42,6 +46,7 @@ import dev.mallard.family.transfer.Transfers;
 import dev.mallard.family.validator.Validators;
 import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
 import java.util.Optional;
 
 /** The family of EVM chains. */
@@ -49,6 +54,16 @@ public final class EvmFamily implements Family {
   @Override
   public String name() {
     return ChainDescriptor.DEFAULT_FAMILY;
+  }
+
+  @Override
+  public Capabilities capabilities() {
+    return Capabilities.DEFAULT;
+  }
+
+  @Override
+  public Deployment open(ChainDescriptor file, Access access) throws IOException {
+    return EvmDeployment.open((ChainFile) file, access);
   }
 
   @Override

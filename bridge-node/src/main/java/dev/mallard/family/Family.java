@@ -13,6 +13,8 @@ import dev.mallard.family.connect.Connections;
 import dev.mallard.family.deliver.Deliveries;
 import dev.mallard.family.deploy.Deployments;
 import dev.mallard.family.message.Messages;
+import dev.mallard.family.model.Access;
+import dev.mallard.family.model.Capabilities;
 import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.pause.Pauses;
 import dev.mallard.family.price.Prices;
@@ -22,6 +24,7 @@ import dev.mallard.family.token.Tokens;
 import dev.mallard.family.transfer.Transfers;
 import dev.mallard.family.validator.Validators;
 import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.ServiceLoader;
 
@@ -33,6 +36,11 @@ import java.util.ServiceLoader;
 public interface Family {
   /** Returns the family's name in chain files and configurations. */
   String name();
+
+  Capabilities capabilities();
+
+  /** Opens a chain of this family. Commands call {@link Chains#open} instead. */
+  Deployment open(ChainDescriptor file, Access access) throws IOException;
 
   /** Returns how this family's users write addresses and ids. */
   Notation notation();

@@ -3,6 +3,7 @@ package dev.mallard.app.cli;
 import dev.mallard.chain.MessageId;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.config.input.PastedText;
+import dev.mallard.family.Chains;
 import dev.mallard.stake.BridgeAddress;
 import java.io.PrintWriter;
 import java.math.BigInteger;
@@ -26,6 +27,11 @@ public abstract class CommandSupport {
    */
   protected final CommandLine command() {
     return spec.commandLine().getParseResult().asCommandLineList().getLast();
+  }
+
+  /** Returns the chains of the running command, which are closed when it ends. */
+  public final Chains openChains() {
+    return CommandChains.of(command());
   }
 
   /** Returns standard output. Like standard error, it is flushed after each line. */

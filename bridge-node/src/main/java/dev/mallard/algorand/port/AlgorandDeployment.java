@@ -1,0 +1,123 @@
+package dev.mallard.algorand.port;
+
+import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.chain.algorand.internal.algod.Algod;
+import dev.mallard.chain.algorand.internal.token.TokenReader;
+import dev.mallard.family.Deployment;
+import dev.mallard.family.History;
+import dev.mallard.family.InboxPort;
+import dev.mallard.family.OutboxPort;
+import dev.mallard.family.Planner;
+import dev.mallard.family.RegistryPort;
+import dev.mallard.family.TokenBridgePort;
+import dev.mallard.family.model.Access;
+import dev.mallard.keys.AccountKey;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** The bridge's applications on an opened Algorand network, where every block is final. */
+public final class AlgorandDeployment implements Deployment {
+  private static final Duration THIRD_PARTY_TIMEOUT = Duration.ofSeconds(5);
+
+  private final AlgorandChainFile file;
+  private final Algod algod;
+  private volatile @Nullable AlgorandChain verified;
+  private volatile @Nullable TokenReader tokens;
+
+  public AlgorandDeployment(AlgorandChain connected) {
+    this(connected.file(), connected.algod());
+    this.verified = connected;
+  }
+
+  private AlgorandDeployment(AlgorandChainFile file, Algod algod) {
+    this.file = file;
+    this.algod = algod;
+  }
+
+  /** Opens a network with the client that suits the access. */
+  public static AlgorandDeployment open(AlgorandChainFile file, Access access) throws IOException {
+    return switch (access) {
+      case COMMAND -> new AlgorandDeployment(AlgorandChain.connect(file));
+      case THIRD_PARTIES ->
+          new AlgorandDeployment(file, new Algod(file.rpc(), "", THIRD_PARTY_TIMEOUT));
+    };
+  }
+
+  /** Returns the chain. The first use verifies the network and the programs, unless opening did. */
+  public AlgorandChain chain() throws IOException {
+    AlgorandChain known = verified;
+    if (known == null) {
+      known = AlgorandChain.connect(file, algod);
+      verified = known;
+    }
+    return known;
+  }
+
+  /** Returns the reader of the TokenBridge, whose application id never changes. */
+  TokenReader tokens() throws IOException {
+    TokenReader known = tokens;
+    if (known == null) {
+      known = chain().tokens();
+      tokens = known;
+    }
+    return known;
+  }
+
+  @Override
+  public AlgorandChainFile file() {
+    return file;
+  }
+
+  @Override
+  public OutboxPort outbox() {
+    return new AlgorandOutbox(this);
+  }
+
+  @Override
+  public InboxPort inbox() {
+    return new AlgorandInbox(this);
+  }
+
+  @Override
+  public RegistryPort registry() {
+    return new AlgorandRegistry(this);
+  }
+
+  @Override
+  public TokenBridgePort tokenBridge() {
+    return new AlgorandTokenBridge(this);
+  }
+
+  @Override
+  public History history() {
+    return new AlgorandHistory(this);
+  }
+
+  @Override
+  public Planner as(AccountKey key) throws IOException {
+    return new AlgorandPlanner(this, chain().wallet(key));
+  }
+
+  @Override
+  public Instant time() throws IOException {
+    return chain().time();
+  }
+
+  @Override
+  public void requireChain() {
+    // No read succeeds on another network: see chain().
+  }
+
+  @Override
+  public void close() {
+    // An algod client holds no connection.
+  }
+
+  static BigInteger unsigned(long value) {
+    return new BigInteger(Long.toUnsignedString(value));
+  }
+}

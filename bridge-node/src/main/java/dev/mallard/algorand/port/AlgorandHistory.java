@@ -1,0 +1,21 @@
+package dev.mallard.algorand.port;
+
+import dev.mallard.algorand.message.EventSearch;
+import dev.mallard.chain.MessageId;
+import dev.mallard.family.History;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Reads the logs and past blocks of an Algorand network. */
+record AlgorandHistory(AlgorandDeployment deployment) implements History {
+  @Override
+  public Optional<Hash32> accumulatorAt(RsmId destination, long count) throws IOException {
+    MessageId entry = new MessageId(new StreamId(deployment.id(), destination), count);
+    return new EventSearch(deployment.chain())
+        .sent(entry, Optional.empty(), (_, sent) -> sent.acc())
+        .found();
+  }
+}

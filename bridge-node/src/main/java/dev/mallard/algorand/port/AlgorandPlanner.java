@@ -1,0 +1,42 @@
+package dev.mallard.algorand.port;
+
+import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.family.InboxPlanner;
+import dev.mallard.family.OutboxPlanner;
+import dev.mallard.family.Planner;
+import dev.mallard.family.RegistryPlanner;
+import dev.mallard.family.TokenPlanner;
+import java.io.IOException;
+
+/** Plans the transactions of one wallet on an Algorand network. */
+record AlgorandPlanner(AlgorandDeployment deployment, AlgorandWallet wallet) implements Planner {
+  @Override
+  public String account() {
+    return wallet.address().toString();
+  }
+
+  @Override
+  public boolean isAdmin() throws IOException {
+    return deployment.chain().reader().globals().admin().equals(wallet.address());
+  }
+
+  @Override
+  public OutboxPlanner outbox() {
+    return new AlgorandOutboxPlanner(deployment, wallet);
+  }
+
+  @Override
+  public InboxPlanner inbox() {
+    return new AlgorandInboxPlanner(deployment, wallet);
+  }
+
+  @Override
+  public RegistryPlanner registry() {
+    return new AlgorandRegistryPlanner(deployment, wallet);
+  }
+
+  @Override
+  public TokenPlanner tokenBridge() {
+    return new AlgorandTokenPlanner(deployment, wallet);
+  }
+}

@@ -1,0 +1,39 @@
+package dev.mallard.algorand.port;
+
+import static dev.mallard.algorand.port.AlgorandDeployment.unsigned;
+
+import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.family.RegistryPort;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.StakeTable;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.Optional;
+
+/** Reads the StakeRegistry of an Algorand network. */
+record AlgorandRegistry(AlgorandDeployment deployment) implements RegistryPort {
+  @Override
+  public BigInteger epoch() throws IOException {
+    return unsigned(
+        deployment.chain().reader().registryState().map(state -> state.value().epoch()).orElse(0L));
+  }
+
+  @Override
+  public StakeTable finalSet() throws IOException {
+    return validatorSet(epoch())
+        .orElseThrow(() -> new IOException("chain " + deployment.id() + " has no epoch yet"))
+        .table();
+  }
+
+  @Override
+  public Optional<NamedTable> validatorSet(BigInteger epoch) throws IOException {
+    if (epoch.signum() == 0 || epoch.bitLength() >= Long.SIZE) {
+      return Optional.empty();
+    }
+    return deployment
+        .chain()
+        .reader()
+        .localTable(deployment.id(), new Epoch(epoch.longValueExact()))
+        .map(stored -> new NamedTable(stored.value().table(), stored.value().end()));
+  }
+}

@@ -1,0 +1,126 @@
+package dev.mallard.evm.port;
+
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.client.WritableChain;
+import dev.mallard.family.Chains;
+import dev.mallard.family.Deployment;
+import dev.mallard.family.History;
+import dev.mallard.family.InboxPort;
+import dev.mallard.family.OutboxPort;
+import dev.mallard.family.RegistryPort;
+import dev.mallard.family.TokenBridgePort;
+import dev.mallard.family.model.Access;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The bridge's contracts on an opened EVM chain. */
+public final class EvmDeployment implements Deployment {
+  private final DeployedChain chain;
+  private final Map<BridgeAddress, Wallet> wallets = new HashMap<>();
+
+  public EvmDeployment(DeployedChain chain) {
+    this.chain = chain;
+  }
+
+  /** Opens a chain with the client that suits the access. */
+  public static EvmDeployment open(ChainFile file, Access access) throws IOException {
+    ChainClient client =
+        switch (access) {
+          case COMMAND -> ChainClient.connect(file);
+          case THIRD_PARTIES -> ChainClient.openForThirdParties(file.id().value(), file.rpc());
+        };
+    return new EvmDeployment(new DeployedChain(file, client));
+  }
+
+  /**
+   * Returns a command's deployment for an EVM chain file, for features that only EVM chains have.
+   */
+  public static EvmDeployment in(Chains chains, ChainFile file) throws IOException {
+    return (EvmDeployment) chains.open(file);
+  }
+
+  public DeployedChain chain() {
+    return chain;
+  }
+
+  @Override
+  public ChainFile file() {
+    return chain.file();
+  }
+
+  @Override
+  public OutboxPort outbox() {
+    return new EvmOutbox(chain);
+  }
+
+  @Override
+  public InboxPort inbox() {
+    return new EvmInbox(chain);
+  }
+
+  @Override
+  public RegistryPort registry() {
+    return new EvmRegistry(chain);
+  }
+
+  @Override
+  public TokenBridgePort tokenBridge() {
+    return new EvmTokenBridge(chain);
+  }
+
+  @Override
+  public History history() {
+    return new EvmHistory(chain);
+  }
+
+  @Override
+  public EvmPlanner as(AccountKey key) throws IOException {
+    return new EvmPlanner(this, new WritableChain(file(), chain.chain(), wallet(key)));
+  }
+
+  private synchronized Wallet wallet(AccountKey key) throws IOException {
+    if (!(key instanceof BridgeKey own)) {
+      return Wallet.openOrReadOnly(chain.chain(), key);
+    }
+    Wallet wallet = wallets.get(own.address());
+    if (wallet == null) {
+      wallet = Wallet.open(chain.chain(), own);
+      wallets.put(own.address(), wallet);
+    }
+    return wallet;
+  }
+
+  @Override
+  public Instant time() throws IOException {
+    return ChainTime.instant(ChainTime.newest(chain.chain()));
+  }
+
+  @Override
+  public void requireChain() throws IOException {
+    long served = chain.chain().chainId();
+    if (served != id().value()) {
+      throw new IOException(
+          "the RPC in the file of chain " + id() + " serves chain " + served + ": correct it");
+    }
+  }
+
+  @Override
+  public void close() {
+    chain.close();
+  }
+
+  static BigInteger number(RsmId chain) {
+    return BigInteger.valueOf(chain.value());
+  }
+}

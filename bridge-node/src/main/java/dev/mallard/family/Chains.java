@@ -1,0 +1,62 @@
+package dev.mallard.family;
+
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.model.Access;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The chains of one command or service. It opens each deployment at its first use and at most once,
+ * and tries again after a failure. Thread-safe: a slow chain does not delay the others.
+ */
+public final class Chains implements AutoCloseable {
+  private final Access access;
+  private final Map<ChainDescriptor, Slot> slots = new ConcurrentHashMap<>();
+
+  public Chains(Access access) {
+    this.access = access;
+  }
+
+  /**
+   * Returns a file's deployment, which the caller must not close. Fails if its RPC serves another
+   * chain.
+   */
+  public Deployment open(ChainDescriptor file) throws IOException {
+    Deployment deployment = openUnchecked(file);
+    deployment.requireChain();
+    return deployment;
+  }
+
+  /** Like {@link #open}, for a caller that reports a wrong chain id as a finding. */
+  public Deployment openUnchecked(ChainDescriptor file) throws IOException {
+    return slots.computeIfAbsent(file, _ -> new Slot()).open(file, access);
+  }
+
+  @Override
+  public void close() {
+    slots.values().forEach(Slot::close);
+  }
+
+  private static final class Slot {
+    private volatile @Nullable Deployment opened;
+
+    synchronized Deployment open(ChainDescriptor file, Access access) throws IOException {
+      Deployment known = opened;
+      if (known == null) {
+        known = Families.of(file).open(file, access);
+        opened = known;
+      }
+      return known;
+    }
+
+    /** Takes no lock, so that a command's end does not wait for an unreachable chain. */
+    void close() {
+      Deployment known = opened;
+      if (known != null) {
+        known.close();
+      }
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package dev.mallard.family;
+
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.time.Instant;
+
+/**
+ * The bridge's contracts on one opened chain. Its ports read the newest block on each call, unless
+ * they say otherwise, and are safe for concurrent reads.
+ */
+public interface Deployment extends AutoCloseable {
+  ChainDescriptor file();
+
+  default RsmId id() {
+    return file().id();
+  }
+
+  /** Returns the chain's name for reports. */
+  default String label() {
+    return file().label();
+  }
+
+  default Family family() {
+    return Families.of(file());
+  }
+
+  OutboxPort outbox();
+
+  InboxPort inbox();
+
+  RegistryPort registry();
+
+  TokenBridgePort tokenBridge();
+
+  History history();
+
+  /**
+   * Returns the planner of a key. All plans of one key share one wallet. A key without an account
+   * on this chain has no role, and its plans fail with the reason.
+   */
+  Planner as(AccountKey key) throws IOException;
+
+  /** Returns the timestamp of the newest block. */
+  Instant time() throws IOException;
+
+  /**
+   * Fails if opening found that the RPC serves another chain than the file names. Sends no request.
+   */
+  void requireChain() throws IOException;
+
+  @Override
+  void close();
+}

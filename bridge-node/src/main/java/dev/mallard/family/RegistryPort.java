@@ -1,0 +1,19 @@
+package dev.mallard.family;
+
+import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.stake.StakeTable;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.Optional;
+
+/** Reads the StakeRegistry of a {@link Deployment}. */
+public interface RegistryPort {
+  /** Returns the current epoch, or zero before the first. */
+  BigInteger epoch() throws IOException;
+
+  /** Returns the current validator set at the newest finalized block, and fails if it has none. */
+  StakeTable finalSet() throws IOException;
+
+  /** Returns an epoch's validator set, unless it has not begun, or has expired and was deleted. */
+  Optional<NamedTable> validatorSet(BigInteger epoch) throws IOException;
+}

@@ -1,0 +1,5 @@
+/** The values that the ports of all chain families return. */
+@NullMarked
+package dev.mallard.family.model;
+
+import org.jspecify.annotations.NullMarked;
