@@ -4,7 +4,6 @@ import static dev.mallard.algorand.account.AlgorandAccounts.algo;
 import static dev.mallard.algorand.account.AlgorandAccounts.withinSupply;
 
 import dev.mallard.algorand.client.AlgorandChainFile;
-import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.chain.algorand.internal.algod.Account;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
@@ -15,6 +14,7 @@ import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.algorand.internal.tx.TransactionParams;
 import dev.mallard.family.account.AccountClient;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -68,7 +68,7 @@ record AlgorandAccountClient(AlgodEndpoint node, Optional<AlgorandChainFile> fil
     long microAlgos = withinSupply(amount);
     AlgorandWallet wallet = node.wallet(payer);
     TransactionParams params = node.params();
-    List<AlgorandPlan.Step> steps = new ArrayList<>();
+    List<Step> steps = new ArrayList<>();
     for (String to : recipients) {
       Address recipient = Address.parse(to);
       requireReceivable(recipient, microAlgos);
@@ -78,14 +78,14 @@ record AlgorandAccountClient(AlgodEndpoint node, Optional<AlgorandChainFile> fil
               .withNote(Bytes.random(NOTE_BYTES));
       long minimumBalance = steps.isEmpty() ? node.shortfall(wallet.address()) : 0;
       steps.add(
-          new AlgorandPlan.Step(
+          new Step(
                   "send " + algo(microAlgos) + " to " + to + " on chain " + name(),
                   AlgodEndpoint.cost(List.of(payment), params) - microAlgos + minimumBalance,
                   () -> false,
                   () -> onPaid.accept(to, send(payment)))
               .sending(microAlgos));
     }
-    return new AlgorandPlan(name(), wallet, steps);
+    return wallet.plan(name(), steps);
   }
 
   @Override

@@ -1,9 +1,9 @@
 package dev.mallard.algorand.claim;
 
-import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.OutboxClient;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.claim.EntryLog;
 import dev.mallard.family.claim.LoggedEntry;
 import dev.mallard.stake.Hash32;
@@ -21,10 +21,10 @@ record AccumulatorProof(Claimant claimant, EntryLog outgoing, MessageId id) {
   private static final long BATCH_MICROALGOS = Deposits.ACCUMULATOR + 4_000;
   private static final long ENTRY_MICROALGOS = 250;
 
-  AlgorandPlan.Step step() throws IOException {
+  Step step() throws IOException {
     long later = count() - id.index();
     long groups = 1 + Math.ceilDiv(later, BATCH_ENTRIES);
-    return new AlgorandPlan.Step(
+    return new Step(
         "prove to the Outbox that "
             + id
             + " was sent"

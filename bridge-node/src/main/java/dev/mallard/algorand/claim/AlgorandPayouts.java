@@ -1,7 +1,6 @@
 package dev.mallard.algorand.claim;
 
 import dev.mallard.algorand.client.AlgorandChain;
-import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
@@ -12,6 +11,7 @@ import dev.mallard.chain.algorand.internal.token.TokenEvent;
 import dev.mallard.chain.algorand.internal.token.TransferBox;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.claim.Payout;
 import dev.mallard.family.claim.Payouts;
 import dev.mallard.family.token.TokenMetadata;
@@ -84,11 +84,11 @@ record AlgorandPayouts(Claimant claimant) implements Payouts {
 
   @Override
   public Plan planRelease(List<Payout> payouts, Optional<String> to) throws IOException {
-    List<AlgorandPlan.Step> steps = new ArrayList<>();
+    List<Step> steps = new ArrayList<>();
     // An unfunded refund goes last, because it ends the plan if the rate limit delays it.
-    List<AlgorandPlan.Step> last = new ArrayList<>();
+    List<Step> last = new ArrayList<>();
     for (Payout payout : payouts) {
-      List<AlgorandPlan.Step> part = isUnfunded(payout) ? last : steps;
+      List<Step> part = isUnfunded(payout) ? last : steps;
       part.add(step("release", payout, receiver(payout, to), () -> release(payout, to)));
     }
     steps.addAll(last);
@@ -123,9 +123,9 @@ record AlgorandPayouts(Claimant claimant) implements Payouts {
   }
 
   /** The step is never skipped: a payout that is gone may have been paid as well as cancelled. */
-  private AlgorandPlan.Step step(
-      String verb, Payout payout, Address receiver, AlgorandPlan.Task task) throws IOException {
-    return new AlgorandPlan.Step(
+  private Step step(String verb, Payout payout, Address receiver, Step.Task task)
+      throws IOException {
+    return new Step(
         verb + " payout " + payout.name() + " to " + receiver + ": " + describeAmount(payout),
         Claimant.CALL_MICROALGOS,
         () -> false,

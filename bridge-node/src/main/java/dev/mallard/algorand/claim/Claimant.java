@@ -1,7 +1,6 @@
 package dev.mallard.algorand.claim;
 
 import dev.mallard.algorand.client.AlgorandChain;
-import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
@@ -14,6 +13,7 @@ import dev.mallard.chain.algorand.internal.token.TransferBox;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.claim.LoggedEntry;
 import dev.mallard.family.claim.SentTransfer;
 import dev.mallard.keys.AccountKey;
@@ -47,8 +47,8 @@ record Claimant(AlgorandChain chain, TokenReader tokens, Optional<AccountKey> ke
     return ShortAddresses.ofApplication(tokens.client().id());
   }
 
-  Plan plan(List<AlgorandPlan.Step> steps) {
-    return new AlgorandPlan(chain.id().toString(), wallet(), steps);
+  Plan plan(List<Step> steps) {
+    return wallet().plan(chain.id().toString(), steps);
   }
 
   /** Sends a group, and returns the result of its last call. */

@@ -1,7 +1,6 @@
 package dev.mallard.algorand.claim;
 
 import dev.mallard.algorand.client.AlgorandChain;
-import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.algorand.client.Trial;
 import dev.mallard.algorand.message.EventSearch;
 import dev.mallard.chain.MessageId;
@@ -12,6 +11,7 @@ import dev.mallard.chain.algorand.internal.app.AppEvent;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.claim.EntryLog;
 import dev.mallard.family.claim.LoggedEntry;
 import dev.mallard.family.claim.Retry;
@@ -109,9 +109,9 @@ final class KeptEntries {
   /**
    * Returns the step that gives an entry a box. It is complete unless the entry is on the stack.
    */
-  AlgorandPlan.Step restoring(LoggedEntry kept) throws IOException {
+  Step restoring(LoggedEntry kept) throws IOException {
     int count = stack().downTo(kept.hash()).size();
-    return new AlgorandPlan.Step(
+    return new Step(
         "pay for the storage of "
             + kept.id()
             + (count > 1 ? " and of up to " + (count - 1) + " kept after it" : "")
@@ -129,15 +129,15 @@ final class KeptEntries {
    * Returns the step whose call uses up a kept entry. It also succeeds if another account has done
    * that.
    */
-  AlgorandPlan.Step settling(
+  Step settling(
       String description,
       long fee,
       LoggedEntry kept,
       Transaction call,
       Consumer<ExecutedTransaction> onDone) {
-    AlgorandPlan.Check isSettled =
+    Step.Check isSettled =
         () -> stack().downTo(kept.hash()).isEmpty() && !chain.reader().isKept(kept.hash());
-    return new AlgorandPlan.Step(
+    return new Step(
         description,
         fee,
         isSettled,

@@ -1,6 +1,5 @@
 package dev.mallard.algorand.claim;
 
-import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
@@ -11,6 +10,7 @@ import dev.mallard.chain.algorand.internal.token.TokenEvent;
 import dev.mallard.chain.algorand.internal.token.TransferBox;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.claim.ClaimChain;
 import dev.mallard.family.claim.ClaimText;
 import dev.mallard.family.claim.Claimable;
@@ -188,8 +188,7 @@ final class OpenClaims {
             .inbox()
             .claim(
                 claimant.signer(), streams.remote(), cancellation.entry(), subject.entry(), before);
-    AlgorandPlan.Step proof =
-        new AccumulatorProof(claimant, streams.outgoing(), subject.id()).step();
+    Step proof = new AccumulatorProof(claimant, streams.outgoing(), subject.id()).step();
     addClaim(
         subject.id(),
         ClaimText.resend(subject.id()),
@@ -203,12 +202,12 @@ final class OpenClaims {
       MessageId id,
       String description,
       LoggedEntry cancellation,
-      List<AlgorandPlan.Step> proof,
+      List<Step> proof,
       Transaction call,
       Optional<String> obstacle)
       throws IOException {
     List<String> next = new ArrayList<>();
-    List<AlgorandPlan.Step> steps = new ArrayList<>(proof);
+    List<Step> steps = new ArrayList<>(proof);
     steps.add(kept.restoring(cancellation));
     steps.add(
         kept.settling(

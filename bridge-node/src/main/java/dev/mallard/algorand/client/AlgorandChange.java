@@ -4,6 +4,7 @@ import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Change;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.List;
@@ -18,7 +19,7 @@ public record AlgorandChange(
     AlgorandChain deployment,
     BridgeAddress target,
     AlgorandWallet wallet,
-    AlgorandPlan.Step step,
+    Step step,
     boolean needsAdmin)
     implements Change {
   @Override
@@ -73,7 +74,7 @@ public record AlgorandChange(
     return deployment.reader().globals().admin();
   }
 
-  private Plan planOf(List<AlgorandPlan.Step> steps) {
-    return new AlgorandPlan(deployment.id().toString(), wallet, steps);
+  private Plan planOf(List<Step> steps) {
+    return wallet.plan(deployment.id().toString(), steps);
   }
 }

@@ -2,6 +2,7 @@ package dev.mallard.algorand.client;
 
 import dev.mallard.chain.algorand.internal.algod.Account;
 import dev.mallard.chain.algorand.internal.algod.Algod;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
@@ -9,12 +10,15 @@ import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.tx.Ed25519Signer;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.Ed25519Key;
 import dev.mallard.keys.RekeyedAccount;
 import dev.mallard.keys.StoredKey;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes32;
@@ -52,6 +56,49 @@ public record AlgorandWallet(Algod algod, Bytes32 genesisHash, Signer signer) {
       throw new IOException(obstacle.get());
     }
     return state.spendable();
+  }
+
+  /**
+   * Returns a plan that this account pays for.
+   *
+   * @param chain the chain's id, or its network's name if it has no id yet
+   */
+  public Plan plan(String chain, List<Step> steps) {
+    return new Plan(new Payer(chain, this), BigInteger.ZERO, steps);
+  }
+
+  private record Payer(String chain, AlgorandWallet wallet) implements Plan.Payer {
+    @Override
+    public Plan.Estimate estimate(BigInteger microAlgos, BigInteger sent) throws IOException {
+      return new Plan.Estimate(
+          chain,
+          wallet.address().toString(),
+          sent,
+          microAlgos,
+          BigInteger.valueOf(wallet.spendable()),
+          AlgorandChain.ALGO,
+          /* mayIncludeDeposits= */ true);
+    }
+
+    @Override
+    public IOException explain(Step step, IOException failure) {
+      return switch (failure) {
+        case AlgodException.Rejected _ ->
+            new IOException(
+                "could not " + step.description() + ": " + failure.getMessage(), failure);
+        // The group may have reached the pool, so reporting a failure could make the user pay
+        // twice.
+        case AlgodException _ ->
+            new IOException(
+                ("could not confirm the step \""
+                        + step.description()
+                        + "\": "
+                        + failure.getMessage())
+                    + "; it may still take effect, so check the account before you repeat a payment",
+                failure);
+        default -> failure;
+      };
+    }
   }
 
   /** Sends the calls as one group, waits for their block, and returns one result for each call. */

@@ -1,7 +1,6 @@
 package dev.mallard.algorand.connect;
 
 import dev.mallard.algorand.client.AlgorandChain;
-import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.chain.algorand.internal.algod.BoxNames;
 import dev.mallard.chain.algorand.internal.app.Bond;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
@@ -10,6 +9,7 @@ import dev.mallard.chain.algorand.internal.app.RegistryClient;
 import dev.mallard.chain.algorand.internal.app.RegistryRules;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.connect.Candidates;
 import dev.mallard.family.connect.Candidates.Candidate;
 import dev.mallard.family.connect.ConnectionSide;
@@ -87,10 +87,10 @@ record Admission(AlgorandConnectionSide side) {
     return candidates;
   }
 
-  private List<AlgorandPlan.Step> steps(Candidates candidates, Map<BridgeAddress, Bond> bonds) {
+  private List<Step> steps(Candidates candidates, Map<BridgeAddress, Bond> bonds) {
     RegistryClient registry = side.view().chain().apps().registry();
     Signer admin = side.wallet().signer();
-    List<AlgorandPlan.Step> steps = new ArrayList<>();
+    List<Step> steps = new ArrayList<>();
     List<Transaction> admissions = new ArrayList<>();
     for (Candidate candidate : candidates.all()) {
       BridgeAddress key = candidate.key();
@@ -114,13 +114,13 @@ record Admission(AlgorandConnectionSide side) {
           side.step("admit " + group.size() + " of the candidates", 0, this::hasEpoch, group));
     }
     int count = candidates.included().size();
-    AlgorandPlan.Step activation =
+    Step activation =
         side.step(
             "begin the first epoch with " + Candidates.describe(count),
             Deposits.table(count),
             this::hasEpoch,
             registry.activate(admin, count, candidates.totalStake().longValueExact()));
-    AlgorandPlan.Task verified =
+    Step.Task verified =
         () -> {
           // A bond can be replaced until it is admitted. After that it can only grow or leave,
           // which the registry detects from the count and the total stake.
@@ -128,8 +128,7 @@ record Admission(AlgorandConnectionSide side) {
           activation.task().execute();
         };
     steps.add(
-        new AlgorandPlan.Step(
-                activation.description(), activation.microAlgos(), activation.isDone(), verified)
+        new Step(activation.description(), activation.cost(), activation.isDone(), verified)
             .permanent(PermanentEffects.FIRST_EPOCH));
     return steps;
   }

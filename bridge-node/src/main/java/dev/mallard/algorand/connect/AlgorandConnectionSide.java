@@ -1,6 +1,5 @@
 package dev.mallard.algorand.connect;
 
-import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.algorand.token.AlgorandTokenAdmin;
 import dev.mallard.chain.algorand.internal.app.Deposits;
@@ -8,6 +7,7 @@ import dev.mallard.chain.algorand.internal.app.OutboxClient;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.connect.Candidates;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.ConnectionSide;
@@ -115,7 +115,7 @@ record AlgorandConnectionSide(AlgorandView view, AlgorandWallet wallet) implemen
 
   @Override
   public Plan planOpening(ChainView remote, BigInteger weiPerGas) throws IOException {
-    AlgorandPlan.Check isOpen = () -> view.opening(remote.id()).isPresent();
+    Step.Check isOpen = () -> view.opening(remote.id()).isPresent();
     if (isOpen.holds()) {
       return plan(List.of());
     }
@@ -209,16 +209,15 @@ record AlgorandConnectionSide(AlgorandView view, AlgorandWallet wallet) implemen
   }
 
   /** Returns a step that sends the calls as one group, with a deposit in microALGO. */
-  AlgorandPlan.Step step(
-      String description, long deposit, AlgorandPlan.Check isDone, List<Transaction> calls) {
-    return new AlgorandPlan.Step(
+  Step step(String description, long deposit, Step.Check isDone, List<Transaction> calls) {
+    return new Step(
         description,
         deposit + GROUP_FEES,
         isDone,
         () -> wallet.execute(view.chain().apps(), calls));
   }
 
-  AlgorandPlan plan(List<AlgorandPlan.Step> steps) {
-    return new AlgorandPlan(id().toString(), wallet, steps);
+  Plan plan(List<Step> steps) {
+    return wallet.plan(id().toString(), steps);
   }
 }

@@ -2,7 +2,6 @@ package dev.mallard.algorand.deliver;
 
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
-import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.algorand.client.Trial;
 import dev.mallard.bundle.BundleSource;
@@ -18,6 +17,7 @@ import dev.mallard.chain.algorand.internal.app.StoredTable;
 import dev.mallard.chain.algorand.internal.send.Executions;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.deliver.BundleFetch;
 import dev.mallard.family.deliver.BundleNodes;
 import dev.mallard.family.deliver.SelfDelivery;
@@ -110,10 +110,9 @@ public final class AlgorandDelivery implements SelfDelivery {
         "deliver " + SelfDelivery.describeRange(start.count() + 1, count) + " from chain " + source;
     String description =
         count == start.count() ? settle : pending.isEmpty() ? deliver : settle + ", and " + deliver;
-    return new AlgorandPlan(
+    return payer.plan(
         chain.id().toString(),
-        payer,
-        List.of(new AlgorandPlan.Step(description, cost, this::isDone, this::deliverAll)));
+        List.of(new Step(description, cost, this::isDone, this::deliverAll)));
   }
 
   @Override

@@ -5,7 +5,6 @@ import static dev.mallard.algorand.account.AlgorandAccounts.algo;
 import dev.mallard.algorand.account.AlgodEndpoint;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
-import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
@@ -24,6 +23,8 @@ import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainListing;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.guide.OldContracts;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
@@ -72,7 +73,7 @@ public final class AppDeployment {
       URI rpc, AccountKey admin, Deployer.Settings settings, Path out) throws IOException {
     AlgodEndpoint node = AlgodEndpoint.detect(rpc);
     AppDeployment deployment = new AppDeployment(node, admin, settings, out);
-    AlgorandPlan plan;
+    Plan plan;
     if (Files.exists(out)) {
       AlgorandChainFile file = read(out);
       DeploySettings.requireUnchanged(deployedSettings(node, file, out), settings);
@@ -140,14 +141,14 @@ public final class AppDeployment {
   }
 
   /** Plans a deployment that has no chain file yet, given the applications that exist so far. */
-  AlgorandPlan plan(CreatedApps before, URI rpc, ChainListing listing, List<BridgeAddress> tokens)
+  Plan plan(CreatedApps before, URI rpc, ChainListing listing, List<BridgeAddress> tokens)
       throws IOException {
     Path folder = Objects.requireNonNull(path.toAbsolutePath().getParent());
     if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
       throw new IOException("cannot write " + path + ": " + folder + " is not a writable folder");
     }
     long round = node.params().firstValid();
-    List<AlgorandPlan.Step> steps =
+    List<Step> steps =
         List.of(
             creation(
                 before,
@@ -186,11 +187,11 @@ public final class AppDeployment {
                       .write(path);
                   link(apps);
                 }));
-    return new AlgorandPlan(settings.chain().toString(), wallet, steps);
+    return wallet.plan(settings.chain().toString(), steps);
   }
 
   /** Plans the rest of a deployment whose chain file exists. */
-  AlgorandPlan planCompletion(BridgeApps apps) throws IOException {
+  Plan planCompletion(BridgeApps apps) throws IOException {
     BridgeReader.Globals globals = new BridgeReader(node.algod(), apps).globals();
     boolean isUnfinished = !isLinked(apps);
     Optional<OldContracts> old = AlgorandChain.oldContracts(globals);
@@ -207,10 +208,8 @@ public final class AppDeployment {
               + " did not start this deployment: use the key of "
               + present);
     }
-    return new AlgorandPlan(
-        settings.chain().toString(),
-        wallet,
-        List.of(linking(() -> isLinked(apps), () -> link(apps))));
+    return wallet.plan(
+        settings.chain().toString(), List.of(linking(() -> isLinked(apps), () -> link(apps))));
   }
 
   /** Reads the applications again, and fails if a concurrent run has overtaken this one. */
@@ -231,13 +230,13 @@ public final class AppDeployment {
    *
    * @param call returns the creating call, given the Outbox's id
    */
-  private AlgorandPlan.Step creation(
+  private Step creation(
       CreatedApps before,
       CompiledApp program,
       Function<CreatedApps, Optional<Long>> find,
       LongFunction<Transaction> call)
       throws IOException {
-    AlgorandPlan.Check isDone = () -> find.apply(createdSince(before)).isPresent();
+    Step.Check isDone = () -> find.apply(createdSince(before)).isPresent();
     String step = program.name() + settings + before.completed();
     LeasedSender.Calls calls =
         () ->
@@ -256,8 +255,7 @@ public final class AppDeployment {
                 .complete(step, isDone, new GroupPlanner(node.algod(), admin), calls));
   }
 
-  private AlgorandPlan.Step linking(AlgorandPlan.Check isDone, AlgorandPlan.Task task)
-      throws IOException {
+  private Step linking(Step.Check isDone, Step.Task task) throws IOException {
     return step(
         "register the other applications with the Outbox",
         linkCalls(PLACEHOLDERS, 0, false),
@@ -298,15 +296,15 @@ public final class AppDeployment {
     return BridgeReader.find(node.algod(), apps.outbox().id()).equals(Optional.of(apps));
   }
 
-  private AlgorandPlan.Step step(
+  private Step step(
       String action,
       List<Transaction> calls,
       long minimumBalance,
-      AlgorandPlan.Check isDone,
-      AlgorandPlan.Task task)
+      Step.Check isDone,
+      Step.Task task)
       throws IOException {
     long locked = calls.stream().mapToLong(Transaction::balanceNeeded).sum();
-    return new AlgorandPlan.Step(
+    return new Step(
         action + ", which locks " + algo(locked),
         AlgodEndpoint.cost(calls, node.params()) + minimumBalance,
         isDone,

@@ -1,12 +1,12 @@
 package dev.mallard.algorand.deploy;
 
 import dev.mallard.algorand.account.AlgodEndpoint;
-import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.codec.Sha512t256;
 import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.algorand.internal.tx.TransactionParams;
+import dev.mallard.family.chain.Step;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +44,7 @@ record LeasedSender(AlgodEndpoint node) {
    * @param step a text that is equal in all runs that take this step, from which the lease is
    *     derived
    */
-  void complete(String step, AlgorandPlan.Check isDone, GroupPlanner planner, Calls calls)
+  void complete(String step, Step.Check isDone, GroupPlanner planner, Calls calls)
       throws IOException {
     for (int attempt = 1; ; attempt++) {
       // The state must be read after the round.

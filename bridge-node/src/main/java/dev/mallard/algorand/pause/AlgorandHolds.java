@@ -2,13 +2,13 @@ package dev.mallard.algorand.pause;
 
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
-import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.pause.Holds;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
@@ -41,8 +41,8 @@ final class AlgorandHolds implements Holds {
     TokenClient bridge = chain.tokens().client();
     AlgorandWallet wallet = chain.wallet(key);
     chain.requireAdmin(wallet.address(), bridge.id(), "hold_payouts(" + remote + ")");
-    AlgorandPlan.Step step =
-        new AlgorandPlan.Step(
+    Step step =
+        new Step(
             "hold payouts from chain "
                 + remote
                 + ", and refuse deposits to it, "
@@ -51,7 +51,7 @@ final class AlgorandHolds implements Holds {
             () -> false,
             () ->
                 wallet.execute(chain.apps(), List.of(bridge.holdPayouts(wallet.signer(), remote))));
-    return new AlgorandPlan(chain.id().toString(), wallet, List.of(step));
+    return wallet.plan(chain.id().toString(), List.of(step));
   }
 
   private static String length(AlgorandChain chain, RsmId remote) {

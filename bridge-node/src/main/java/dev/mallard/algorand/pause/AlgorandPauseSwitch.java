@@ -1,11 +1,11 @@
 package dev.mallard.algorand.pause;
 
 import dev.mallard.algorand.client.AlgorandChain;
-import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.chain.algorand.internal.app.SourceBox;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.pause.PauseSwitch;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  * also ends the administrator's hold of payouts, as on EVM chains.
  */
 record AlgorandPauseSwitch(
-    AlgorandChain chain, AlgorandWallet wallet, RsmId other, Consumer<AlgorandPlan.Step> plan)
+    AlgorandChain chain, AlgorandWallet wallet, RsmId other, Consumer<Step> plan)
     implements PauseSwitch {
   // These two must match pauses.py.
   private static final long REST_TIMES = 9;
@@ -118,11 +118,10 @@ record AlgorandPauseSwitch(
     }
   }
 
-  private void add(String description, AlgorandPlan.Check isDone, Transaction call)
-      throws IOException {
+  private void add(String description, Step.Check isDone, Transaction call) throws IOException {
     long cost = TRANSACTIONS * chain.algod().transactionParams().minFee();
     plan.accept(
-        new AlgorandPlan.Step(
+        new Step(
             description,
             cost,
             isDone,

@@ -2,10 +2,10 @@ package dev.mallard.algorand.pause;
 
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
-import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.pause.Holds;
 import dev.mallard.family.pause.Part;
 import dev.mallard.family.pause.PauseSession;
@@ -36,7 +36,7 @@ public final class AlgorandPauses implements Pauses {
     return new Session(chain, chain.wallet(key), new ArrayList<>());
   }
 
-  private record Session(AlgorandChain chain, AlgorandWallet wallet, List<AlgorandPlan.Step> steps)
+  private record Session(AlgorandChain chain, AlgorandWallet wallet, List<Step> steps)
       implements PauseSession {
     @Override
     public List<PauseSwitch> switches(List<Part> parts) throws IOException {
@@ -52,7 +52,7 @@ public final class AlgorandPauses implements Pauses {
 
     @Override
     public Plan plan() {
-      return new AlgorandPlan(chain.id().toString(), wallet, steps);
+      return wallet.plan(chain.id().toString(), steps);
     }
 
     @Override

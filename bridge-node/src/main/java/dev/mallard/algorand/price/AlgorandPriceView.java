@@ -3,7 +3,6 @@ package dev.mallard.algorand.price;
 import dev.mallard.algorand.account.AlgorandAccounts;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChange;
-import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.algorand.connect.AlgorandPrices;
 import dev.mallard.algorand.connect.AlgorandView;
@@ -15,6 +14,7 @@ import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.price.FeeShare;
 import dev.mallard.family.price.Price;
@@ -159,12 +159,11 @@ public record AlgorandPriceView(ChainView chain, AlgorandChain deployment) imple
             + (step.movesRange() ? ", which moves the price range: notices restart" : "");
     Transaction call =
         deployment.apps().outbox().setPrice(wallet.signer(), destination.id(), price);
-    AlgorandPlan.Check isDone =
+    Step.Check isDone =
         () -> stream(destination.id()).filter(box -> box.price() == price).isPresent();
     long cost = TRANSACTIONS * deployment.algod().transactionParams().minFee();
-    AlgorandPlan.Step send =
-        new AlgorandPlan.Step(
-            description, cost, isDone, () -> wallet.execute(deployment.apps(), List.of(call)));
+    Step send =
+        new Step(description, cost, isDone, () -> wallet.execute(deployment.apps(), List.of(call)));
     return new PriceCall(
         new AlgorandChange(
             deployment, deployment.file().outbox(), wallet, send, /* needsAdmin= */ true),

@@ -1,7 +1,6 @@
 package dev.mallard.algorand.replace;
 
 import dev.mallard.algorand.client.AlgorandChain;
-import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.algorand.connect.AlgorandView;
 import dev.mallard.chain.algorand.internal.app.InboxClient;
@@ -14,6 +13,7 @@ import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.replace.ReplacementCheck;
 import dev.mallard.family.replace.Replacements;
@@ -107,13 +107,13 @@ public final class AlgorandReplacements implements Replacements {
 
     Plan plan(String description, long microAlgos, Transaction call) {
       AlgorandWallet wallet = chain.wallet(key);
-      AlgorandPlan.Step step =
-          new AlgorandPlan.Step(
+      Step step =
+          new Step(
               description,
               microAlgos,
               () -> false,
               () -> wallet.execute(chain.apps(), List.of(call)));
-      return new AlgorandPlan(chain.id().toString(), wallet, List.of(step));
+      return wallet.plan(chain.id().toString(), List.of(step));
     }
   }
 }

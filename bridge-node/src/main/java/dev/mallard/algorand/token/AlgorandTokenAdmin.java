@@ -5,7 +5,6 @@ import static dev.mallard.algorand.token.AlgorandTokenView.origin;
 
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChange;
-import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.chain.algorand.internal.algod.Asset;
 import dev.mallard.chain.algorand.internal.algod.Holding;
@@ -15,6 +14,7 @@ import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.family.chain.Change;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.register.PermanentEffects;
 import dev.mallard.family.register.Rate;
 import dev.mallard.family.register.TokenAdmin;
@@ -104,10 +104,8 @@ public record AlgorandTokenAdmin(AlgorandTokenView view, AlgorandWallet wallet)
 
   @Override
   public Plan join(List<Plan> plans) {
-    return new AlgorandPlan(
-        id().toString(),
-        wallet,
-        plans.stream().flatMap(plan -> ((AlgorandPlan) plan).steps().stream()).toList());
+    return wallet.plan(
+        id().toString(), plans.stream().flatMap(plan -> plan.steps().stream()).toList());
   }
 
   @Override
@@ -156,7 +154,7 @@ public record AlgorandTokenAdmin(AlgorandTokenView view, AlgorandWallet wallet)
 
   @Override
   public Change setLimit(LocalToken token, RsmId from, Rate rate, String description) {
-    AlgorandPlan.Step step =
+    Step step =
         step(
             description,
             () -> rate.matches(view.limit(token.address(), from)),
@@ -178,12 +176,12 @@ public record AlgorandTokenAdmin(AlgorandTokenView view, AlgorandWallet wallet)
 
       @Override
       public Change set(Rate rate, String description) {
-        AlgorandPlan.Task task =
+        Step.Task task =
             () -> {
               requireUnit(token, form);
               wallet.execute(view.chain().apps(), limitCalls(token, from, rate));
             };
-        return byAdmin(new AlgorandPlan.Step(description, GROUP_FEES, this::wasEverSet, task));
+        return byAdmin(new Step(description, GROUP_FEES, this::wasEverSet, task));
       }
     };
   }
@@ -208,7 +206,7 @@ public record AlgorandTokenAdmin(AlgorandTokenView view, AlgorandWallet wallet)
       return Optional.empty();
     }
     long missing = Math.max(0, free - present.getAsLong());
-    AlgorandPlan.Step payment =
+    Step payment =
         step(
                 describeSlots(missing)
                     + " from chain "
@@ -234,17 +232,16 @@ public record AlgorandTokenAdmin(AlgorandTokenView view, AlgorandWallet wallet)
         client().setLimit(wallet.signer(), origin(token), from, rate.capacity(), rate.perSecond()));
   }
 
-  private AlgorandPlan.Step step(
-      String description, AlgorandPlan.Check isDone, List<Transaction> calls) {
+  private Step step(String description, Step.Check isDone, List<Transaction> calls) {
     long deposits = calls.stream().mapToLong(Transaction::balanceNeeded).sum();
-    return new AlgorandPlan.Step(
+    return new Step(
         description,
         deposits + GROUP_FEES,
         isDone,
         () -> wallet.execute(view.chain().apps(), calls));
   }
 
-  private Change byAdmin(AlgorandPlan.Step step) {
+  private Change byAdmin(Step step) {
     return new AlgorandChange(view.chain(), view.bridge(), wallet, step, /* needsAdmin= */ true);
   }
 

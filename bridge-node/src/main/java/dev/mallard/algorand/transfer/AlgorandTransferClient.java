@@ -4,7 +4,6 @@ import static dev.mallard.algorand.account.AlgorandAccounts.algo;
 
 import dev.mallard.algorand.account.AlgodEndpoint;
 import dev.mallard.algorand.client.AlgorandChain;
-import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.algorand.message.EventSearch;
 import dev.mallard.algorand.token.AlgorandTokenView;
@@ -18,6 +17,7 @@ import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.chain.algorand.internal.token.TransferBox;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.message.ChainLocation;
 import dev.mallard.family.message.Lookup;
 import dev.mallard.family.transfer.PayoutStatus;
@@ -59,14 +59,14 @@ record AlgorandTransferClient(AlgorandChain chain, TokenReader tokens) implement
     List<Transaction> calls = List.of(Transaction.optIn(wallet.signer(), asset));
     long unfunded =
         Math.max(0, Deposits.ACCOUNT - chain.algod().account(wallet.address()).amount());
-    AlgorandPlan.Step step =
-        new AlgorandPlan.Step(
+    Step step =
+        new Step(
             ("opt in to asset " + asset + (symbol.isEmpty() ? "" : " (" + symbol + ")"))
                 + (", which raises its minimum balance by " + algo(Transaction.ASSET_DEPOSIT)),
             AlgodEndpoint.cost(calls, chain.algod().transactionParams()) + unfunded,
             () -> asset == 0 || chain.algod().holding(wallet.address(), asset).isPresent(),
             () -> wallet.execute(chain.apps(), calls));
-    return new AlgorandPlan(chain.id().toString(), wallet, List.of(step));
+    return wallet.plan(chain.id().toString(), List.of(step));
   }
 
   @Override

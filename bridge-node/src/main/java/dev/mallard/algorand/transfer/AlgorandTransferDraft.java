@@ -4,7 +4,6 @@ import static dev.mallard.algorand.account.AlgorandAccounts.algo;
 
 import dev.mallard.algorand.account.AlgorandAccounts;
 import dev.mallard.algorand.client.AlgorandChain;
-import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.algorand.token.AlgorandTokenView;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
@@ -17,6 +16,7 @@ import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.algorand.internal.tx.TransactionId;
 import dev.mallard.chain.algorand.internal.tx.TransactionParams;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.transfer.ContractCall;
 import dev.mallard.family.transfer.SentTransfer;
 import dev.mallard.family.transfer.TransferDraft;
@@ -88,8 +88,8 @@ final class AlgorandTransferDraft implements TransferDraft {
     AlgorandWallet wallet = chain.wallet(key);
     String amount =
         new AlgorandTokenView(chain, tokens).metadata(order.token()).format(order.amount());
-    AlgorandPlan.Step step =
-        new AlgorandPlan.Step(
+    Step step =
+        new Step(
                 "send "
                     + amount
                     + " to "
@@ -100,7 +100,7 @@ final class AlgorandTransferDraft implements TransferDraft {
                 () -> sent != null,
                 () -> send(wallet, progress))
             .sending(AlgorandAccounts.withinSupply(price.orElseThrow().value()));
-    return new AlgorandPlan(chain.id().toString(), wallet, List.of(step));
+    return wallet.plan(chain.id().toString(), List.of(step));
   }
 
   @Override

@@ -3,8 +3,6 @@ package dev.mallard.algorand.validator;
 import static dev.mallard.algorand.account.AlgorandAccounts.algo;
 
 import dev.mallard.algorand.client.AlgorandChain;
-import dev.mallard.algorand.client.AlgorandPlan;
-import dev.mallard.algorand.client.AlgorandPlan.Step;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.chain.algorand.internal.algod.Box;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
@@ -14,6 +12,7 @@ import dev.mallard.chain.algorand.internal.app.SourceBox;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.validator.Earnings;
 import dev.mallard.family.validator.EpochFees;
 import dev.mallard.keys.AccountKey;
@@ -111,7 +110,7 @@ record AlgorandEarnings(AlgorandChain chain, RsmId validatorChain, BridgeAddress
               + ": send it that with `mallard key send`, or wait until as much is due");
     }
     AlgorandWallet payer = chain.wallet(from);
-    AlgorandPlan.Check isPaid = () -> current().due().signum() == 0;
+    Step.Check isPaid = () -> current().due().signum() == 0;
     Transaction call = chain.apps().inbox().payFees(payer.signer(), validatorChain, key);
     Step claim =
         new Step(
@@ -124,6 +123,6 @@ record AlgorandEarnings(AlgorandChain chain, RsmId validatorChain, BridgeAddress
                 payer.execute(chain.apps(), List.of(call));
               }
             });
-    return new AlgorandPlan(chain.id().toString(), payer, List.of(claim));
+    return payer.plan(chain.id().toString(), List.of(claim));
   }
 }

@@ -4,8 +4,6 @@ import static dev.mallard.algorand.account.AlgorandAccounts.algo;
 import static dev.mallard.algorand.account.AlgorandAccounts.withinSupply;
 
 import dev.mallard.algorand.client.AlgorandChain;
-import dev.mallard.algorand.client.AlgorandPlan;
-import dev.mallard.algorand.client.AlgorandPlan.Step;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.algorand.internal.app.Bond;
@@ -19,6 +17,7 @@ import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.codec.Sha512t256;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.validator.BondPlan;
 import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.family.validator.Membership;
@@ -294,8 +293,7 @@ record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddre
             () -> new IOException(message + ": `mallard validator status` lists the validators"));
   }
 
-  private Step step(
-      String description, long payment, AlgorandPlan.Check isDone, List<Transaction> calls) {
+  private Step step(String description, long payment, Step.Check isDone, List<Transaction> calls) {
     return resumable(description, payment, isDone, () -> send(calls));
   }
 
@@ -304,8 +302,8 @@ record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddre
    * refuses this step's own group while it holds that one.
    */
   private static Step resumable(
-      String description, long payment, AlgorandPlan.Check isDone, AlgorandPlan.Task task) {
-    AlgorandPlan.Task once =
+      String description, long payment, Step.Check isDone, Step.Task task) {
+    Step.Task once =
         () -> {
           try {
             task.execute();
@@ -340,7 +338,7 @@ record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddre
   }
 
   private Plan plan(Step... steps) {
-    return new AlgorandPlan(chain.id().toString(), owner, List.of(steps));
+    return owner.plan(chain.id().toString(), List.of(steps));
   }
 
   private long epoch() throws IOException {

@@ -2,11 +2,10 @@ package dev.mallard.evm.account;
 
 import dev.mallard.config.input.Eip55;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.family.account.AccountClient;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -65,7 +64,7 @@ record EvmAccountClient(ChainClient chain) implements AccountClient {
               TRANSFER_GAS,
               () -> onPaid.accept(to, chain.transfer(wallet, recipient.toHex(), amount))));
     }
-    return new TransactionPlan(wallet, amount.multiply(BigInteger.valueOf(steps.size())), steps);
+    return new Plan(wallet, amount.multiply(BigInteger.valueOf(steps.size())), steps);
   }
 
   @Override

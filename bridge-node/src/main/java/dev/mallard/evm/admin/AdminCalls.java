@@ -13,8 +13,6 @@ import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.IoFunction;
 import dev.mallard.evm.client.RemoteSet;
 import dev.mallard.evm.client.ReplacementNotice;
-import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.deploy.ChainCapacity;
 import dev.mallard.evm.deploy.EvmChainView;
@@ -23,6 +21,8 @@ import dev.mallard.evm.recovery.FalseCertificates;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.TrustedSet;
@@ -415,13 +415,13 @@ public final class AdminCalls {
    *
    * @throws IOException if the call would revert
    */
-  public TransactionPlan planCall(Wallet caller, CouncilCall call, String data) throws IOException {
+  public Plan planCall(Wallet caller, CouncilCall call, String data) throws IOException {
     return planCall(local, caller, call, data);
   }
 
   /** Plans a call that needs no other chain, and fails if it would revert. */
-  public static TransactionPlan planCall(
-      DeployedChain local, Wallet caller, CouncilCall call, String data) throws IOException {
+  public static Plan planCall(DeployedChain local, Wallet caller, CouncilCall call, String data)
+      throws IOException {
     ChainClient chain = local.chain();
     String target = call.target(local.file());
     String text = CouncilCall.describe(call.contract(), Numeric.hexStringToByteArray(data));

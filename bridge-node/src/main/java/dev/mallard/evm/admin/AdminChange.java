@@ -7,10 +7,10 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.admin.CouncilClient.Proposal;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.family.chain.Change;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -123,7 +123,7 @@ public final class AdminChange implements Change {
   }
 
   @Override
-  public TransactionPlan planAsAdmin() {
+  public Plan planAsAdmin() {
     return deployment.plan(List.of(step));
   }
 
@@ -151,7 +151,7 @@ public final class AdminChange implements Change {
    *     pending
    */
   @Override
-  public TransactionPlan plan() throws IOException {
+  public Plan plan() throws IOException {
     if (step.isDone().holds()) {
       return deployment.plan(List.of());
     }
@@ -194,13 +194,13 @@ public final class AdminChange implements Change {
    * Returns a copy of the plan in which the last step's description is {@code prefix} followed by
    * this change's description, which shows token names and amounts instead of raw call arguments.
    */
-  private TransactionPlan withDescription(TransactionPlan plan, String prefix) {
+  private Plan withDescription(Plan plan, String prefix) {
     List<Step> steps = new ArrayList<>(plan.steps());
     Step last = steps.removeLast();
     steps.add(
         new Step(
             prefix + description(),
-            last.gas(),
+            last.cost(),
             last.isDone(),
             last.task(),
             step.permanentEffects()));

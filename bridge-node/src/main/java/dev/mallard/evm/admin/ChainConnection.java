@@ -10,8 +10,6 @@ import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ChainCapacity;
 import dev.mallard.evm.deploy.ConnectionComparison;
@@ -19,6 +17,7 @@ import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.evm.deploy.EvmChainView;
 import dev.mallard.evm.price.MessageGas;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.MessagePrice;
 import dev.mallard.family.connect.Stages;
@@ -73,7 +72,7 @@ public final class ChainConnection {
    * @param weiPerGas the price, in local wei, that a message pays for a unit of gas on either chain
    * @throws IOException if the chain files disagree with the chains
    */
-  public TransactionPlan plan(WritableChain remote, BigInteger weiPerGas) throws IOException {
+  public Plan plan(WritableChain remote, BigInteger weiPerGas) throws IOException {
     ChainView there = new EvmChainView(remote);
     return Stages.planNext(
             new EvmChainView(local),
@@ -88,7 +87,7 @@ public final class ChainConnection {
    * Returns the remaining steps that set the bundle limits and open the stream to the remote chain.
    * They can run before the remote chain's first epoch has begun.
    */
-  public TransactionPlan planOpening(WritableChain remote) throws IOException {
+  public Plan planOpening(WritableChain remote) throws IOException {
     ConnectionComparison.requireNoError(ConnectionComparison.compare(local, remote));
     return planOpening(new EvmChainView(remote));
   }
@@ -96,7 +95,7 @@ public final class ChainConnection {
   /**
    * Plans the opening of the stream to a chain of any family. The caller has compared the chains.
    */
-  public TransactionPlan planOpening(ChainView remote) throws IOException {
+  public Plan planOpening(ChainView remote) throws IOException {
     List<Step> steps = new ArrayList<>();
     Optional<ChainCapacity.Choice> limits = ChainCapacity.chooseLimits(local, remote);
     limits
@@ -158,8 +157,7 @@ public final class ChainConnection {
   }
 
   /** Returns the step that registers the remote chain's first validator set. */
-  public TransactionPlan planRegistration(ChainView remote, Stages.FirstSet set)
-      throws IOException {
+  public Plan planRegistration(ChainView remote, Stages.FirstSet set) throws IOException {
     String note =
         local.version().has(OPENING)
             ? ""
@@ -185,8 +183,7 @@ public final class ChainConnection {
    * Returns the remaining steps of the last stage, without rate limits. Both chains' first epochs
    * must be finalized.
    */
-  private TransactionPlan planBinding(WritableChain remote, BigInteger weiPerGas)
-      throws IOException {
+  private Plan planBinding(WritableChain remote, BigInteger weiPerGas) throws IOException {
     EvmTokenAdmin tokens = new EvmTokenAdmin(local);
     List<Plan> plans = new ArrayList<>();
     plans.add(local.plan(List.of(planPrice(remote.finalRegistry().table(), weiPerGas))));
@@ -200,7 +197,7 @@ public final class ChainConnection {
    * has no tokens to register. It cannot be queried, so its validator set {@code remote} is
    * accepted without verification.
    */
-  public TransactionPlan plan(NamedTable remote, BigInteger weiPerGas) throws IOException {
+  public Plan plan(NamedTable remote, BigInteger weiPerGas) throws IOException {
     RsmId ledger = remote.table().rsm();
     ConnectionComparison.requireNoError(DeploymentCheck.run(local));
     ChainCapacity.requireConnectable(local, ledger, remote.table().size());

@@ -11,11 +11,11 @@ import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.IoFunction;
-import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.deploy.RuleText;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.text.Percent;
@@ -126,7 +126,7 @@ public final class CouncilClient {
    * Plans the irreversible transfer of the administrator role from the deployer to a council of the
    * validators. If an earlier run has handed a contract to a council, that council is reused.
    */
-  public static TransactionPlan handOver(WritableChain deployment) throws IOException {
+  public static Plan handOver(WritableChain deployment) throws IOException {
     Map<String, TokenBridge> administered = deployment.guarded().reversed();
     BridgeAddress council = deployment.wallet().contractAt(deployment.wallet().nonce());
     for (TokenBridge contract : administered.values()) {
@@ -309,8 +309,7 @@ public final class CouncilClient {
    * Plans a proposal, which also counts as the proposer's approval. The step's description warns if
    * the call would revert now.
    */
-  public TransactionPlan planProposal(Wallet validator, CouncilCall call, String data)
-      throws IOException {
+  public Plan planProposal(Wallet validator, CouncilCall call, String data) throws IOException {
     requireValidator(validator);
     String target = call.target(deployment.file());
     String revertNote =
@@ -332,8 +331,7 @@ public final class CouncilClient {
    * Plans a validator's approval of a proposal or, if {@code isAgreed} is false, the withdrawal of
    * that approval.
    */
-  public TransactionPlan planApproval(Wallet validator, long id, boolean isAgreed)
-      throws IOException {
+  public Plan planApproval(Wallet validator, long id, boolean isAgreed) throws IOException {
     BigInteger number = BigInteger.valueOf(id);
     if (isAgreed) {
       requireValidator(validator);
@@ -374,7 +372,7 @@ public final class CouncilClient {
   }
 
   /** Plans the execution of an approved proposal whose delay has passed. */
-  public TransactionPlan planExecution(Wallet payer, long id) throws IOException {
+  public Plan planExecution(Wallet payer, long id) throws IOException {
     BigInteger number = BigInteger.valueOf(id);
     Proposal proposal = proposal(id);
     Step execute =

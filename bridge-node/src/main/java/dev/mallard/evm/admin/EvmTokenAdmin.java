@@ -5,12 +5,11 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.Erc20Metadata;
-import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.token.EvmTokenView;
 import dev.mallard.family.chain.Change;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.register.LimitChoice;
 import dev.mallard.family.register.PermanentEffects;
 import dev.mallard.family.register.Rate;
@@ -77,9 +76,8 @@ public record EvmTokenAdmin(WritableChain chain) implements TokenAdmin {
   }
 
   @Override
-  public TransactionPlan join(List<Plan> plans) {
-    return chain.plan(
-        plans.stream().flatMap(plan -> ((TransactionPlan) plan).steps().stream()).toList());
+  public Plan join(List<Plan> plans) {
+    return chain.plan(plans.stream().flatMap(plan -> plan.steps().stream()).toList());
   }
 
   @Override

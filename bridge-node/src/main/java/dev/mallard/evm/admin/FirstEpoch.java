@@ -6,12 +6,12 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.ContractState;
-import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.stake.StakeModule;
 import dev.mallard.family.chain.Currency;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.connect.Candidates;
 import dev.mallard.family.connect.Candidates.Candidate;
 import dev.mallard.family.connect.Refusal;
@@ -95,7 +95,7 @@ public final class FirstEpoch {
    * cannot change. The last step fails if their keys or stakes differ from those that the
    * administrator reviewed.
    */
-  public TransactionPlan plan() throws IOException {
+  public Plan plan() throws IOException {
     List<Step> steps = new ArrayList<>();
     steps.add(planClosing());
     for (Candidate candidate : candidates.all()) {

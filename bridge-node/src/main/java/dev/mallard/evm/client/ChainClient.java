@@ -13,6 +13,7 @@ import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.family.chain.Currency;
+import dev.mallard.family.chain.Step;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -253,9 +254,7 @@ public final class ChainClient implements AutoCloseable {
     return hash.toHex();
   }
 
-  /**
-   * Deploys a contract, waits until the transaction is mined, and returns the contract's address.
-   */
+  /** Deploys a contract, waits until the transaction is mined, and returns its address. */
   @SuppressWarnings("rawtypes") // web3j's encoder takes raw types.
   public String deploy(Wallet from, String binary, List<Type> arguments) throws IOException {
     String code =

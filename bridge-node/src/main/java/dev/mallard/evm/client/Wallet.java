@@ -1,6 +1,9 @@
 package dev.mallard.evm.client;
 
 import dev.mallard.chain.evm.TransactionSigner;
+import dev.mallard.chain.evm.UnconfirmedException;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
@@ -12,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.apache.tuweni.bytes.Bytes;
 import org.web3j.crypto.Bip32ECKeyPair;
 import org.web3j.crypto.ContractUtils;
@@ -26,7 +30,7 @@ import org.web3j.utils.Numeric;
  * An account on one chain for which this program signs transactions. It tracks nonces locally, so
  * that many transactions can be pending at once. Not thread-safe.
  */
-public final class Wallet {
+public final class Wallet implements Plan.Payer {
   /** The public test mnemonic, whose accounts development chains fund. It is not a secret. */
   private static final String MNEMONIC =
       "test test test test test test test test test test test junk";
@@ -145,8 +149,38 @@ public final class Wallet {
    * Returns a transaction plan with the given steps, whose gas this account pays. The steps must
    * not transfer native tokens.
    */
-  public TransactionPlan plan(List<Step> steps) {
-    return new TransactionPlan(this, BigInteger.ZERO, steps);
+  public Plan plan(List<Step> steps) {
+    return new Plan(this, BigInteger.ZERO, steps);
+  }
+
+  /**
+   * Prices gas at the maximum fee that a transaction would currently offer. A minimum price that
+   * only a replacement pays counts if the balance covers it. It may be just another sender's price,
+   * which must not block a command.
+   */
+  @Override
+  public Plan.Estimate estimate(BigInteger gas, BigInteger sent) throws IOException {
+    BigInteger balance = chain.balance(signer().address().toHex());
+    BigInteger withMinimum = chain.feePerGasWithMinimum().multiply(gas);
+    BigInteger fees =
+        withMinimum.add(sent).compareTo(balance) <= 0
+            ? withMinimum
+            : chain.feePerGas().multiply(gas);
+    return new Plan.Estimate(
+        Long.toString(chain.chainId()), address(), sent, fees, balance, chain.currency());
+  }
+
+  @Override
+  public void reportTo(Consumer<String> progress) {
+    chain.reportTo(progress);
+  }
+
+  @Override
+  public IOException explain(Step step, IOException failure) {
+    // Reporting a transaction that may still be mined as failed could make the user pay twice.
+    return failure instanceof UnconfirmedException
+        ? failure
+        : new IOException("could not " + step.description() + ": " + failure.getMessage(), failure);
   }
 
   TransactionSigner signer() throws IOException {

@@ -6,6 +6,8 @@ import static dev.mallard.evm.client.ContractViews.isSame;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.List;
@@ -71,7 +73,7 @@ public final class WritableChain extends DeployedChain {
    * Returns a transaction plan with the given steps, whose gas the wallet pays. The steps must not
    * transfer native tokens.
    */
-  public TransactionPlan plan(List<Step> steps) {
+  public Plan plan(List<Step> steps) {
     return wallet.plan(steps);
   }
 

@@ -10,14 +10,14 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Creation;
-import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.stake.CosmosSource;
 import dev.mallard.evm.stake.CustomSource;
 import dev.mallard.evm.stake.Source;
 import dev.mallard.family.chain.Currency;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.deploy.RuleText;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -148,7 +148,7 @@ public record ContractDeployment(
   }
 
   /** Returns all steps of the deployment, including those that an earlier run has completed. */
-  public TransactionPlan transactionPlan() throws IOException {
+  public Plan transactionPlan() throws IOException {
     if (deployment.isDeployed(deployment.outbox())
         && !deployment.isDeployed(deployment.bridge())
         && deployment.version().isOutdated()) {

@@ -13,10 +13,10 @@ import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ContractBuild;
 import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -196,8 +196,7 @@ public final class GatewayContract {
    *
    * @throws IOException if {@code app} is neither a contract nor the payer's own address
    */
-  public TransactionPlan planDeposit(Wallet payer, BridgeAddress app, BigInteger wei)
-      throws IOException {
+  public Plan planDeposit(Wallet payer, BridgeAddress app, BigInteger wei) throws IOException {
     if (!side.chain().hasCode(app.toHex()) && !isSame(app.toHex(), payer.address())) {
       throw new IOException(
           Eip55.checksummed(app)
@@ -221,7 +220,7 @@ public final class GatewayContract {
    *
    * @throws IOException if the payer has no credit
    */
-  public TransactionPlan planWithdrawal(Wallet payer, BridgeAddress app) throws IOException {
+  public Plan planWithdrawal(Wallet payer, BridgeAddress app) throws IOException {
     BigInteger wei = credit(BridgeAddress.fromHex(payer.address()), app);
     String of = " for " + Eip55.checksummed(app);
     if (wei.signum() == 0) {
@@ -236,7 +235,7 @@ public final class GatewayContract {
   }
 
   /** Returns a plan that seals the gateway, which permanently ends the administrator's role. */
-  public TransactionPlan planSeal(Wallet payer) {
+  public Plan planSeal(Wallet payer) {
     return planCall(
             payer,
             "seal the gateway permanently: no further chain can be linked",
@@ -249,7 +248,7 @@ public final class GatewayContract {
    * Returns a plan that permanently links this gateway with another chain's gateway. Call it only
    * after {@link GatewayLink} has verified the other gateway.
    */
-  TransactionPlan planLink(Wallet payer, GatewayContract other) {
+  Plan planLink(Wallet payer, GatewayContract other) {
     return planCall(
             payer,
             "link the gateway permanently with "
@@ -261,10 +260,10 @@ public final class GatewayContract {
         .permanent("the gateway's link with chain " + other.chain() + " cannot be changed");
   }
 
-  private TransactionPlan planCall(
+  private Plan planCall(
       Wallet payer, String description, BigInteger wei, RemoteFunctionCall<?> call) {
     Step.Task act = () -> payer.send(contract, wei, call);
-    return new TransactionPlan(payer, wei, List.of(new Step(description, CALL_GAS, act)));
+    return new Plan(payer, wei, List.of(new Step(description, CALL_GAS, act)));
   }
 
   DeployedChain side() {

@@ -2,10 +2,10 @@ package dev.mallard.evm.gateway;
 
 import dev.mallard.config.input.Eip55;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ConnectionComparison;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.family.connect.Severity;
@@ -161,7 +161,7 @@ public final class GatewayLink {
    * Returns a plan for each missing gateway link that can be created now, if a wallet in {@code
    * deployments} belongs to the administrator of the gateway that lacks the link.
    */
-  public List<TransactionPlan> planLinks(List<WritableChain> deployments) throws IOException {
+  public List<Plan> planLinks(List<WritableChain> deployments) throws IOException {
     return plans(linkable, deployments);
   }
 
@@ -185,9 +185,9 @@ public final class GatewayLink {
     return !missing.isEmpty();
   }
 
-  private static List<TransactionPlan> plans(
-      List<OneWayLink> links, List<WritableChain> deployments) throws IOException {
-    List<TransactionPlan> plans = new ArrayList<>();
+  private static List<Plan> plans(List<OneWayLink> links, List<WritableChain> deployments)
+      throws IOException {
+    List<Plan> plans = new ArrayList<>();
     for (OneWayLink link : links) {
       for (WritableChain deployment : deployments) {
         if (deployment.id().equals(link.from().chain())

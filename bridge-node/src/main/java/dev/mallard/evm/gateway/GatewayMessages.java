@@ -10,9 +10,9 @@ import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.EventLogs;
 import dev.mallard.evm.client.EventQuery;
 import dev.mallard.evm.client.IoFunction;
-import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -138,8 +138,7 @@ public final class GatewayMessages {
    * @param sent receives each message's ID once the message has been dispatched
    * @return a plan without steps if none of the messages is unpaid in this gateway
    */
-  public TransactionPlan planPayment(Wallet payer, Hash32 id, Consumer<MessageId> sent)
-      throws IOException {
+  public Plan planPayment(Wallet payer, Hash32 id, Consumer<MessageId> sent) throws IOException {
     List<Step> steps = new ArrayList<>();
     BigInteger total = BigInteger.ZERO;
     for (Log log : dueLogs(id)) {
@@ -162,7 +161,7 @@ public final class GatewayMessages {
               PAY_GAS,
               () -> sent.accept(idIn(payer.send(contract, fee, call)))));
     }
-    return new TransactionPlan(payer, total, steps);
+    return new Plan(payer, total, steps);
   }
 
   /**
@@ -171,7 +170,7 @@ public final class GatewayMessages {
    * @throws IOException if the gateway does not store the message, or the message is void or would
    *     fail again
    */
-  public TransactionPlan planRetry(Wallet payer, MessageId id) throws IOException {
+  public Plan planRetry(Wallet payer, MessageId id) throws IOException {
     List<Gateway.MessageFailedEventResponse> stored =
         stored(id, deployment.file().deploymentBlock());
     if (stored.isEmpty()) {

@@ -14,11 +14,11 @@ import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.RemoteSetStatus;
 import dev.mallard.evm.client.SentSearch;
-import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.deliver.BundleFetch;
 import dev.mallard.family.deliver.BundleNodes;
 import dev.mallard.family.deliver.SelfDelivery;
@@ -89,7 +89,7 @@ public final class EvmDelivery implements SelfDelivery {
   }
 
   @Override
-  public TransactionPlan plan() throws IOException {
+  public Plan plan() throws IOException {
     Position start = position();
     long gas = 0;
     int transactions = 0;

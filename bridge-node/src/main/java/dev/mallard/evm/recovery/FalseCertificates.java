@@ -14,11 +14,11 @@ import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.EntryProof;
 import dev.mallard.evm.client.SentSearch;
-import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.recovery.AcceptedHistory.Delivery;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
@@ -171,7 +171,7 @@ public final class FalseCertificates {
    *
    * @param reporter an account on the source, which receives the reward
    */
-  public TransactionPlan planReport(Wallet reporter) throws IOException {
+  public Plan planReport(Wallet reporter) throws IOException {
     List<Step> steps = new ArrayList<>();
     for (Forgery forgery : forgeries) {
       List<BridgeAddress> keys = slashable(forgery);

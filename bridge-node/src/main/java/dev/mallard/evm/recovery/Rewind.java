@@ -6,12 +6,12 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.recovery.AcceptedHistory.AcceptedEntry;
 import dev.mallard.evm.transfer.DelayedPayouts;
 import dev.mallard.evm.transfer.DelayedPayouts.Payout;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,8 +55,7 @@ public final class Rewind {
    * @param payer any account on the destination
    * @throws IOException if the Inbox has diverged and no rewind has begun
    */
-  public static TransactionPlan planCompletion(Divergence divergence, Wallet payer)
-      throws IOException {
+  public static Plan planCompletion(Divergence divergence, Wallet payer) throws IOException {
     DeployedChain destination = divergence.destination();
     OptionalLong target = target(divergence);
     if (target.isEmpty() && divergence.hasDiverged()) {

@@ -3,7 +3,6 @@ package dev.mallard.evm.send;
 import dev.mallard.chain.MessageId;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.transfer.OverdueCheck;
 import dev.mallard.evm.transfer.TransferCalls;
@@ -60,7 +59,7 @@ record EvmTransferClient(DeployedChain chain) implements TransferClient {
 
   @Override
   public Plan optIn(AccountKey key, BridgeAddress token) throws IOException {
-    return new TransactionPlan(Wallet.open(chain.chain(), key), BigInteger.ZERO, List.of());
+    return new Plan(Wallet.open(chain.chain(), key), BigInteger.ZERO, List.of());
   }
 
   @Override

@@ -10,9 +10,9 @@ import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.evm.client.EventQuery;
 import dev.mallard.evm.client.IoFunction;
-import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -190,7 +190,7 @@ public final class DelayedPayouts {
    * block is older than the end of a payout's delay, the plan first makes the chain produce a
    * block.
    */
-  public TransactionPlan planRelease(List<Payout> payouts, Wallet payer, Optional<BridgeAddress> to)
+  public Plan planRelease(List<Payout> payouts, Wallet payer, Optional<BridgeAddress> to)
       throws IOException {
     List<Step> steps = new ArrayList<>();
     for (Payout payout : payouts) {

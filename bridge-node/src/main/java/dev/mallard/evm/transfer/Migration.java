@@ -7,7 +7,7 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.EventLogs;
-import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.family.chain.Plan;
 import dev.mallard.family.quote.TrustWarnings;
 import dev.mallard.guide.Quote;
 import dev.mallard.stake.BridgeAddress;
@@ -141,7 +141,7 @@ public final class Migration {
    * Returns two plans, to be executed in order. The first prepares the Migrator contract on the
    * token's origin chain, and the second sends the wrapped tokens to it over the old bridge.
    */
-  public List<TransactionPlan> plans() throws IOException {
+  public List<Plan> plans() throws IOException {
     BigInteger fee = secondFee();
     if (isNative() && request.amount().compareTo(fee) <= 0) {
       throw new IOException(

@@ -7,10 +7,10 @@ import dev.mallard.contracts.Migrator;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ContractBuild;
-import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -62,7 +62,7 @@ public final class MigratorContract {
   }
 
   /** Returns a plan that withdraws the user's unused prepaid fees from the Migrator contract. */
-  public TransactionPlan planWithdrawal() throws IOException {
+  public Plan planWithdrawal() throws IOException {
     Step step =
         new Step(
             "withdraw " + origin.currency().exact(prepaid()) + " of prepaid fees from the Migrator",
@@ -80,7 +80,7 @@ public final class MigratorContract {
   /**
    * Returns a plan that deploys the Migrator if necessary, and prepays the given amount for fees.
    */
-  TransactionPlan planPreparation(BigInteger wei) {
+  Plan planPreparation(BigInteger wei) {
     Wallet payer = origin.wallet();
     List<Step> steps = new ArrayList<>();
     if (isNew) {
@@ -93,7 +93,7 @@ public final class MigratorContract {
               FEE_GAS,
               () -> payer.send(contract, wei, contract.deposit(payer.address(), BigInteger.ZERO))));
     }
-    return new TransactionPlan(payer, wei, steps);
+    return new Plan(payer, wei, steps);
   }
 
   private void deploy() throws IOException {

@@ -2,11 +2,11 @@ package dev.mallard.evm.transfer;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.message.MessageTracker;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.transfer.ContractCall;
 import dev.mallard.family.transfer.SentTransfer;
 import dev.mallard.stake.BridgeAddress;
@@ -75,7 +75,7 @@ public final class Transfer {
   /**
    * Returns a plan that sends the transfer, preceded by any approvals that an ERC-20 deposit needs.
    */
-  public TransactionPlan plan() throws IOException {
+  public Plan plan() throws IOException {
     return plan(calls.list());
   }
 
@@ -83,7 +83,7 @@ public final class Transfer {
    * Returns a plan for calls that {@link TransferCalls} has already listed, of which the last must
    * be the transfer.
    */
-  public TransactionPlan plan(List<ContractCall> listed) {
+  public Plan plan(List<ContractCall> listed) {
     ContractCall last = listed.getLast();
     List<Step> steps = new ArrayList<>();
     for (ContractCall approval : listed.subList(0, listed.size() - 1)) {
@@ -95,7 +95,7 @@ public final class Transfer {
             last.gas(),
             () -> sent != null,
             () -> sent = TransferSent.in(source.file(), submit(last)).getFirst()));
-    return new TransactionPlan(source.wallet(), last.value(), steps);
+    return new Plan(source.wallet(), last.value(), steps);
   }
 
   private TransactionReceipt submit(ContractCall call) throws IOException {

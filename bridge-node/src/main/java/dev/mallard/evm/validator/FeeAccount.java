@@ -11,9 +11,9 @@ import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.IoFuture;
 import dev.mallard.evm.client.RefusedException;
-import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.validator.Earnings;
 import dev.mallard.family.validator.EpochFees;
 import dev.mallard.keys.AccountKey;
@@ -202,7 +202,7 @@ public final class FeeAccount implements Earnings {
    * go to the bridge key's account.
    */
   @Override
-  public TransactionPlan planClaim(AccountKey from, List<EpochFees> epochs) throws IOException {
+  public Plan planClaim(AccountKey from, List<EpochFees> epochs) throws IOException {
     Wallet payer = Wallet.open(remote, from);
     List<Step> steps = new ArrayList<>();
     for (EpochFees fees : epochs) {

@@ -11,11 +11,11 @@ import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.ContractState;
-import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.stake.Source;
 import dev.mallard.evm.stake.StakeModule;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.validator.BondPlan;
 import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.family.validator.Membership;
@@ -85,8 +85,7 @@ public final class Registration implements Membership {
    *     module holds the stake
    */
   @Override
-  public TransactionPlan planJoin(BridgeSigner signer, Endpoint endpoint, BigInteger bond)
-      throws IOException {
+  public Plan planJoin(BridgeSigner signer, Endpoint endpoint, BigInteger bond) throws IOException {
     if (!isRegistered()) {
       if (hasStakingModule()) {
         requireJoinable();
@@ -161,8 +160,8 @@ public final class Registration implements Membership {
   }
 
   /** Returns a plan of the steps, after those that the operator needs first. */
-  private TransactionPlan plan(BigInteger value, List<Step> steps) {
-    return new TransactionPlan(
+  private Plan plan(BigInteger value, List<Step> steps) {
+    return new Plan(
         owner, value, Stream.concat(operator.planSetup().stream(), steps.stream()).toList());
   }
 
@@ -299,7 +298,7 @@ public final class Registration implements Membership {
    * stays locked until the unbonding period ends.
    */
   @Override
-  public TransactionPlan planLeave() throws IOException {
+  public Plan planLeave() throws IOException {
     requireRegistered();
     Step leave =
         new Step(
@@ -317,7 +316,7 @@ public final class Registration implements Membership {
    * @param next the new key, whose account pays for a heartbeat that it sends itself
    */
   @Override
-  public TransactionPlan planKeyRotation(BridgeKey next) throws IOException {
+  public Plan planKeyRotation(BridgeKey next) throws IOException {
     requireRegistered();
     String successor = next.address().toHex();
     Registration after = withKey(next.address());
@@ -382,7 +381,7 @@ public final class Registration implements Membership {
   }
 
   @Override
-  public TransactionPlan planWithdrawal() throws IOException {
+  public Plan planWithdrawal() throws IOException {
     Step withdraw =
         new Step(
             hasStakingModule()
@@ -400,7 +399,7 @@ public final class Registration implements Membership {
    * the given balance.
    */
   @Override
-  public TransactionPlan planFunding(BigInteger wei) throws IOException {
+  public Plan planFunding(BigInteger wei) throws IOException {
     String account = key.toHex();
     BigInteger missing = wei.subtract(chain.balance(account)).max(BigInteger.ZERO);
     Step fund =
@@ -413,7 +412,7 @@ public final class Registration implements Membership {
             21_000,
             () -> chain.balance(account).compareTo(wei) >= 0,
             () -> fund(wei, missing));
-    return new TransactionPlan(owner, missing, List.of(fund));
+    return new Plan(owner, missing, List.of(fund));
   }
 
   /**

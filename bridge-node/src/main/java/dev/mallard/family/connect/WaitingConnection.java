@@ -1,6 +1,7 @@
 package dev.mallard.family.connect;
 
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.connect.Connection.Outcome;
 import dev.mallard.family.connect.Dialog.Result;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * Connects two chains in one run, by waiting for the other chain's administrator. Whenever it can
@@ -138,10 +138,10 @@ public final class WaitingConnection {
 
     @Override
     public Result execute(List<? extends Plan> plans) throws IOException {
-      return dialog.execute(plans.stream().map(plan -> new VerifiedPlan(plan, this)).toList());
+      return dialog.execute(plans.stream().map(plan -> plan.guardedBy(this::run)).toList());
     }
 
-    void run(Plan plan, Consumer<String> progress) throws IOException {
+    private void run(Plan plan, Step.Task execution) throws IOException {
       if (plan.descriptions().isEmpty()) {
         return;
       }
@@ -155,7 +155,7 @@ public final class WaitingConnection {
                 + " batches of transactions: check both RPC nodes, then repeat this command");
       }
       try {
-        plan.run(progress);
+        execution.execute();
       } catch (IOException failure) {
         // An unconfirmed EVM transaction may still be mined, so a retry could pay for it twice.
         // Algorand rejects a repeated step at no cost, except a rate limit, which is set again.
@@ -163,33 +163,6 @@ public final class WaitingConnection {
         throw isFinal ? new Refusal(failure) : failure;
       }
       failures = 0;
-    }
-  }
-
-  private record VerifiedPlan(Plan plan, VerifyingDialog verifier) implements Plan {
-    @Override
-    public Plan remaining() throws IOException {
-      return new VerifiedPlan(plan.remaining(), verifier);
-    }
-
-    @Override
-    public List<String> descriptions() {
-      return plan.descriptions();
-    }
-
-    @Override
-    public List<String> permanentEffects() {
-      return plan.permanentEffects();
-    }
-
-    @Override
-    public Estimate estimate() throws IOException {
-      return plan.estimate();
-    }
-
-    @Override
-    public void run(Consumer<String> progress) throws IOException {
-      verifier.run(plan, progress);
     }
   }
 }

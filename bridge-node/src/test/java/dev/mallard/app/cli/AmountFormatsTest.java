@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
+import dev.mallard.family.register.FakePlan;
 import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.fixture.RawAmounts;
 import dev.mallard.text.Percent;
@@ -17,7 +19,6 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,18 +28,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class AmountFormatsTest {
   private static final Currency ETH = Currency.EVM.withSymbol("ETH");
 
-  private record ShownPlan(
-      List<String> descriptions, List<String> permanentEffects, Plan.Estimate estimate)
-      implements Plan {
-    @Override
-    public Plan remaining() {
-      return this;
-    }
-
-    @Override
-    public void run(Consumer<String> progress) {
-      throw new AssertionError("the plan must only be shown");
-    }
+  private static Plan shown(String description, Plan.Estimate estimate) {
+    Step.Task never =
+        () -> {
+          throw new AssertionError("the plan must only be shown");
+        };
+    return FakePlan.of(List.of(new Step(description, 0, never)), estimate);
   }
 
   private static BigInteger wei(String tokens) {
@@ -49,8 +44,7 @@ final class AmountFormatsTest {
     StringWriter out = new StringWriter();
     Plan.Estimate estimate =
         new Plan.Estimate("1", "0xa1", wei(sent), wei("0.001231"), wei(balance), ETH);
-    TransactionOptions.show(
-        new ShownPlan(List.of("pay"), List.of("it\nstays"), estimate), new PrintWriter(out));
+    TransactionOptions.show(shown("pay", estimate).permanent("it\nstays"), new PrintWriter(out));
     return out.toString().lines().skip(2).toList();
   }
 
@@ -58,8 +52,7 @@ final class AmountFormatsTest {
   void aPlanNamesDeposits() throws IOException {
     StringWriter out = new StringWriter();
     Plan.Estimate estimate = new Plan.Estimate("1", "A", wei("0"), wei("1"), wei("2"), ETH, true);
-    TransactionOptions.show(
-        new ShownPlan(List.of("opt in"), List.of(), estimate), new PrintWriter(out));
+    TransactionOptions.show(shown("opt in", estimate), new PrintWriter(out));
     assertTrue(out.toString().contains("in network fees and any deposits"), out::toString);
   }
 

@@ -1,45 +1,37 @@
 package dev.mallard.family.register;
 
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
+import java.io.IOException;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
-/** A plan whose steps change a chain in memory. */
-public record FakePlan(List<Action> actions) implements Plan {
-  /** One step. */
-  public record Action(String description, BooleanSupplier isDone, Runnable effect) {}
+/** Creates plans whose steps change a chain in memory. */
+public final class FakePlan {
+  private FakePlan() {}
 
-  public static FakePlan of(String description, BooleanSupplier isDone, Runnable effect) {
-    return new FakePlan(List.of(new Action(description, isDone, effect)));
-  }
-
-  @Override
-  public FakePlan remaining() {
-    return new FakePlan(
-        actions.stream().filter(action -> !action.isDone().getAsBoolean()).toList());
-  }
-
-  @Override
-  public List<String> descriptions() {
-    return remaining().actions.stream().map(Action::description).toList();
-  }
-
-  @Override
-  public List<String> permanentEffects() {
-    return List.of();
-  }
-
-  @Override
-  public Plan.Estimate estimate() {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
-  public void run(Consumer<String> progress) {
-    for (Action action : remaining().actions) {
-      action.effect().run();
-      progress.accept(action.description());
+  private record Payer(Plan.Estimate fixed) implements Plan.Payer {
+    @Override
+    public Plan.Estimate estimate(BigInteger cost, BigInteger sent) {
+      return fixed;
     }
+
+    @Override
+    public IOException explain(Step step, IOException failure) {
+      return failure;
+    }
+  }
+
+  public static Plan of(String description, BooleanSupplier isDone, Runnable effect) {
+    return of(List.of(new Step(description, 0, isDone::getAsBoolean, effect::run)));
+  }
+
+  public static Plan of(List<Step> steps) {
+    return of(steps, null);
+  }
+
+  public static Plan of(List<Step> steps, Plan.Estimate estimate) {
+    return new Plan(new Payer(estimate), BigInteger.ZERO, steps);
   }
 }

@@ -162,8 +162,7 @@ public final class FakeTokens implements TokenAdmin, TokenView {
 
   @Override
   public Plan join(List<Plan> plans) {
-    return new FakePlan(
-        plans.stream().flatMap(plan -> ((FakePlan) plan).actions().stream()).toList());
+    return FakePlan.of(plans.stream().flatMap(plan -> plan.steps().stream()).toList());
   }
 
   @Override

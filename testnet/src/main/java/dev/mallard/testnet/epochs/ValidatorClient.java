@@ -4,11 +4,11 @@ import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.validator.Operator;
 import dev.mallard.evm.validator.OutlookReader;
 import dev.mallard.evm.validator.Registration;
+import dev.mallard.family.chain.Plan;
 import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.chain.StakingModule;
@@ -197,8 +197,8 @@ public sealed class ValidatorClient extends ChainValidators permits QbftValidato
     throw new IOException("no operator of this network has registered the key of " + node.name());
   }
 
-  private static void execute(TransactionPlan plan) throws IOException {
-    plan.remaining().execute(step -> {});
+  private static void execute(Plan plan) throws IOException {
+    plan.remaining().execute();
   }
 
   @Override

@@ -9,7 +9,6 @@ import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ContractDeployment;
@@ -20,6 +19,7 @@ import dev.mallard.evm.gateway.GatewayLink;
 import dev.mallard.evm.stake.Source;
 import dev.mallard.evm.validator.Operator;
 import dev.mallard.evm.validator.Registration;
+import dev.mallard.family.chain.Plan;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.Parallel;
@@ -190,7 +190,7 @@ final class BridgeSetup {
         throw new IOException(
             "chain " + local.file().id() + " could not connect chain " + remote.file().id());
       }
-      for (TransactionPlan link : GatewayLink.check(local, remote).planLinks(List.of(local))) {
+      for (Plan link : GatewayLink.check(local, remote).planLinks(List.of(local))) {
         execute(link);
       }
       wrapped.put(
@@ -220,7 +220,7 @@ final class BridgeSetup {
   }
 
   /** Executes the plan's transactions, skipping those whose effect is already on the chain. */
-  private static void execute(TransactionPlan plan) throws IOException {
-    plan.remaining().execute(step -> {});
+  private static void execute(Plan plan) throws IOException {
+    plan.remaining().execute();
   }
 }

@@ -221,7 +221,7 @@ final class AuditCommandTest {
     assertEquals(List.of(), governance(a).notices());
     a.send(a.outbox(), a.outbox().announceReplacement(b.id));
     a.send(a.bridge(), a.bridge().setPaused(b.id, true));
-    CouncilClient.handOver(a.chainEnd()).remaining().execute(step -> {});
+    CouncilClient.handOver(a.chainEnd()).remaining().execute();
     propose(1);
     Instant ready =
         Instant.ofEpochSecond(a.outbox().replacementOf(b.id).send().component2().longValueExact());
@@ -288,7 +288,7 @@ final class AuditCommandTest {
 
   @Test
   void proposalsShowExactArgumentsAndAmountsInTokens() throws Exception {
-    CouncilClient.handOver(a.chainEnd()).remaining().execute(step -> {});
+    CouncilClient.handOver(a.chainEnd()).remaining().execute();
     StubContract hostile = StubContract.install(a.rpc, tokenAt(1));
     hostile.answer("decimals", TWO);
     hostile.answer("symbol", new BigInteger(1, "000\n \"X)".getBytes(StandardCharsets.UTF_8)));
@@ -306,7 +306,7 @@ final class AuditCommandTest {
 
   @Test
   void aPollerRereadsTheStateOnlyAfterAnEventOrTenMinutes() throws Exception {
-    CouncilClient.handOver(a.chainEnd()).remaining().execute(step -> {});
+    CouncilClient.handOver(a.chainEnd()).remaining().execute();
     AtomicInteger calls = new AtomicInteger();
     DialectProxy.Rule counting =
         _ -> {
@@ -348,7 +348,7 @@ final class AuditCommandTest {
 
   @Test
   void aPollerRepeatsAPriceSearchThatFoundNoLog() throws Exception {
-    CouncilClient.handOver(a.chainEnd()).remaining().execute(step -> {});
+    CouncilClient.handOver(a.chainEnd()).remaining().execute();
     a.rpc.order("anvil_mine", 40);
     try (DialectProxy proxy = new DialectProxy(a.file().rpc());
         GovernanceSource source =
@@ -369,7 +369,7 @@ final class AuditCommandTest {
 
   @Test
   void aNoticeStaysTheSameWhenItsTokenStopsResponding() throws Exception {
-    CouncilClient.handOver(a.chainEnd()).remaining().execute(step -> {});
+    CouncilClient.handOver(a.chainEnd()).remaining().execute();
     StubContract.install(a.rpc, tokenAt(1)).answer("decimals", TWO);
     String expected = proposeLimit(tokenAt(1)) + " (15 ";
     try (GovernanceSource source =
@@ -387,7 +387,7 @@ final class AuditCommandTest {
 
   @Test
   void manyOrHangingTokensCostFewCallsAndHideNoProposal() throws Exception {
-    CouncilClient.handOver(a.chainEnd()).remaining().execute(step -> {});
+    CouncilClient.handOver(a.chainEnd()).remaining().execute();
     String[] calls = new String[11];
     for (int i = 0; i < calls.length; i++) {
       calls[i] = proposeLimit(tokenAt(i));

@@ -357,7 +357,7 @@ final class ConnectCommandTest {
   }
 
   private static void activate(SetupChain chain) throws IOException {
-    FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute(step -> {});
+    FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute();
   }
 
   /**

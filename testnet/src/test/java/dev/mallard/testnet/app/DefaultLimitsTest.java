@@ -74,10 +74,10 @@ final class DefaultLimitsTest {
       b.rpc.order("anvil_setBalance", key.address().toHex(), "0xde0b6b3a7640000");
       new Registration(b.file().registry(), b.admin(), key.address())
           .planJoin(key, new Endpoint("127.0.0.1", account), HolderChains.tokens(10))
-          .execute(step -> {});
+          .execute();
     }
     for (SetupChain chain : List.of(a, b)) {
-      FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute(step -> {});
+      FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute();
     }
   }
 
@@ -250,7 +250,7 @@ final class DefaultLimitsTest {
   @Test
   void aCouncilDecidesOnATokenAndItsLimitInOneRoundWhileTheSupplyGrows() throws Exception {
     connect("");
-    CouncilClient.handOver(b.chainEnd()).remaining().execute(step -> {});
+    CouncilClient.handOver(b.chainEnd()).remaining().execute();
     String add = "token add " + later;
     run(add, a.key);
     assertContains(run(add, first), "propose to the council: limit arrivals of LATER");
@@ -266,7 +266,7 @@ final class DefaultLimitsTest {
   @Test
   void aCouncilsOpenLimitProposalIsStillRecognisedAfterADeposit() throws Exception {
     connect("");
-    CouncilClient.handOver(b.chainEnd()).remaining().execute(step -> {});
+    CouncilClient.handOver(b.chainEnd()).remaining().execute();
     String add = "token add " + later;
     run(add, a.key);
     run(add, first);
@@ -283,7 +283,7 @@ final class DefaultLimitsTest {
   @Test
   void aCouncilsLimitWaitsForItsToken() throws Exception {
     connect("");
-    CouncilClient.handOver(b.chainEnd()).remaining().execute(step -> {});
+    CouncilClient.handOver(b.chainEnd()).remaining().execute();
     String add = "token add " + later + " --limit 30";
     run(add, first);
     run("council approve 2 --at 72", second);

@@ -143,9 +143,7 @@ final class DeliverCommandTest extends HolderTestBase {
           }
         };
 
-    new EvmDelivery(end, MessageId.parse(id).orElseThrow(), List.of(overtaken))
-        .plan()
-        .execute(step -> {});
+    new EvmDelivery(end, MessageId.parse(id).orElseThrow(), List.of(overtaken)).plan().execute();
     assertEquals(tokens(1), wrappedBalance(v2));
     assertEquals(BigInteger.ONE, chains.b.nonce(HOLDER));
     assertEquals(BigInteger.ZERO, chains.b.nonce(OTHER));

@@ -10,7 +10,6 @@ import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Council;
 import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ContractDeployment;
@@ -19,6 +18,7 @@ import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.evm.validator.Registration;
 import dev.mallard.family.chain.Fingerprint;
+import dev.mallard.family.chain.Step;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.family.connect.Severity;
 import dev.mallard.stake.registry.Endpoint;
@@ -212,7 +212,7 @@ final class DeployCommandTest {
     assertTrue(refusal.contains("stake of 1 native token, below its stake floor of 3"), refusal);
 
     TestCli.run(chain.deployCommand("--stake-floor=1"));
-    FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute(step -> {});
+    FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute();
     assertTrue(chain.chainEnd().hasEpoch());
   }
 
@@ -297,7 +297,7 @@ final class DeployCommandTest {
     ChainFile begun = chain.file();
     new Registration(begun.registry(), chain.admin(), chain.validator.address())
         .planJoin(chain.validator, new Endpoint("127.0.0.1", 1), BigInteger.TEN)
-        .execute(step -> {});
+        .execute();
     assertEquals(BigInteger.TEN, chain.client.balance(begun.registry().toHex()));
     String text = Files.readString(chain.path);
     long block = chain.client.latestBlock();

@@ -93,7 +93,7 @@ final class DirectCallsTest {
   private void deploy(int version) throws Exception {
     for (SetupChain chain : List.of(a, b)) {
       chain.deploy(version);
-      FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute(step -> {});
+      FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute();
     }
   }
 

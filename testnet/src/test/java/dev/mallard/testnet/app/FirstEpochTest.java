@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.evm.admin.FirstEpoch;
-import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.validator.Registration;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import java.io.IOException;
@@ -59,7 +59,7 @@ final class FirstEpochTest {
     }
     chain.deploy(version.equals("1") ? 1 : 2);
     BridgeKey reviewed = register(newKey(), 2);
-    TransactionPlan plan = plan();
+    Plan plan = plan();
     leave(reviewed);
     BridgeKey unseen = register(newKey(), 2);
 
@@ -73,7 +73,7 @@ final class FirstEpochTest {
     chain.deploy(2);
     BridgeKey one = register(newKey(), 2);
     BridgeKey other = register(newKey(), 2);
-    TransactionPlan plan = plan();
+    Plan plan = plan();
     leave(one);
     leave(other);
     register(one, 1);
@@ -97,12 +97,12 @@ final class FirstEpochTest {
     assertTrue(chain.chainEnd().hasEpoch());
   }
 
-  private void assertRefused(TransactionPlan plan, String reason) throws IOException {
+  private void assertRefused(Plan plan, String reason) throws IOException {
     assertContains(assertThrows(IOException.class, () -> plan.run(_ -> {})).toString(), reason);
     assertFalse(chain.chainEnd().hasEpoch());
   }
 
-  private TransactionPlan plan() throws IOException {
+  private Plan plan() throws IOException {
     return FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining();
   }
 

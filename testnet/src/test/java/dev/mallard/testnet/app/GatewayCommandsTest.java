@@ -109,7 +109,7 @@ final class GatewayCommandsTest {
     a.beginVersion20(4);
     for (SetupChain chain : List.of(a, b)) {
       chain.deploy(2);
-      FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute(step -> {});
+      FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute();
     }
     assertEquals(ReleasedContracts.VERSION_2_0, a.deployed().version());
     installReleased(ReleasedContracts.istanbulBinary(ReleasedContracts.VERSION_2_0, Gateway.class));
@@ -262,7 +262,7 @@ final class GatewayCommandsTest {
     resetChains();
     for (SetupChain chain : List.of(a, b)) {
       chain.deploy(version);
-      FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute(step -> {});
+      FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute();
     }
   }
 

@@ -9,10 +9,10 @@ import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.deploy.EvmChainView;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.fixture.ScriptedServer;
 import java.io.IOException;
 import java.net.URI;
@@ -38,13 +38,13 @@ final class HiddenMinimumTest {
         ChainClient client = ChainClient.connect(URI.create("http://127.0.0.1:" + proxy.port()))) {
       TestCli.run(chain.deployCommand());
       EvmChainView view = new EvmChainView(new DeployedChain(chain.file(), client));
-      TransactionPlan plan = Wallet.open(client, 0).plan(List.of(new Step("pay", 1, () -> {})));
+      Plan plan = Wallet.open(client, 0).plan(List.of(new Step("pay", 1, () -> {})));
       assertAll(
           () -> assertTrue(view.gasCosts().weiPerGas().longValue() >= MINIMUM, "the price"),
           () -> assertTrue(plan.estimate().fees().longValue() >= MINIMUM, "the estimate"));
 
       // Another sender's price must not keep an account from sending.
-      chain.rpc.order("anvil_setBalance", plan.payer().address(), RpcCall.quantity(MINIMUM / 2));
+      chain.rpc.order("anvil_setBalance", plan.estimate().payer(), RpcCall.quantity(MINIMUM / 2));
       assertEquals(client.feePerGas(), plan.estimate().fees());
     }
   }

@@ -129,7 +129,7 @@ final class HolderBridge implements AutoCloseable {
     }
     new Registration(file.registry(), Wallet.open(client, HolderChains.ADMIN), VALIDATOR.address())
         .planJoin(VALIDATOR, new Endpoint("127.0.0.1", 700), BigInteger.TEN)
-        .execute(step -> {});
+        .execute();
     chain.asAdmin(side.registry(), side.registry().activate(BigInteger.ONE, BigInteger.TEN));
     return side;
   }

@@ -350,7 +350,7 @@ final class PriceCommandTest {
 
   @Test
   void councilProposesAndExecutesAPriceChange(@TempDir Path temp) throws Exception {
-    CouncilClient.handOver(a.chainEnd()).remaining().execute(step -> {});
+    CouncilClient.handOver(a.chainEnd()).remaining().execute();
     a.rpc.order("anvil_setBalance", a.validator.address().toHex(), "0xde0b6b3a7640000");
     Path password = Files.writeString(temp.resolve("validator.password"), "open sesame");
     String key =

@@ -11,12 +11,12 @@ import dev.mallard.contracts.QbftContractStake;
 import dev.mallard.contracts.QbftHeaderStake;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.validator.Authorization;
 import dev.mallard.evm.validator.AuthorizedOperator;
 import dev.mallard.evm.validator.Operator;
 import dev.mallard.evm.validator.Registration;
+import dev.mallard.family.chain.Plan;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.app.BareDeployment.Home;
@@ -71,7 +71,7 @@ final class QbftValidatorCommandsTest {
     other.deploy(2);
     deployWithAdapter();
     listValidators(chain.admin().address(), VALIDATOR);
-    planJoin(chain.admin(), chain.validator.address()).remaining().execute(step -> {});
+    planJoin(chain.admin(), chain.validator.address()).remaining().execute();
 
     node = newNode();
     owner = TestCli.account(folder, "owner", 1);
@@ -184,7 +184,7 @@ final class QbftValidatorCommandsTest {
   void aBondedKeyThatHasLeftIsNotRotated() throws Exception {
     Registration bonded =
         new Registration(other.file().registry(), other.admin(), other.validator.address());
-    bonded.planLeave().execute(step -> {});
+    bonded.planLeave().execute();
     IOException refusal =
         assertThrows(IOException.class, () -> bonded.planKeyRotation(chain.validator));
     assertContains(String.valueOf(refusal.getMessage()), "first rejoin");
@@ -252,7 +252,7 @@ final class QbftValidatorCommandsTest {
   }
 
   /** Plans a join of the administrator's bridge key, or of a key that is already registered. */
-  private TransactionPlan planJoin(Wallet wallet, BridgeAddress key) throws IOException {
+  private Plan planJoin(Wallet wallet, BridgeAddress key) throws IOException {
     BridgeAddress registry = chain.file().registry();
     Operator operator = AuthorizedOperator.resolve(registry, wallet, key, Optional.empty());
     return new Registration(registry, operator, key)

@@ -499,7 +499,7 @@ final class RecoverCommandsTest {
     new Registration(registry, Wallet.open(source.client, key), key.address())
         .planJoin(key, new Endpoint("127.0.0.1", 700), BigInteger.valueOf(100))
         .remaining()
-        .execute(step -> {});
+        .execute();
     source.advanceTime(Duration.ofMinutes(1));
     source.send(key, source.registry, source.registry.awake());
     source.send(key, source.registry, source.registry.endEpoch());

@@ -83,7 +83,7 @@ final class SetupChain implements AutoCloseable {
     new Registration(file().registry(), admin(), validator.address())
         .planJoin(validator, endpoint(), BigInteger.TEN.pow(18))
         .remaining()
-        .execute(step -> {});
+        .execute();
   }
 
   /**

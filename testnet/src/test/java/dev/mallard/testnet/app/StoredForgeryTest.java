@@ -94,7 +94,7 @@ final class StoredForgeryTest {
     new Registration(registry, Wallet.open(source.client, key), key.address())
         .planJoin(key, new Endpoint("127.0.0.1", 700), ONE)
         .remaining()
-        .execute(step -> {});
+        .execute();
     long floor = source.registry.stakeFloor().send().longValueExact();
     for (long stake = 1; stake < floor; stake++) {
       source.advanceTime(Duration.ofDays(7));

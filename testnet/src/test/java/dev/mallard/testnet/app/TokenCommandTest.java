@@ -87,10 +87,10 @@ final class TokenCommandTest {
       b.rpc.order("anvil_setBalance", key.address().toHex(), "0xde0b6b3a7640000");
       new Registration(b.file().registry(), b.admin(), key.address())
           .planJoin(key, new Endpoint("127.0.0.1", account), HolderChains.tokens(10))
-          .execute(step -> {});
+          .execute();
     }
     for (SetupChain chain : List.of(a, b)) {
-      FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute(step -> {});
+      FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute();
     }
     for (SetupChain turn : List.of(b, a, b, a)) {
       connectOutput += TestCli.run(connectCommand(turn));
@@ -161,7 +161,7 @@ final class TokenCommandTest {
   }
 
   private void handOver() throws IOException {
-    CouncilClient.handOver(b.chainEnd()).remaining().execute(step -> {});
+    CouncilClient.handOver(b.chainEnd()).remaining().execute();
   }
 
   @Test

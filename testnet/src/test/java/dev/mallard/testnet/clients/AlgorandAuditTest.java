@@ -290,7 +290,7 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
     SentSearch search = new SentSearch(chain, ManualTokens.REMOTE);
     SentSearch.Sent sent = search.at(transfer.index()).orElseThrow();
     byte[] before = search.at(transfer.index() - 1).orElseThrow().acc().toBytes();
-    chain.plan(List.of(new EntryProof(chain, sent).step())).execute(_ -> {});
+    chain.plan(List.of(new EntryProof(chain, sent).step())).execute();
     chain
         .transaction(
             chain.inbox(), chain.inbox().claim(ManualTokens.REMOTE, cause, sent.forInbox(), before))

@@ -94,7 +94,7 @@ final class AlgorandReplacementTest extends ManualBridgeTestBase {
   @Test
   void aCouncilReplacesAlgorandsSetButApprovesNoOtherSet() throws IOException {
     WritableChain evm = bridge.evmChain();
-    CouncilClient.handOver(evm).execute(_ -> {});
+    CouncilClient.handOver(evm).execute();
     bridge.advanceTime(Duration.ofDays(32));
     bridge.beginEpochs();
     decide("Outbox.announceReplacement", 1);
@@ -102,9 +102,7 @@ final class AlgorandReplacementTest extends ManualBridgeTestBase {
 
     CouncilCall renew = CouncilCall.named(CouncilCall.RENEW_TABLE).orElseThrow();
     String substituted = renew.encode(List.of("4160"), evm.tableUpdate(BigInteger.TWO));
-    CouncilClient.open(evm)
-        .planProposal(bridge.evmChain().wallet(), renew, substituted)
-        .execute(_ -> {});
+    CouncilClient.open(evm).planProposal(bridge.evmChain().wallet(), renew, substituted).execute();
     asAdmin(0, "council approve 2 --not");
     asAdmin(1, "council approve 2", "does not belong to chain 4160");
     asAdmin(1, "council propose Inbox.reanchor 4160", "only EVM chains");

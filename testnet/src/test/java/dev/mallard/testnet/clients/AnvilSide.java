@@ -12,13 +12,13 @@ import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.EntryProof;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ContractDeployment;
 import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.evm.validator.Registration;
+import dev.mallard.family.chain.Plan;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -235,7 +235,7 @@ final class AnvilSide {
     chain.transaction(contract, call).execute();
   }
 
-  private static void execute(TransactionPlan plan) throws IOException {
-    plan.remaining().execute(step -> {});
+  private static void execute(Plan plan) throws IOException {
+    plan.remaining().execute();
   }
 }

@@ -48,7 +48,7 @@ final class Traffic implements AutoCloseable {
       TransferRequest request =
           new TransferRequest(
               BridgeAddress.ZERO, amount(index), recipient(index), 0, 0, Bytes.EMPTY);
-      new Transfer(user, to, request).plan().execute(step -> {});
+      new Transfer(user, to, request).plan().execute();
     }
   }
 

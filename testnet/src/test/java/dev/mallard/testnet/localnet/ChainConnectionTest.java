@@ -10,7 +10,6 @@ import dev.mallard.evm.admin.ChainConnection;
 import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.connect.EvmSide;
@@ -19,6 +18,7 @@ import dev.mallard.evm.deploy.EvmChainView;
 import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.evm.validator.Registration;
+import dev.mallard.family.chain.Plan;
 import dev.mallard.family.connect.Candidates;
 import dev.mallard.family.connect.FirstEpochs;
 import dev.mallard.family.connect.MessagePrice;
@@ -54,7 +54,7 @@ final class ChainConnectionTest {
         ChainClient client = ChainClient.connect(chain.rpcUrl())) {
       WritableChain end = deploy(chain, client);
       register(end, keys.get(0));
-      TransactionPlan stalePlan = FirstEpoch.read(end, Set.of()).plan();
+      Plan stalePlan = FirstEpoch.read(end, Set.of()).plan();
       register(end, keys.get(1));
       String refusal = refusalOf(stalePlan);
       assertTrue(refusal.contains(keys.get(1).bridge().address().toHex() + " has joined"), refusal);
@@ -186,12 +186,11 @@ final class ChainConnectionTest {
             new WritableChain(file, client, admin), admin.address(), rules, Safeguards.DEFAULT)
         .transactionPlan()
         .remaining()
-        .execute(step -> {});
+        .execute();
     return new WritableChain(file, client, admin);
   }
 
-  private static TransactionPlan registration(WritableChain end, ValidatorKeys keys)
-      throws IOException {
+  private static Plan registration(WritableChain end, ValidatorKeys keys) throws IOException {
     Endpoint endpoint = new Endpoint("127.0.0.1", 700);
     return new Registration(end.file().registry(), end.wallet(), keys.bridge().address())
         .planJoin(keys.bridge(), endpoint, BigInteger.TEN);
@@ -201,11 +200,11 @@ final class ChainConnectionTest {
     execute(registration(end, keys));
   }
 
-  private static void execute(TransactionPlan plan) throws IOException {
-    plan.remaining().execute(step -> {});
+  private static void execute(Plan plan) throws IOException {
+    plan.remaining().execute();
   }
 
-  private static String refusalOf(TransactionPlan plan) {
+  private static String refusalOf(Plan plan) {
     return assertThrows(IOException.class, () -> execute(plan)).getMessage();
   }
 }

@@ -178,7 +178,7 @@ final class ChainGuideTest {
             new WritableChain(files.getFirst(), source, Wallet.open(source, 1)),
             files.getLast(),
             new TransferRequest(BridgeAddress.ZERO, UNITS, UNUSED_ADDRESS, 0, 0, Bytes.EMPTY));
-    transfer.plan().execute(step -> {});
+    transfer.plan().execute();
     Hash32 sentIn = Hash32.fromHex(transfer.sent().transaction());
     MessageDetails details = service.details(transfer.id(), sentIn, Optional.empty()).orElseThrow();
     assertEquals(transfer.id().index(), details.entry().index());

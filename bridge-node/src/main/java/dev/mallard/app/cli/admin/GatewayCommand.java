@@ -12,8 +12,6 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.connect.GatewayLinking;
 import dev.mallard.evm.deploy.ConnectionComparison;
@@ -21,6 +19,8 @@ import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.evm.gateway.GatewayContract;
 import dev.mallard.evm.gateway.GatewayLink;
 import dev.mallard.evm.gateway.GatewayMessages;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
@@ -85,7 +85,7 @@ public final class GatewayCommand extends CommandGroup {
    */
   @FunctionalInterface
   private interface CreditChange {
-    TransactionPlan plan(GatewayContract gateway, WritableChain end) throws IOException;
+    Plan plan(GatewayContract gateway, WritableChain end) throws IOException;
   }
 
   @Command(
@@ -192,7 +192,7 @@ public final class GatewayCommand extends CommandGroup {
   }
 
   private int seal(List<WritableChain> ends, TransactionOptions options) throws IOException {
-    List<TransactionPlan> plans = new ArrayList<>();
+    List<Plan> plans = new ArrayList<>();
     for (WritableChain end : ends) {
       GatewayContract gateway = GatewayContract.open(end);
       if (gateway.isAdministeredBy(end.wallet())) {
@@ -282,7 +282,7 @@ public final class GatewayCommand extends CommandGroup {
         bridge.at(null).stream().filter(file -> file.gateway().isPresent()).toList();
     try (WritableChains chains = new WritableChains(options.open(bridge.testUserKeystore()))) {
       for (WritableChain end : chains.open(files)) {
-        TransactionPlan plan =
+        Plan plan =
             new GatewayMessages(GatewayContract.open(end))
                 .planPayment(end.wallet(), id, sent -> println("sent " + sent));
         if (!plan.steps().isEmpty()) {

@@ -15,7 +15,6 @@ import dev.mallard.evm.admin.CouncilClient.Proposal;
 import dev.mallard.evm.admin.CouncilClient.Share;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
@@ -436,8 +435,7 @@ public final class CouncilCommand extends CommandGroup {
   /** Plans the transactions of one validator's action in the council. */
   @FunctionalInterface
   private interface CouncilAction {
-    TransactionPlan plan(DeployedChain chain, CouncilClient council, Wallet wallet)
-        throws IOException;
+    Plan plan(DeployedChain chain, CouncilClient council, Wallet wallet) throws IOException;
   }
 
   /** Runs an action; {@code proposal} is the number of the proposal that it may execute. */
@@ -448,7 +446,7 @@ public final class CouncilCommand extends CommandGroup {
       CouncilClient council = CouncilClient.open(chain);
       AccountKey key = options.openAccount();
       Wallet wallet = Wallet.open(chain.chain(), key.secp256k1());
-      TransactionPlan plan = action.plan(chain, council, wallet);
+      Plan plan = action.plan(chain, council, wallet);
       TransactionOptions.Result end = options.execute(plan);
       if (end.isDone()) {
         proposal.ifPresent(id -> printExecuted(chain.file(), key, council, id));

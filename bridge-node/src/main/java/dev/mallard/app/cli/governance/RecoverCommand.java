@@ -11,12 +11,12 @@ import dev.mallard.evm.admin.RecoveryStatus;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.recovery.Divergence;
 import dev.mallard.evm.recovery.FalseCertificates;
 import dev.mallard.evm.recovery.Rewind;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.Plan;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -136,7 +136,7 @@ public final class RecoverCommand extends CommandGroup {
   int report(@Mixin Streams streams, @Mixin TransactionOptions options) throws IOException {
     BridgeKey key = options.open();
     return streams.forEach((source, destination) -> {
-      TransactionPlan plan =
+      Plan plan =
           FalseCertificates.read(Divergence.read(source, destination))
               .planReport(Wallet.open(source.chain(), key));
       return execute(plan, options, name(source, destination) + ": no signer to slash");
@@ -153,7 +153,7 @@ public final class RecoverCommand extends CommandGroup {
   int unwind(@Mixin Streams streams, @Mixin TransactionOptions options) throws IOException {
     BridgeKey key = options.open();
     return streams.forEach((source, destination) -> {
-      TransactionPlan plan =
+      Plan plan =
           Rewind.planCompletion(
               Divergence.read(source, destination), Wallet.open(destination.chain(), key));
       return execute(plan, options, name(source, destination) + ": nothing to unwind");
@@ -164,7 +164,7 @@ public final class RecoverCommand extends CommandGroup {
     return "Chain " + source.file().id() + " to chain " + destination.file().id();
   }
 
-  private boolean execute(TransactionPlan plan, TransactionOptions options, String ifEmpty)
+  private boolean execute(Plan plan, TransactionOptions options, String ifEmpty)
       throws IOException {
     if (plan.steps().isEmpty()) {
       println(ifEmpty);

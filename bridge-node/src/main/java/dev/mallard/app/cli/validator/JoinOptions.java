@@ -3,6 +3,7 @@ package dev.mallard.app.cli.validator;
 import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.config.input.Amounts;
+import dev.mallard.family.chain.Plan;
 import dev.mallard.family.validator.BondPlan;
 import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.stake.registry.Endpoint;
@@ -51,7 +52,7 @@ final class JoinOptions extends CommandSupport {
    * Plans to register and fund the node's key, and fails if that is unsafe or the registry would
    * refuse it.
    */
-  JoinPlan plan(ValidatorContext context, Path config, Consumer<String> notes) throws IOException {
+  Plan plan(ValidatorContext context, Path config, Consumer<String> notes) throws IOException {
     context.registry().requireUsable(notes);
     Endpoint endpoint =
         context
@@ -67,10 +68,9 @@ final class JoinOptions extends CommandSupport {
       notes.accept(
           "A bond stays locked until the validator has left and its unbonding period has ended. Until then, it can be slashed if the bridge key signs a false or conflicting attestation.");
     }
-    return new JoinPlan(
-        context.membership().planJoin(context.key(), endpoint, allowed),
-        context.membership().planFunding(context.toUnits("--fund", fund)),
-        () -> {});
+    Plan registration = context.membership().planJoin(context.key(), endpoint, allowed);
+    Plan funding = context.membership().planFunding(context.toUnits("--fund", fund));
+    return registration.remaining().and(funding.remaining());
   }
 
   /**

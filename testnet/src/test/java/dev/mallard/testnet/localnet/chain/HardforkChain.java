@@ -22,13 +22,13 @@ import dev.mallard.evm.admin.ChainConnection;
 import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ContractDeployment;
 import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.evm.validator.Registration;
+import dev.mallard.family.chain.Plan;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.setup.NodeFolder;
@@ -149,7 +149,7 @@ public final class HardforkChain implements AutoCloseable {
    * Returns this chain's transactions for the next stage of its connection to {@code other}. The
    * plan is empty if this chain has finished, or must wait for {@code other}.
    */
-  public TransactionPlan connection(HardforkChain other) throws IOException {
+  public Plan connection(HardforkChain other) throws IOException {
     return new ChainConnection(writable, other.writable.file().id())
         .plan(other.writable, BigInteger.ZERO)
         .remaining();
@@ -217,8 +217,8 @@ public final class HardforkChain implements AutoCloseable {
         new DefaultGasProvider());
   }
 
-  public static void execute(TransactionPlan plan) throws IOException {
-    plan.remaining().execute(step -> {});
+  public static void execute(Plan plan) throws IOException {
+    plan.remaining().execute();
   }
 
   public static void await(String description, Callable<Boolean> condition) {

@@ -9,7 +9,6 @@ import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ContractDeployment;
@@ -22,6 +21,7 @@ import dev.mallard.evm.stake.SourceTrial;
 import dev.mallard.evm.stake.Sources;
 import dev.mallard.evm.validator.OutlookReader;
 import dev.mallard.evm.validator.Registration;
+import dev.mallard.family.chain.Plan;
 import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.guide.StakeCoverage;
 import dev.mallard.guide.StakeSource;
@@ -175,7 +175,7 @@ final class StakingModuleTest {
         from, registry.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall());
   }
 
-  private static void execute(TransactionPlan plan) throws IOException {
-    plan.remaining().execute(step -> {});
+  private static void execute(Plan plan) throws IOException {
+    plan.remaining().execute();
   }
 }

@@ -1,40 +1,55 @@
-package dev.mallard.evm.client;
+package dev.mallard.family.chain;
 
 import dev.mallard.chain.evm.UnconfirmedException;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One step of a {@code TransactionPlan}, usually a single transaction.
+ * One step of a {@link Plan}, usually a single transaction or transaction group.
  *
- * @param description the step's description in the imperative, such as "deploy the Outbox"
- * @param gas an estimate of the gas that the step uses
- * @param isDone checks the chain for the step's effect, so that a repeated command skips completed
- *     steps
- * @param task sends the transaction and waits until it is mined
+ * @param description the step in the imperative, such as "deploy the Outbox"
+ * @param cost an estimate in the family's unit: gas, or the microALGO of fees and storage deposits
+ * @param isDone checks the chain for the step's effect, so that a repeated command skips the step
+ * @param sent the exact amount of the chain's currency that the step transfers in addition
  * @param permanentEffects the effects that cannot be undone, which the user sees before confirming
  */
 public record Step(
-    String description, long gas, Check isDone, Task task, List<String> permanentEffects) {
+    String description,
+    long cost,
+    Check isDone,
+    Task task,
+    BigInteger sent,
+    List<String> permanentEffects) {
   public Step {
     permanentEffects = List.copyOf(permanentEffects);
   }
 
-  /** Creates a step without permanent effects. */
-  public Step(String description, long gas, Check isDone, Task task) {
-    this(description, gas, isDone, task, List.of());
+  /** Creates a step that transfers no currency. */
+  public Step(String description, long cost, Check isDone, Task task, List<String> effects) {
+    this(description, cost, isDone, task, BigInteger.ZERO, effects);
+  }
+
+  /** Creates a step that transfers no currency and has no permanent effects. */
+  public Step(String description, long cost, Check isDone, Task task) {
+    this(description, cost, isDone, task, BigInteger.ZERO, List.of());
   }
 
   /** Creates a step without a completion check, so that it is never skipped. */
-  public Step(String description, long gas, Task task) {
-    this(description, gas, () -> false, task);
+  public Step(String description, long cost, Task task) {
+    this(description, cost, () -> false, task);
+  }
+
+  /** Returns this step with the amount that it transfers in addition to its fees. */
+  public Step sending(long amount) {
+    return new Step(description, cost, isDone, task, BigInteger.valueOf(amount), permanentEffects);
   }
 
   /** Returns this step with one more effect that cannot be undone, given as a clause. */
   public Step permanent(String effect) {
     List<String> effects = Stream.concat(permanentEffects.stream(), Stream.of(effect)).toList();
-    return new Step(description, gas, isDone, task, effects);
+    return new Step(description, cost, isDone, task, sent, effects);
   }
 
   /** Checks on chain whether a step is complete. */
