@@ -7,48 +7,58 @@ import dev.mallard.algorand.claim.AlgorandClaims;
 import dev.mallard.algorand.client.AlgorandCapabilities;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.algorand.client.AlgorandTexts;
+import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.algorand.connect.AlgorandConnections;
 import dev.mallard.algorand.deliver.AlgorandDelivery;
-import dev.mallard.algorand.deploy.AlgorandDeployments;
 import dev.mallard.algorand.message.AlgorandMessages;
 import dev.mallard.algorand.node.AlgorandNodeFeeds;
 import dev.mallard.algorand.pause.AlgorandPauses;
 import dev.mallard.algorand.port.AlgorandDeployment;
+import dev.mallard.algorand.port.AlgorandNetwork;
 import dev.mallard.algorand.price.AlgorandPriceView;
 import dev.mallard.algorand.replace.AlgorandReplacements;
-import dev.mallard.algorand.setup.AlgorandNodeSetup;
 import dev.mallard.algorand.token.AlgorandTokenView;
 import dev.mallard.algorand.transfer.AlgorandTransfers;
 import dev.mallard.algorand.validator.AlgorandValidators;
 import dev.mallard.chain.algorand.AlgorandNotation;
 import dev.mallard.chain.algorand.AlgorandProvider;
+import dev.mallard.chain.algorand.internal.algod.Algod;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.TomlFields;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Family;
-import dev.mallard.family.account.Accounts;
+import dev.mallard.family.Network;
 import dev.mallard.family.audit.Audits;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.check.Checks;
 import dev.mallard.family.claim.Claims;
 import dev.mallard.family.connect.Connections;
+import dev.mallard.family.connect.Finding;
 import dev.mallard.family.deliver.Deliveries;
-import dev.mallard.family.deploy.Deployments;
 import dev.mallard.family.message.Messages;
 import dev.mallard.family.model.Access;
+import dev.mallard.family.model.AccountAddress;
 import dev.mallard.family.model.Capabilities;
+import dev.mallard.family.model.FamilyTexts;
+import dev.mallard.family.model.MismatchException;
 import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.pause.Pauses;
 import dev.mallard.family.price.Prices;
 import dev.mallard.family.replace.Replacements;
-import dev.mallard.family.setup.NodeSetup;
 import dev.mallard.family.token.Tokens;
 import dev.mallard.family.transfer.Transfers;
 import dev.mallard.family.validator.Validators;
-import dev.mallard.stake.BridgeAddress;
+import dev.mallard.keys.AccountKey;
 import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** The family of Algorand networks. */
@@ -65,7 +75,11 @@ public final class AlgorandFamily implements Family {
 
   @Override
   public Deployment open(ChainDescriptor file, Access access) throws IOException {
-    return AlgorandDeployment.open((AlgorandChainFile) file, access);
+    try {
+      return AlgorandDeployment.open((AlgorandChainFile) file, access);
+    } catch (IOException failed) {
+      throw classify(failed);
+    }
   }
 
   @Override
@@ -84,23 +98,75 @@ public final class AlgorandFamily implements Family {
   }
 
   @Override
-  public Optional<BridgeAddress> outboxOf(NodeConfig.Chain chain) {
-    return AlgorandChainFile.of(chain).stream().findFirst().map(AlgorandChainFile::outbox);
+  public FamilyTexts texts() {
+    return AlgorandTexts.ALL;
   }
 
   @Override
-  public Accounts accounts() {
-    return new AlgorandAccounts();
+  public AccountAddress parseAccount(String text) {
+    Address address = Address.parse(text.toUpperCase(Locale.ROOT));
+    if (address.equals(Address.ZERO)) {
+      throw new IllegalArgumentException("it is the zero address");
+    }
+    return AlgorandAccounts.of(address);
   }
 
   @Override
-  public Deployments deployments() {
-    return new AlgorandDeployments();
+  public AccountAddress requireAccountOf(AccountKey key) {
+    return AlgorandAccounts.of(AlgorandWallet.signerOf(key).address());
   }
 
   @Override
-  public NodeSetup nodeSetup() {
-    return new AlgorandNodeSetup();
+  public Network network(URI rpc) {
+    return new AlgorandNetwork(rpc);
+  }
+
+  @Override
+  public Network network(ChainDescriptor file) throws IOException {
+    return new AlgorandNetwork((AlgorandChainFile) file);
+  }
+
+  @Override
+  public List<AlgorandChainFile> describe(NodeConfig.Chain chain, List<ChainDescriptor> files) {
+    ChainListing listing =
+        ChainDescriptor.find(files, chain.id())
+            .map(ChainDescriptor::listing)
+            .orElse(ChainListing.NONE);
+    return AlgorandChainFile.of(chain).stream().map(own -> own.with(listing)).toList();
+  }
+
+  @Override
+  public AlgorandChainFile locate(NodeConfig.Remote remote, URI rpc, Access access)
+      throws IOException {
+    Algod algod =
+        access == Access.COMMAND
+            ? new Algod(rpc, "")
+            : new Algod(rpc, "", AlgorandDeployment.THIRD_PARTY_TIMEOUT);
+    try {
+      AlgorandChainFile found = AlgorandChainFile.locate(remote.id(), rpc, algod, remote.inbox());
+      if (!found.inbox().equals(remote.inbox())) {
+        throw new IOException(
+            "remote.inbox is not that deployment's Inbox, " + found.apps().inbox().id());
+      }
+      return found;
+    } catch (IOException failed) {
+      throw classify(failed);
+    }
+  }
+
+  /** Returns a failure as a mismatch, unless it says nothing about the deployment. */
+  private static IOException classify(IOException failure) {
+    boolean isUnavailable =
+        failure instanceof AlgodException
+            ? !(failure instanceof AlgodException.NotFound)
+            : failure.getCause() instanceof AlgodException;
+    return isUnavailable ? failure : new MismatchException(failure);
+  }
+
+  /** The connector's live checks already test each algod. */
+  @Override
+  public List<Finding> checkEndpoints(NodeConfig.Chain chain) {
+    return List.of();
   }
 
   @Override

@@ -1,56 +1,90 @@
 package dev.mallard.evm;
 
+import static dev.mallard.evm.client.ContractViews.callViewIfImplemented;
+
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.TomlFields;
-import dev.mallard.evm.account.EvmAccounts;
+import dev.mallard.config.input.Eip55;
+import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.admin.EvmPauses;
 import dev.mallard.evm.admin.EvmPriceView;
 import dev.mallard.evm.audit.EvmAuditedChain;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.check.EvmChecks;
+import dev.mallard.evm.check.RpcChecks;
 import dev.mallard.evm.claim.EvmClaims;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.connect.EvmConnections;
-import dev.mallard.evm.install.EvmDeployments;
 import dev.mallard.evm.message.EvmDelivery;
 import dev.mallard.evm.message.EvmMessages;
 import dev.mallard.evm.node.EvmNodeFeeds;
 import dev.mallard.evm.port.EvmDeployment;
+import dev.mallard.evm.port.EvmNetwork;
 import dev.mallard.evm.replace.EvmReplacements;
 import dev.mallard.evm.send.EvmTransfers;
-import dev.mallard.evm.setup.EvmNodeSetup;
 import dev.mallard.evm.token.EvmTokenView;
 import dev.mallard.evm.validator.EvmValidators;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Family;
-import dev.mallard.family.account.Accounts;
+import dev.mallard.family.Network;
 import dev.mallard.family.audit.Audits;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.check.Checks;
 import dev.mallard.family.claim.Claims;
 import dev.mallard.family.connect.Connections;
+import dev.mallard.family.connect.Finding;
 import dev.mallard.family.deliver.Deliveries;
-import dev.mallard.family.deploy.Deployments;
 import dev.mallard.family.message.Messages;
 import dev.mallard.family.model.Access;
+import dev.mallard.family.model.AccountAddress;
 import dev.mallard.family.model.Capabilities;
+import dev.mallard.family.model.FamilyTexts;
+import dev.mallard.family.model.MismatchException;
 import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.pause.Pauses;
 import dev.mallard.family.price.Prices;
 import dev.mallard.family.replace.Replacements;
-import dev.mallard.family.setup.NodeSetup;
 import dev.mallard.family.token.Tokens;
 import dev.mallard.family.transfer.Transfers;
 import dev.mallard.family.validator.Validators;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
 
 /** The family of EVM chains. */
 public final class EvmFamily implements Family {
+  private static final FamilyTexts TEXTS =
+      new FamilyTexts(
+          "Address",
+          "0[xX].*|[0-9a-fA-F]+",
+          "rpc",
+          "",
+          List.of(
+              "--finality",
+              "--profile",
+              "--stake-module",
+              "--validator-contract",
+              "--validator",
+              "--unbonding-days",
+              "--trusting-days"),
+          List.of(
+              "Next: mallard validator join --bond AMOUNT --key OWNER.json",
+              "      (without --bond where the chain's own stake counts; on Sonic and QBFT chains with"
+                  + " --authorization)"),
+          Optional.empty(),
+          Map.of());
+
   @Override
   public String name() {
     return ChainDescriptor.DEFAULT_FAMILY;
@@ -87,23 +121,93 @@ public final class EvmFamily implements Family {
   }
 
   @Override
-  public Optional<BridgeAddress> outboxOf(NodeConfig.Chain chain) {
-    return EvmChain.of(chain).map(EvmChain::outbox);
+  public FamilyTexts texts() {
+    return TEXTS;
   }
 
   @Override
-  public Accounts accounts() {
-    return new EvmAccounts();
+  public AccountAddress parseAccount(String text) {
+    BridgeAddress address = Eip55.parse(text);
+    return new AccountAddress(
+        name(), Eip55.checksummed(address), address, Bytes.wrap(address.toBytes()));
   }
 
   @Override
-  public Deployments deployments() {
-    return new EvmDeployments();
+  public AccountAddress requireAccountOf(AccountKey key) throws IOException {
+    return parseAccount(key.secp256k1().address().toHex());
   }
 
   @Override
-  public NodeSetup nodeSetup() {
-    return new EvmNodeSetup();
+  public Network network(URI rpc) {
+    return new EvmNetwork(rpc);
+  }
+
+  @Override
+  public Network network(ChainDescriptor file) throws IOException {
+    return new EvmNetwork((ChainFile) file);
+  }
+
+  @Override
+  public List<ChainFile> describe(NodeConfig.Chain chain, List<ChainDescriptor> files) {
+    if (!(chain.familyConfig() instanceof EvmChain own)) {
+      return List.of();
+    }
+    Optional<ChainFile> file = ChainFile.find(ChainFile.among(files), chain.id());
+    BridgeAddress bridge =
+        own.bridge().or(() -> file.map(ChainFile::bridge)).orElse(BridgeAddress.ZERO);
+    ChainListing listing = file.map(ChainFile::listing).orElse(ChainListing.NONE);
+    return own.rpcUrls().stream()
+        .map(rpc ->
+            new ChainFile(
+                chain.id(),
+                rpc,
+                own.outbox(),
+                own.inbox(),
+                own.registry(),
+                bridge,
+                own.deploymentBlock(),
+                List.of(),
+                own.profile(),
+                listing,
+                Optional.empty()))
+        .toList();
+  }
+
+  @Override
+  public ChainFile locate(NodeConfig.Remote remote, URI rpc, Access access) throws IOException {
+    long id = remote.id().value();
+    try (ChainClient chain =
+        access == Access.COMMAND
+            ? ChainClient.connect(rpc)
+            : ChainClient.openForThirdParties(id, rpc)) {
+      long served = access == Access.COMMAND ? chain.chainId() : chain.node().chainId();
+      if (served != id) {
+        throw new MismatchException.WrongChain(
+            "the RPC serves chain " + served + ", not " + id, served);
+      }
+      // Either configured address may be wrong, which a check of the deployment then reports.
+      BridgeAddress registry = remote.registry().orElseThrow().address();
+      Optional<String> named =
+          callViewIfImplemented(chain.load(Inbox::load, remote.inbox().toHex()).outbox());
+      BridgeAddress outbox =
+          named.isPresent()
+              ? BridgeAddress.fromHex(named.get())
+              : DeployedChain.outboxOf(registry, chain);
+      return new ChainFile(
+          remote.id(),
+          rpc,
+          outbox,
+          remote.inbox(),
+          registry,
+          remote.bridge().orElse(BridgeAddress.ZERO),
+          1,
+          List.of());
+    }
+  }
+
+  @Override
+  public List<Finding> checkEndpoints(NodeConfig.Chain chain) {
+    return new RpcChecks(chain, EvmChain.of(chain).orElseThrow()).run();
   }
 
   @Override

@@ -117,7 +117,8 @@ public final class ConfiguredChains {
     }
     if (isOwn(chain)) {
       return Families.of(config.chain())
-          .flatMap(family -> family.outboxOf(config.chain()))
+          .flatMap(family -> family.describe(config.chain(), List.of()).stream().findFirst())
+          .map(ChainDescriptor::outbox)
           .flatMap(own -> remedy(chain, "outbox", chain.outbox(), "chain.outbox", own))
           .or(() -> remedy(chain, "inbox", chain.inbox(), "chain.inbox", config.chain().inbox()));
     }

@@ -2,13 +2,17 @@ package dev.mallard.family;
 
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.TomlFields;
+import dev.mallard.config.input.PastedText;
 import dev.mallard.family.audit.AuditedChain;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainFileReader;
 import dev.mallard.family.claim.ClaimChains;
+import dev.mallard.family.model.AccountAddress;
 import dev.mallard.family.token.TokenCatalog;
 import dev.mallard.family.token.TokenView;
 import dev.mallard.keys.AccountKey;
+import dev.mallard.keys.RekeyedAccount;
+import dev.mallard.keys.StoredKey;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Finds the {@link Family} of a chain. */
@@ -25,6 +30,33 @@ public final class Families {
       ServiceLoader.load(Family.class, Family.class.getClassLoader()).stream()
           .map(ServiceLoader.Provider::get)
           .toList();
+
+  /**
+   * Parses an address in the notation that it resembles, or else in that of the default family.
+   *
+   * @throws IllegalArgumentException if the address is invalid or zero
+   */
+  public static AccountAddress parseAccount(String input) {
+    String text = PastedText.trim(input);
+    return ALL.stream()
+        .filter(family -> text.matches(family.texts().addressPattern()))
+        .findFirst()
+        .orElse(ALL.getFirst())
+        .parseAccount(text);
+  }
+
+  /** Returns an account with the key that signs for it, or throws if its family has no rekeying. */
+  public static AccountKey rekeyed(
+      AccountAddress account, StoredKey key, Function<String, RuntimeException> usageError) {
+    AccountKey rekeyed = new RekeyedAccount(account.text(), key);
+    if (named(account.family()).orElseThrow().accountOf(rekeyed).isEmpty()) {
+      throw usageError.apply(
+          "--account takes a rekeyed account, and the family "
+              + account.family()
+              + " has none: omit it");
+    }
+    return rekeyed;
+  }
 
   private Families() {}
 
@@ -43,7 +75,7 @@ public final class Families {
 
   /** Returns the family of a node's own chain, or empty if that chain has no contracts. */
   public static Optional<Family> of(NodeConfig.Chain chain) {
-    return ALL.stream().filter(family -> family.outboxOf(chain).isPresent()).findFirst();
+    return ALL.stream().filter(family -> !family.describe(chain, List.of()).isEmpty()).findFirst();
   }
 
   /** Returns the family of a node's own chain, and fails if that chain has no contracts. */

@@ -3,28 +3,30 @@ package dev.mallard.family;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.TomlFields;
-import dev.mallard.family.account.Accounts;
 import dev.mallard.family.audit.Audits;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.check.Checks;
 import dev.mallard.family.claim.Claims;
 import dev.mallard.family.connect.Connections;
+import dev.mallard.family.connect.Finding;
 import dev.mallard.family.deliver.Deliveries;
-import dev.mallard.family.deploy.Deployments;
 import dev.mallard.family.message.Messages;
 import dev.mallard.family.model.Access;
+import dev.mallard.family.model.AccountAddress;
 import dev.mallard.family.model.Capabilities;
+import dev.mallard.family.model.FamilyTexts;
 import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.pause.Pauses;
 import dev.mallard.family.price.Prices;
 import dev.mallard.family.replace.Replacements;
-import dev.mallard.family.setup.NodeSetup;
 import dev.mallard.family.token.Tokens;
 import dev.mallard.family.transfer.Transfers;
 import dev.mallard.family.validator.Validators;
-import dev.mallard.stake.BridgeAddress;
+import dev.mallard.keys.AccountKey;
 import java.io.IOException;
+import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 
@@ -56,17 +58,55 @@ public interface Family {
   /** Parses the keys of a chain file, and records all errors in {@code fields}. */
   Optional<? extends ChainDescriptor> parse(TomlFields fields);
 
-  /** Returns the Outbox of a node's own chain, or empty if the chain belongs to another family. */
-  Optional<BridgeAddress> outboxOf(NodeConfig.Chain chain);
+  /** Returns the family's constant words, configuration keys and advice. */
+  FamilyTexts texts();
 
-  /** Returns the operations for balances and payments in the native token. */
-  Accounts accounts();
+  /**
+   * Parses an account's address.
+   *
+   * @throws IllegalArgumentException if the address is invalid or zero
+   */
+  AccountAddress parseAccount(String text);
 
-  /** Returns the operations for probing a chain and deploying the contracts. */
-  Deployments deployments();
+  /**
+   * Returns the account that a key acts as, or fails with the reason why it has none here. Sends no
+   * request.
+   */
+  AccountAddress requireAccountOf(AccountKey key) throws IOException;
 
-  /** Returns the operations for writing a new node's configuration. */
-  NodeSetup nodeSetup();
+  /** Returns the account that a key acts as, or empty if it has none here. */
+  default Optional<AccountAddress> accountOf(AccountKey key) {
+    try {
+      return Optional.of(requireAccountOf(key));
+    } catch (IOException none) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the chain at a URL, without sending a request. */
+  Network network(URI rpc);
+
+  /**
+   * Connects to the chain of a file, whose deployment may be unfinished. Fails if the node serves
+   * another chain.
+   */
+  Network network(ChainDescriptor file) throws IOException;
+
+  /**
+   * Describes a node's own deployment once for each of its endpoints. The list is empty for another
+   * family's chain. The configured addresses take precedence over the chain files, because the node
+   * runs with them.
+   */
+  List<? extends ChainDescriptor> describe(NodeConfig.Chain chain, List<ChainDescriptor> files);
+
+  /**
+   * Describes a remote deployment that has no chain file, by reading the addresses that node.toml
+   * lacks from an endpoint.
+   */
+  ChainDescriptor locate(NodeConfig.Remote remote, URI rpc, Access access) throws IOException;
+
+  /** Checks a node's own endpoints, as far as its connector's live checks do not. */
+  List<Finding> checkEndpoints(NodeConfig.Chain chain);
 
   /** Returns the operations for joining, leaving and listing the validator set. */
   Validators validators();

@@ -2,6 +2,7 @@ package dev.mallard.family;
 
 import dev.mallard.family.chain.UnrecognizedNodeException;
 import java.io.IOException;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,21 +21,21 @@ public record FamilyDetection(Predicate<String> isGiven) {
   @FunctionalInterface
   public interface Attempt<T> {
     /**
-     * Uses the node as one of the given family.
+     * Uses the node as one of the network's family.
      *
      * @throws UnrecognizedNodeException if the node may belong to another family
      */
-    T as(Family family) throws IOException;
+    T on(Network network) throws IOException;
   }
 
-  /** A node's family, and the result of its attempt. */
-  public record Found<T>(Family family, T result) {}
+  /** A node's family and network, which the caller closes, and the result of its attempt. */
+  public record Found<T>(Family family, Network network, T result) {}
 
   /**
    * Tries the default family first, unless an option of another family was given. If no family
    * recognizes the node, throws the first failure.
    */
-  public <T> Found<T> detect(Attempt<T> attempt) throws IOException {
+  public <T> Found<T> detect(URI rpc, Attempt<T> attempt) throws IOException {
     Family defaultFamily = Families.all().getFirst();
     List<Family> families = new ArrayList<>(Families.all());
     families.sort(
@@ -42,10 +43,15 @@ public record FamilyDetection(Predicate<String> isGiven) {
             family -> family.equals(defaultFamily) || givenOptions(family).findAny().isEmpty()));
     List<IOException> failures = new ArrayList<>();
     for (Family family : families) {
+      Network network = family.network(rpc);
       try {
-        return new Found<>(family, attempt.as(family));
+        return new Found<>(family, network, attempt.on(network));
       } catch (UnrecognizedNodeException unrecognized) {
+        network.close();
         failures.add(unrecognized);
+      } catch (IOException | RuntimeException failed) {
+        network.close();
+        throw failed;
       }
     }
     throw failures.getFirst();
@@ -55,7 +61,7 @@ public record FamilyDetection(Predicate<String> isGiven) {
   public void requireSupportedOptions(
       Family family, Function<String, RuntimeException> usageError) {
     for (String option : Families.all().stream().flatMap(this::givenOptions).toList()) {
-      if (!family.deployments().ownOptions().contains(option)) {
+      if (!family.texts().ownOptions().contains(option)) {
         throw usageError.apply(
             option
                 + " does not apply to this chain, whose family is "
@@ -66,6 +72,6 @@ public record FamilyDetection(Predicate<String> isGiven) {
   }
 
   private Stream<String> givenOptions(Family family) {
-    return family.deployments().ownOptions().stream().filter(isGiven);
+    return family.texts().ownOptions().stream().filter(isGiven);
   }
 }

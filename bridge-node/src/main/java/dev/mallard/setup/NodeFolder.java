@@ -7,7 +7,6 @@ import dev.mallard.config.TomlText;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.PrivateRpcFile;
-import dev.mallard.family.setup.NodeSetup;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.SignatureScheme;
@@ -108,7 +107,7 @@ public final class NodeFolder {
       String listenHost,
       int apiPort,
       Optional<Path> rpcCaFile) {
-    NodeSetup setup = Families.of(local).nodeSetup();
+
     String ca =
         rpcCaFile
             .map(file -> "rpc-ca-file = " + TomlText.quoted(file.toString()) + "\n")
@@ -138,8 +137,8 @@ public final class NodeFolder {
             """,
             local.id().value(),
             TomlText.quoted(data.toString()),
-            setup.urlsKey(),
-            setup.chainKeys(local, local.rpc()) + ca,
+            Families.of(local).texts().urlsKey(),
+            local.chainKeys() + ca,
             endpoint,
             listenHost,
             endpoint.port(),
@@ -303,7 +302,7 @@ public final class NodeFolder {
     # A chain that is connected to this one. Any RPC of it will do: it is used only to look up that chain's bridge nodes.
     [[remote]]
     """
-        + Families.of(remote).nodeSetup().remoteKeys(remote);
+        + remote.remoteKeys();
   }
 
   /** Returns whether the configuration file has a remote chain with this id and this Inbox. */

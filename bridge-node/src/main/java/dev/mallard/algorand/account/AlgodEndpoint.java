@@ -1,5 +1,6 @@
 package dev.mallard.algorand.account;
 
+import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.chain.Printable;
 import dev.mallard.chain.algorand.internal.algod.Account;
@@ -47,7 +48,30 @@ public record AlgodEndpoint(
     }
   }
 
-  static AlgodEndpoint connect(URI url) throws AlgodException {
+  /**
+   * Connects to the network of a file. Does not check the applications, so that an unfinished
+   * deployment's payer can be funded.
+   */
+  public static AlgodEndpoint of(AlgorandChainFile file) throws IOException {
+    AlgodEndpoint node;
+    try {
+      node = connect(file.rpc());
+    } catch (AlgodException.Unauthorized refused) {
+      throw new IOException(
+          refused.getMessage()
+              + ": write http://token:TOKEN@HOST:PORT into the .rpc file beside the file of chain "
+              + file.id(),
+          refused);
+    }
+    if (!node.genesisHash().equals(file.genesisHash())) {
+      throw new IOException(
+          ("the RPC in the file of chain " + file.id())
+              + (" serves another network, " + node.network() + ": correct it"));
+    }
+    return node;
+  }
+
+  private static AlgodEndpoint connect(URI url) throws AlgodException {
     Algod algod = new Algod(url, "");
     TransactionParams params = algod.transactionParams();
     return new AlgodEndpoint(

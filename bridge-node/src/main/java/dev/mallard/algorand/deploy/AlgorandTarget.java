@@ -12,8 +12,8 @@ import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.deploy.Assessment;
+import dev.mallard.family.deploy.DeployDraft;
 import dev.mallard.family.deploy.DeployRequest;
-import dev.mallard.family.deploy.DeployTarget;
 import dev.mallard.family.deploy.Feedback;
 import dev.mallard.family.deploy.RuleText;
 import dev.mallard.family.token.TokenMetadata;
@@ -25,9 +25,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Plans the deployment of the applications on an Algorand network. */
-record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback feedback)
-    implements DeployTarget {
-  @Override
+public record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback feedback) {
+  /** Fails if the chain cannot be bridged, and reports any warnings. */
   public void requireBridgeable() throws IOException {
     DeploySettings.validate(request, feedback);
     Assessment report = new NetworkProbe(node).run();
@@ -45,17 +44,14 @@ record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback feedba
     }
   }
 
-  @Override
-  public DeployTarget.Draft draft(AccountKey administrator) throws IOException {
-    return request.existing().isPresent()
-        ? fromFile(administrator, (AlgorandChainFile) request.existing().get())
+  /** Plans a new deployment, or the rest of an interrupted one. */
+  public DeployDraft draft(AccountKey administrator) throws IOException {
+    return request.existing().orElse(null) instanceof AlgorandChainFile existing
+        ? fromFile(administrator, existing)
         : withoutFile(administrator);
   }
 
-  @Override
-  public void close() {}
-
-  private DeployTarget.Draft withoutFile(AccountKey key) throws IOException {
+  private DeployDraft withoutFile(AccountKey key) throws IOException {
     Address admin = node.wallet(key).address();
     Deployer.Settings settings =
         DeploySettings.apply(
@@ -77,7 +73,7 @@ record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback feedba
                     + Deposits.source(settings.pagesMin())
                     + AlgorandTokenAdmin.FIRST_SLOTS_DEPOSIT)
             + ".");
-    return new DeployTarget.Draft(
+    return new DeployDraft(
         settings.chain(),
         permanent,
         DeploySettings.describeSafeguards(settings),
@@ -113,8 +109,7 @@ record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback feedba
     return notes;
   }
 
-  private DeployTarget.Draft fromFile(AccountKey key, AlgorandChainFile existing)
-      throws IOException {
+  private DeployDraft fromFile(AccountKey key, AlgorandChainFile existing) throws IOException {
     Deployer.Settings settings = AppDeployment.deployedSettings(node, existing, request.file());
     DeploySettings.requireUnchanged(settings, DeploySettings.apply(request, settings));
     AlgorandChainFile withRpc =
@@ -127,7 +122,7 @@ record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback feedba
           request.file()
               + " lists more assets now: `mallard connect` or `mallard token add` registers them.");
     }
-    return new DeployTarget.Draft(
+    return new DeployDraft(
         file.id(),
         List.of(),
         List.of(),

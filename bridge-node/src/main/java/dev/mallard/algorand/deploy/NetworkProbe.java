@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /** Checks whether an Algorand network can be bridged. It needs no account, and sends nothing. */
-record NetworkProbe(AlgodEndpoint node) {
+public record NetworkProbe(AlgodEndpoint node) {
   /** A call of the Inbox can have several arguments of this size. */
   private static final int ARGUMENT_BYTES = 4_096;
 
@@ -38,7 +38,7 @@ record NetworkProbe(AlgodEndpoint node) {
   /** The bytecode of {@code pushint 1}. */
   private static final Bytes APPROVE = Bytes.of(0x81, 0x01);
 
-  Assessment run() throws IOException {
+  public Assessment run() throws IOException {
     NodeStatus status = node.algod().status();
     TransactionParams params = node.params();
     Optional<String> missing = missingFeature(params);

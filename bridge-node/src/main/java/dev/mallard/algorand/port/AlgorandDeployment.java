@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The bridge's applications on an opened Algorand network, where every block is final. */
 public final class AlgorandDeployment implements Deployment {
-  private static final Duration THIRD_PARTY_TIMEOUT = Duration.ofSeconds(5);
+  public static final Duration THIRD_PARTY_TIMEOUT = Duration.ofSeconds(5);
 
   private final AlgorandChainFile file;
   private final Algod algod;

@@ -4,8 +4,9 @@ import dev.mallard.config.input.Amounts;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.config.input.PrivateKeys;
 import dev.mallard.config.input.Urls;
-import dev.mallard.family.AccountAddress;
+import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainListing;
+import dev.mallard.family.model.AccountAddress;
 import dev.mallard.keys.AlgorandMnemonic;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigDecimal;
@@ -54,7 +55,7 @@ public final class Converters {
   public static final class Account implements ITypeConverter<AccountAddress> {
     @Override
     public AccountAddress convert(String text) {
-      return read(text, AccountAddress::parse, "'" + text + "' is not a valid address: ");
+      return read(text, Families::parseAccount, "'" + text + "' is not a valid address: ");
     }
   }
 

@@ -1,9 +1,10 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.chain.Printable;
-import dev.mallard.family.AccountAddress;
+import dev.mallard.family.Families;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.model.AccountAddress;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
@@ -113,7 +114,7 @@ public final class TransactionOptions extends CommandSupport {
             .orElseThrow(
                 () -> new IOException("give the keystore of the paying account with --key"));
     StoredKey stored = openKeystore(terminal, key, passwordFile);
-    return account == null ? stored : account.rekeyedTo(stored, this::usageError);
+    return account == null ? stored : Families.rekeyed(account, stored, this::usageError);
   }
 
   /**

@@ -1,4 +1,4 @@
-/** The EVM operations for balances and payments in the native token. */
+/** Recognizes the nodes of EVM chains. */
 @NullMarked
 package dev.mallard.evm.account;
 

@@ -294,4 +294,45 @@ public record ChainFile(
             ? ""
             : "# The chain's profile; `mallard probe` shows all settings.\n" + profile.toToml());
   }
+
+  @Override
+  public String chainKeys() {
+    return String.format(
+            Locale.ROOT,
+            """
+            id = %d
+            rpc-urls = ["%s"]
+            outbox = "%s"
+            inbox = "%s"
+            registry = "%s"
+            bridge = "%s"
+            deployment-block = %d
+            """,
+            id.value(),
+            rpc,
+            outbox.toHex(),
+            inbox.toHex(),
+            registry.toHex(),
+            bridge.toHex(),
+            deploymentBlock)
+        + profile.toToml();
+  }
+
+  @Override
+  public String remoteKeys() {
+    return String.format(
+        Locale.ROOT,
+        """
+        id = %d
+        inbox = "%s"
+        bridge = "%s"
+        registry = "%s"
+        rpc-urls = ["%s"]
+        """,
+        id.value(),
+        inbox.toHex(),
+        bridge.toHex(),
+        registry.toHex(),
+        rpc);
+  }
 }

@@ -22,9 +22,9 @@ import java.util.Optional;
  * Checks that each configured RPC endpoint is reachable, serves the right chain, is up to date,
  * reports finalized blocks and has the contracts.
  */
-record RpcChecks(NodeConfig.Chain chain, EvmChain contracts) {
+public record RpcChecks(NodeConfig.Chain chain, EvmChain contracts) {
 
-  List<Finding> run() {
+  public List<Finding> run() {
     List<Finding> rows = new ArrayList<>();
     for (URI url : contracts.rpcUrls()) {
       check(new EvmNode(url, contracts.profile()), rows);

@@ -1,13 +1,13 @@
 package dev.mallard.evm.claim;
 
 import dev.mallard.chain.MessageId;
-import dev.mallard.evm.account.EvmAccounts;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.IoFunction;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.family.claim.Claimable;
 import dev.mallard.keys.AccountKey;
+import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.Optional;
@@ -25,7 +25,9 @@ final class Payer {
 
   /** Returns the account, or empty if the key has none on EVM chains. */
   Optional<BridgeAddress> address() {
-    return key.flatMap(new EvmAccounts()::accountOf).map(BridgeAddress::fromHex);
+    return key.orElse(null) instanceof BridgeKey own
+        ? Optional.of(own.address())
+        : Optional.empty();
   }
 
   WritableChain writable() throws IOException {

@@ -22,8 +22,8 @@ import dev.mallard.evm.stake.Source;
 import dev.mallard.evm.stake.SourceTrial;
 import dev.mallard.family.chain.Step;
 import dev.mallard.family.deploy.DefaultRules;
+import dev.mallard.family.deploy.DeployDraft;
 import dev.mallard.family.deploy.DeployRequest;
-import dev.mallard.family.deploy.DeployTarget;
 import dev.mallard.family.deploy.Feedback;
 import dev.mallard.family.deploy.RuleText;
 import dev.mallard.family.token.TokenMetadata;
@@ -39,22 +39,21 @@ import java.util.List;
 import java.util.Optional;
 
 /** Plans the deployment of the contracts and the ERC-7786 gateway on an EVM chain. */
-record EvmTarget(
+public record EvmTarget(
     ChainClient chain,
     DeployRequest request,
     Optional<ChainFile> existing,
     ChainProfile overrides,
     StakeSelection stake,
-    Feedback feedback)
-    implements DeployTarget {
-  @Override
+    Feedback feedback) {
+  /** Fails if the chain cannot be bridged, and reports any warnings. */
   public void requireBridgeable() throws IOException {
     ChainPreflight.require(chain, feedback::println);
     feedback.println("Profile: " + chain.profile().toToml().strip().replace("\n", ", "));
   }
 
-  @Override
-  public DeployTarget.Draft draft(AccountKey administrator) throws IOException {
+  /** Plans a new deployment, or the rest of an interrupted one. */
+  public DeployDraft draft(AccountKey administrator) throws IOException {
     BigInteger stakeMin = Amounts.toWei(request.rules().bondMin().orElse(DefaultRules.BOND_MIN));
     Safeguards safeguards = safeguards();
     Wallet admin = Wallet.open(chain, administrator);
@@ -101,18 +100,13 @@ record EvmTarget(
       boolean isPlaceholder = NativeToken.declared(plan).symbol().isEmpty();
       permanent.add(RuleText.wrappedToken(token.name(), token.symbol(), isPlaceholder));
     }
-    return new DeployTarget.Draft(
+    return new DeployDraft(
         plan.id(),
         permanent,
         deployment.describeSafeguards(),
         notes,
         Optional.of(plan),
         admin.plan(steps));
-  }
-
-  @Override
-  public void close() {
-    chain.close();
   }
 
   /**

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds and tests the chosen source of the validators' weights, and derives the registry's rules.
  */
-final class StakeSelection {
+public final class StakeSelection {
   private final StakeChoice choice;
   private final Feedback feedback;
   private final Place place;
@@ -38,7 +38,7 @@ final class StakeSelection {
   private final @Nullable BridgeAddress module;
   private final @Nullable Integer unbondingDays;
 
-  StakeSelection(StakeChoice choice, Feedback feedback) {
+  public StakeSelection(StakeChoice choice, Feedback feedback) {
     this.choice = choice;
     this.feedback = feedback;
     this.place = choice.place().orElse(Place.BONDS);
@@ -48,7 +48,7 @@ final class StakeSelection {
   }
 
   /** Throws a usage error if the choice can work on no chain. */
-  void validate() {
+  public void validate() {
     // Another source may have no unbonding period at all, which only its chain can tell.
     if (place == Place.STAKING_MODULE) {
       requireUsableUnbondingDays();

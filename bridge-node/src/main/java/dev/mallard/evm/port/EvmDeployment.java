@@ -14,6 +14,7 @@ import dev.mallard.family.OutboxPort;
 import dev.mallard.family.RegistryPort;
 import dev.mallard.family.TokenBridgePort;
 import dev.mallard.family.model.Access;
+import dev.mallard.family.model.MismatchException;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
@@ -110,8 +111,9 @@ public final class EvmDeployment implements Deployment {
   public void requireChain() throws IOException {
     long served = chain.chain().chainId();
     if (served != id().value()) {
-      throw new IOException(
-          "the RPC in the file of chain " + id() + " serves chain " + served + ": correct it");
+      throw new MismatchException.WrongChain(
+          "the RPC in the file of chain " + id() + " serves chain " + served + ": correct it",
+          served);
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.mallard.evm.send;
 
 import dev.mallard.config.input.Eip55;
-import dev.mallard.evm.account.EvmAccounts;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.family.chain.ChainDescriptor;
@@ -9,6 +8,7 @@ import dev.mallard.family.transfer.Party;
 import dev.mallard.family.transfer.TransferClient;
 import dev.mallard.family.transfer.Transfers;
 import dev.mallard.keys.AccountKey;
+import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.Optional;
@@ -44,7 +44,9 @@ public final class EvmTransfers implements Transfers {
 
   @Override
   public Optional<Party> controlledAccount(ChainDescriptor chain, AccountKey key) {
-    return new EvmAccounts().accountOf(key).map(this::party);
+    return key instanceof BridgeKey own
+        ? Optional.of(party(own.address().toHex()))
+        : Optional.empty();
   }
 
   @Override

@@ -60,6 +60,14 @@ public interface ChainDescriptor {
   /** Returns the file's text. It contains only the public RPC URL. */
   String toToml();
 
+  /** Returns the lines of node.toml's {@code [chain]} table, for a validator of this chain. */
+  String chainKeys();
+
+  /**
+   * Returns the lines of node.toml's {@code [[remote]]} table, for a validator of another chain.
+   */
+  String remoteKeys();
+
   /**
    * Returns the RPC URL to publish: the public URL, if one is set, or else {@link #rpc} without its
    * secrets.

@@ -2,6 +2,7 @@ package dev.mallard.algorand.account;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.mallard.chain.algorand.AlgorandNotation;
 import dev.mallard.stake.BridgeAddress;
 import org.junit.jupiter.api.Test;
 
@@ -15,6 +16,6 @@ final class AlgorandAccountsTest {
   void aKeyKeepsItsAddress() {
     assertEquals(
         "JYYKPGXQZD3PYABMN7B4OVXNENIE3GZGQBLIEZAYQRG5KUGEYS4NHIJERU",
-        new AlgorandAccounts().addressOf(BridgeAddress.fromHex("0x" + "11".repeat(20))));
+        new AlgorandNotation().account(BridgeAddress.fromHex("0x" + "11".repeat(20))));
   }
 }

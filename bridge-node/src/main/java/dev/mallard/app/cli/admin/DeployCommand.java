@@ -6,17 +6,18 @@ import dev.mallard.app.cli.ProfileOptions;
 import dev.mallard.app.cli.RpcTokenOption;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.chain.http.HttpEndpoint;
-import dev.mallard.family.AccountAddress;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.FamilyDetection;
+import dev.mallard.family.Network;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainFileReader;
 import dev.mallard.family.chain.Fingerprint;
 import dev.mallard.family.deploy.DefaultRules;
+import dev.mallard.family.deploy.DeployDraft;
 import dev.mallard.family.deploy.DeployRequest;
-import dev.mallard.family.deploy.DeployTarget;
 import dev.mallard.family.deploy.Feedback;
+import dev.mallard.family.model.AccountAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -180,17 +181,22 @@ public final class DeployCommand extends BaseCommand {
     DeployRequest request = request();
     Feedback feedback = new Feedback(this::println, this::warn, this::usageError);
     FamilyDetection detection = new FamilyDetection(this::isGiven);
-    FamilyDetection.Found<DeployTarget> found =
-        detection.detect(family -> family.deployments().open(request, feedback));
-    try (DeployTarget target = found.result()) {
+    FamilyDetection.Found<DeployRequest> found =
+        detection.detect(
+            request.rpc(),
+            network -> {
+              network.validate(request, feedback);
+              return request;
+            });
+    try (Network network = found.network()) {
       detection.requireSupportedOptions(found.family(), this::usageError);
       requireSameFamily(found.family(), request.existing());
-      target.requireBridgeable();
-      return deploy(target.draft(options.openAccount()), request);
+      network.requireBridgeable(request, feedback);
+      return deploy(network.planDeployment(request, options.openAccount(), feedback), request);
     }
   }
 
-  private int deploy(DeployTarget.Draft draft, DeployRequest request) throws IOException {
+  private int deploy(DeployDraft draft, DeployRequest request) throws IOException {
     Path keystore = command().getParseResult().matchedOption("--key").getValue();
     Publication publication = new Publication(request, draft, Optional.ofNullable(webRoot));
     publication.requireSafeWebRoot(keystore);
@@ -244,7 +250,7 @@ public final class DeployCommand extends BaseCommand {
               + ": give an address on an EVM chain, and an asset ID on Algorand");
     }
     if (guardian != null) {
-      guardian.requireFamily(family, message -> usageError("--guardian " + message));
+      guardian.requireFamily(family.name(), message -> usageError("--guardian " + message));
     }
     if (existing.isPresent() && !existing.get().family().equals(family.name())) {
       throw new IOException(

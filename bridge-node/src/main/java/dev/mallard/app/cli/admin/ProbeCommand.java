@@ -63,7 +63,8 @@ public final class ProbeCommand extends BaseCommand {
     Feedback feedback = new Feedback(json::printText, this::warn, this::usageError);
     FamilyDetection detection = new FamilyDetection(this::isGiven);
     FamilyDetection.Found<Assessment> found =
-        detection.detect(family -> family.deployments().probe(url, profile, feedback));
+        detection.detect(url, network -> network.probe(profile, feedback));
+    found.network().close();
     detection.requireSupportedOptions(found.family(), this::usageError);
     return show(found.family(), found.result());
   }

@@ -6,8 +6,8 @@ import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainFileUrl;
 import dev.mallard.family.chain.Fingerprint;
 import dev.mallard.family.chain.PrivateRpcFile;
+import dev.mallard.family.deploy.DeployDraft;
 import dev.mallard.family.deploy.DeployRequest;
-import dev.mallard.family.deploy.DeployTarget;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -30,7 +30,7 @@ final class Publication {
   private final URI rpc;
   private final URI publicRpc;
 
-  Publication(DeployRequest request, DeployTarget.Draft draft, Optional<Path> webRoot) {
+  Publication(DeployRequest request, DeployDraft draft, Optional<Path> webRoot) {
     this.file = request.file();
     this.existing = request.existing();
     this.copy = webRoot.map(folder -> folder.resolve(request.file().getFileName()));

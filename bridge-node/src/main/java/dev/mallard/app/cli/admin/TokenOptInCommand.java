@@ -65,7 +65,7 @@ final class TokenOptInCommand extends BaseCommand {
       return result.isDone()
           ? done(
               "Account "
-                  + family.accounts().requireAccountOf(key)
+                  + family.requireAccountOf(key).text()
                   + " has opted in to "
                   + view.label(asset)
                   + ".")

@@ -7,9 +7,10 @@ import dev.mallard.app.cli.RpcTokenOption;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.FamilyDetection;
-import dev.mallard.family.account.AccountClient;
+import dev.mallard.family.Network;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Currency;
+import dev.mallard.family.model.NetworkId;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ final class AccountChains extends CommandSupport implements AutoCloseable {
 
   private final List<Chain> opened = new ArrayList<>();
 
-  record Chain(Family family, AccountClient client, Currency currency) {}
+  record Chain(Family family, Network network, Currency currency) {}
 
   boolean isEmpty() {
     return files.isEmpty() && rpcs.isEmpty();
@@ -52,14 +53,13 @@ final class AccountChains extends CommandSupport implements AutoCloseable {
     for (Path path : files) {
       ChainDescriptor file = Families.read(path);
       Family family = Families.of(file);
-      opened.add(new Chain(family, family.accounts().connect(file), family.currency(file)));
+      opened.add(new Chain(family, family.network(file), family.currency(file)));
     }
     FamilyDetection detection = new FamilyDetection(this::isGiven);
     for (URI rpc : rpcs) {
       URI url = token.applyTo(rpc);
-      FamilyDetection.Found<AccountClient> found =
-          detection.detect(family -> family.accounts().connect(url));
-      opened.add(new Chain(found.family(), found.result(), found.family().currency()));
+      FamilyDetection.Found<NetworkId> found = detection.detect(url, Network::id);
+      opened.add(new Chain(found.family(), found.network(), found.family().currency()));
       detection.requireSupportedOptions(found.family(), this::usageError);
     }
     return List.copyOf(opened);
@@ -67,7 +67,7 @@ final class AccountChains extends CommandSupport implements AutoCloseable {
 
   @Override
   public void close() {
-    opened.forEach(chain -> chain.client().close());
+    opened.forEach(chain -> chain.network().close());
     opened.clear();
   }
 }

@@ -7,11 +7,12 @@ import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.Terminal;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.config.input.Eip55;
-import dev.mallard.family.AccountAddress;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
-import dev.mallard.family.account.AccountClient;
 import dev.mallard.family.chain.Currency;
+import dev.mallard.family.model.AccountAddress;
+import dev.mallard.family.model.AccountBalance;
+import dev.mallard.family.model.NetworkId;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
@@ -130,11 +131,11 @@ public final class KeyCommand extends CommandGroup {
     Map<String, String> accounts = new LinkedHashMap<>();
     for (Family family : Families.all()) {
       family
-          .accounts()
           .accountOf(key)
+          .map(AccountAddress::text)
           .ifPresent(address -> {
             json.printText(
-                String.format(Locale.ROOT, "%-9s %s", family.accounts().label(), address));
+                String.format(Locale.ROOT, "%-9s %s", family.texts().addressLabel(), address));
             accounts.put(family.name(), address);
           });
     }
@@ -171,31 +172,29 @@ public final class KeyCommand extends CommandGroup {
       throws IOException {
     require(account == null || !chains.isEmpty(), "--account needs a chain: give --chain or --rpc");
     StoredKey stored = TransactionOptions.openKeystore(terminal, keystore, passwordFile);
-    AccountKey key = account == null ? stored : account.rekeyedTo(stored, this::usageError);
+    AccountKey key = account == null ? stored : Families.rekeyed(account, stored, this::usageError);
     Map<String, String> accounts = printIdentity(key, keystore, json);
     List<Balance> balances = new ArrayList<>();
     try (chains) {
       for (AccountChains.Chain chain : chains.connect()) {
-        if (chain.family().accounts().accountOf(key).isEmpty()) {
-          warn("this account does not exist on chain " + chain.client().name());
+        NetworkId id = chain.network().id();
+        if (chain.family().accountOf(key).isEmpty()) {
+          warn("this account does not exist on " + id.label());
           continue;
         }
-        AccountClient.Balance balance = chain.client().balance(key);
+        AccountBalance balance = chain.network().balance(key);
         balance.signingObstacle().ifPresent(this::warn);
         Currency currency = chain.currency();
         json.printText(
             ("Balance   " + currency.exact(balance.total()))
-                + (" on chain " + chain.client().name())
+                + (" on " + id.label())
                 + balance
                     .spendable()
                     .map(part -> "; " + currency.exact(part) + " can be spent")
                     .orElse(""));
         balances.add(
             new Balance(
-                chain.client().id(),
-                balance.total(),
-                balance.spendable(),
-                balance.signingObstacle()));
+                id.chain(), balance.total(), balance.spendable(), balance.signingObstacle()));
       }
     }
     json.print(new Shown(hexAddress(key), accounts, keystore.toString(), balances));

@@ -4,11 +4,12 @@ import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TransactionOptions;
-import dev.mallard.family.AccountAddress;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
-import dev.mallard.family.account.AccountClient;
+import dev.mallard.family.Network;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.model.AccountAddress;
+import dev.mallard.family.model.NetworkId;
 import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -74,14 +75,15 @@ final class KeySendCommand extends BaseCommand {
       Set<String> networks = new HashSet<>();
       List<Plan> plans = new ArrayList<>();
       for (AccountChains.Chain chain : named.connect()) {
-        recipients.forEach(to -> to.requireFamily(chain.family(), this::usageError));
-        if (!networks.add(chain.client().network())) {
-          throw new IOException("chain " + chain.client().name() + " is named twice");
+        recipients.forEach(to -> to.requireFamily(chain.family().name(), this::usageError));
+        NetworkId id = chain.network().id();
+        if (!networks.add(id.key())) {
+          throw new IOException(id.label() + " is named twice");
         }
-        plans.add(plan(chain.client(), key, units));
+        plans.add(plan(chain.network(), key, units));
       }
       TransactionOptions.Result end = options.execute(plans);
-      json.print(new Report(family.accounts().requireAccountOf(key), transfers));
+      json.print(new Report(family.requireAccountOf(key).text(), transfers));
       return end.exitCode();
     }
   }
@@ -90,17 +92,17 @@ final class KeySendCommand extends BaseCommand {
    * Plans the payments on one chain, and adds them to the report. The plan fills in each
    * transaction id once the payment is confirmed.
    */
-  private Plan plan(AccountClient chain, AccountKey key, BigInteger units) throws IOException {
+  private Plan plan(Network network, AccountKey key, BigInteger units) throws IOException {
     List<String> addresses = recipients.stream().map(AccountAddress::text).toList();
+    Optional<Long> chain = network.id().chain();
     int first = transfers.size();
-    addresses.forEach(to -> transfers.add(new Transfer(chain.id(), to, units, Optional.empty())));
-    return chain.planPayments(
+    addresses.forEach(to -> transfers.add(new Transfer(chain, to, units, Optional.empty())));
+    return network.planPayments(
         key,
         addresses,
         units,
         (to, id) ->
             transfers.set(
-                first + addresses.indexOf(to),
-                new Transfer(chain.id(), to, units, Optional.of(id))));
+                first + addresses.indexOf(to), new Transfer(chain, to, units, Optional.of(id))));
   }
 }

@@ -9,12 +9,12 @@ import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.chain.MessageId;
 import dev.mallard.config.input.PastedText;
-import dev.mallard.family.AccountAddress;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.claim.ClaimChains;
 import dev.mallard.family.claim.Payout;
 import dev.mallard.family.claim.Payouts;
+import dev.mallard.family.model.AccountAddress;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -166,7 +166,7 @@ public final class ReleaseCommand extends BaseCommand {
    */
   private List<ChainDescriptor> redirecting(List<ChainDescriptor> files, AccountAddress account) {
     if (number.isPresent()) {
-      account.requireFamily(Families.of(files.getFirst()), this::usageError);
+      account.requireFamily(files.getFirst().family(), this::usageError);
       return files;
     }
     List<ChainDescriptor> named =

@@ -11,11 +11,11 @@ import dev.mallard.app.cli.NodeUrlOptions;
 import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.config.input.PastedText;
-import dev.mallard.family.AccountAddress;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.model.AccountAddress;
 import dev.mallard.family.token.TokenCatalog;
 import dev.mallard.family.token.TokenView;
 import dev.mallard.family.transfer.Party;
@@ -172,7 +172,7 @@ public final class TransferCommand extends BaseCommand {
     List<ChainDescriptor> chains = sourceAndDestination(bridge.descriptors());
     ChainDescriptor source = chains.getFirst();
     AccountKey key = options.openAccount(bridge.testUserKeystore());
-    Party account = transfers(source).party(Families.of(source).accounts().requireAccountOf(key));
+    Party account = transfers(source).party(Families.of(source).requireAccountOf(key).text());
     Party receiver =
         recipient == null ? ownAccount(chains.getLast(), key) : parseRecipient(recipient, chains);
     try (TransferClient client = transfers(source).open(source)) {
@@ -216,7 +216,7 @@ public final class TransferCommand extends BaseCommand {
         "--sender cannot print the calls of a transfer from "
             + source.label()
             + ": use --key, or a wallet in the web UI");
-    address.requireFamily(Families.of(source), this::usageError);
+    address.requireFamily(source.family(), this::usageError);
     Party account = party(address);
     Party receiver = parseRecipient(Objects.requireNonNull(recipient), chains);
     try (TransferClient client = transfers(source).open(source)) {
@@ -280,7 +280,7 @@ public final class TransferCommand extends BaseCommand {
   private Party parseRecipient(String text, List<ChainDescriptor> chains) {
     Family family = Families.of(chains.getLast());
     try {
-      return family.transfers().party(family.accounts().parseAddress(PastedText.trim(text)));
+      return family.transfers().party(family.parseAccount(PastedText.trim(text)).text());
     } catch (IllegalArgumentException invalid) {
       boolean isMixed = !family.name().equals(chains.getFirst().family());
       throw usageError(

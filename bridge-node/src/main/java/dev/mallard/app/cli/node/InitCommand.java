@@ -6,7 +6,7 @@ import dev.mallard.chain.http.TokenUrl;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.setup.NodeSetup;
+import dev.mallard.family.model.FamilyTexts;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.SignatureSchemes;
@@ -32,7 +32,7 @@ public final class InitCommand extends BaseCommand {
   public Integer call() throws IOException {
     InitOptions.NodeFiles files = options.read();
     Family family = Families.of(files.local());
-    NodeSetup setup = family.nodeSetup();
+    FamilyTexts texts = family.texts();
     NodeFolder node = files.folder();
     BridgeKey key = node.makeKey(SignatureSchemes.fastest(), BridgeKeystore.WORK);
     files.conflicts().forEach(this::warn);
@@ -53,7 +53,7 @@ public final class InitCommand extends BaseCommand {
             ? node.config()
                 + " is written"
                 + (!isGiven("--rpc")
-                    ? "; set chain." + setup.urlsKey() + " to your own chain node."
+                    ? "; set chain." + texts.urlsKey() + " to your own chain node."
                     : ".")
             : node.config() + " already exists and was not changed.");
     if (!isNew) {
@@ -61,12 +61,12 @@ public final class InitCommand extends BaseCommand {
       warnOfUnused("on an existing node.toml: set http.proxy there", "--proxy");
       warnOfUnused("on an existing node.toml: set http.headers-file there", "--headers-file");
       warnOfUnused(
-          "on an existing node.toml: set chain." + setup.urlsKey() + " there", "--rpc-token-file");
+          "on an existing node.toml: set chain." + texts.urlsKey() + " there", "--rpc-token-file");
       warnOfUnused("on an existing node.toml: set remote.rpc-urls there", "--remote-rpc");
       printMissingRemotes(node, files.remotes());
     }
-    setup.keyWarning().ifPresent(this::println);
-    setup.nextSteps().forEach(this::println);
+    texts.keyWarning().ifPresent(this::println);
+    texts.nextSteps().forEach(this::println);
     return ExitCode.OK;
   }
 
@@ -79,7 +79,7 @@ public final class InitCommand extends BaseCommand {
 
     for (ChainDescriptor other : remoteChains) {
       if (!node.hasRemote(other)) {
-        println("To serve chain " + other.id() + " too, add this to it:");
+        println("To serve " + other.label() + " too, add this to it:");
         URI url = other.rpc();
         URI shown = TokenUrl.token(url).isPresent() ? TokenUrl.with(url, "TOKEN") : url;
         println(NodeFolder.remoteOf(other.withRpc(shown)));

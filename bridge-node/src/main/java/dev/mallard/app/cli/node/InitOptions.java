@@ -13,7 +13,6 @@ import dev.mallard.config.input.Urls;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.setup.NodeSetup;
 import dev.mallard.setup.ConfigUpdate;
 import dev.mallard.setup.LedgerFile;
 import dev.mallard.setup.NodeFolder;
@@ -136,11 +135,11 @@ public final class InitOptions extends CommandSupport {
   public NodeFiles read() throws IOException {
     ChainDescriptor local = Families.read(chain);
     Family family = Families.of(local);
-    NodeSetup setup = family.nodeSetup();
+
     // Without --rpc, the token would go to the third party whose URL is in the chain's file.
     require(!token.isGiven() || rpc != null, "--rpc-token-file requires --rpc");
     require(
-        !token.isGiven() || setup.takesRpcToken(),
+        !token.isGiven() || family.capabilities().takesRpcToken(),
         "--rpc-token-file: the nodes of chain "
             + local.id()
             + " take no API token; write any credentials into --rpc");
@@ -184,7 +183,7 @@ public final class InitOptions extends CommandSupport {
     if (data != null) {
       update.adoptDataFolder();
     }
-    adopt(update, "--rpc", "chain", Families.of(files.local()).nodeSetup().urlsKey());
+    adopt(update, "--rpc", "chain", Families.of(files.local()).texts().urlsKey());
     adopt(update, "--rpc-ca-file", "chain", "rpc-ca-file");
     for (String key : List.of("proxy", "headers-file")) {
       if (isGiven("--" + key)) {

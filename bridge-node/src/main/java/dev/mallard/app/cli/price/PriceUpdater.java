@@ -152,8 +152,7 @@ final class PriceUpdater {
 
   /** Returns what the account can send for a step at the newest block, if anything. */
   private Optional<Plan> plan(DueStep due) throws IOException {
-    boolean hasAccount =
-        Families.of(due.source().descriptor()).accounts().accountOf(key).isPresent();
+    boolean hasAccount = Families.of(due.source().descriptor()).accountOf(key).isPresent();
     if (!hasAccount
         || due.source().now().longValueExact() < due.step().notBefore().getEpochSecond()) {
       return Optional.empty();

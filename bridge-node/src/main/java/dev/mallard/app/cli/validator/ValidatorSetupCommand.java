@@ -217,7 +217,7 @@ final class ValidatorSetupCommand extends BaseCommand {
     say("");
     context.advice(context.outlook()).forEach(this::say);
     say(context.describeBalance());
-    Families.of(files.local()).nodeSetup().keyWarning().ifPresent(this::say);
+    Families.of(files.local()).texts().keyWarning().ifPresent(this::say);
     say("Back up the bridge key's keystore and password.");
     say(
         "Tell the administrator of "

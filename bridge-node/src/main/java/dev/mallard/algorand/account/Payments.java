@@ -5,16 +5,15 @@ import static dev.mallard.algorand.account.AlgorandAccounts.withinSupply;
 
 import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.algorand.client.AlgorandWallet;
-import dev.mallard.chain.algorand.internal.algod.Account;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
 import dev.mallard.chain.algorand.internal.tx.SignedGroup;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.algorand.internal.tx.TransactionParams;
-import dev.mallard.family.account.AccountClient;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
+import dev.mallard.family.model.NetworkId;
 import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -25,41 +24,15 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Reads balances and pays accounts on Algorand. Each payment is signed only once. */
-record AlgorandAccountClient(AlgodEndpoint node, Optional<AlgorandChainFile> file)
-    implements AccountClient {
+/** Pays accounts on Algorand. Each payment is signed only once. */
+public record Payments(AlgodEndpoint node, Optional<AlgorandChainFile> file, NetworkId network) {
   /** How long a payment stays valid. Its outcome is certain afterwards. */
   private static final int VALID_ROUNDS = 50;
 
   private static final int NOTE_BYTES = 8;
 
-  @Override
-  public Optional<Long> id() {
-    return file.map(chain -> chain.id().value());
-  }
-
-  @Override
-  public String name() {
-    return id().map(String::valueOf).orElse(node.network());
-  }
-
-  @Override
-  public String network() {
-    return node.genesisHash().toBase64String();
-  }
-
-  @Override
-  public AccountClient.Balance balance(AccountKey key) throws IOException {
-    AlgorandWallet wallet = node.wallet(key);
-    Account account = node.algod().account(wallet.address());
-    return new AccountClient.Balance(
-        BigInteger.valueOf(account.amount()),
-        Optional.of(BigInteger.valueOf(account.spendable())),
-        wallet.signingObstacle(account));
-  }
-
-  @Override
-  public Plan planPayments(
+  /** Plans one payment to each recipient. Fails if a recipient cannot safely receive it. */
+  public Plan plan(
       AccountKey payer,
       List<String> recipients,
       BigInteger amount,
@@ -79,17 +52,14 @@ record AlgorandAccountClient(AlgodEndpoint node, Optional<AlgorandChainFile> fil
       long minimumBalance = steps.isEmpty() ? node.shortfall(wallet.address()) : 0;
       steps.add(
           new Step(
-                  "send " + algo(microAlgos) + " to " + to + " on chain " + name(),
+                  "send " + algo(microAlgos) + " to " + to + " on " + network.label(),
                   AlgodEndpoint.cost(List.of(payment), params) - microAlgos + minimumBalance,
                   () -> false,
                   () -> onPaid.accept(to, send(payment)))
               .sending(microAlgos));
     }
-    return wallet.plan(name(), steps);
+    return wallet.plan(network.chain().map(String::valueOf).orElse(node.network()), steps);
   }
-
-  @Override
-  public void close() {}
 
   private void requireReceivable(Address recipient, long microAlgos) throws IOException {
     boolean isBridge =

@@ -6,15 +6,11 @@ import dev.mallard.chain.evm.ProbeReport;
 import dev.mallard.chain.evm.ProfileKey;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.account.EvmDetection;
-import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.deploy.ChainPreflight;
 import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.evm.stake.Sources;
 import dev.mallard.family.deploy.Assessment;
-import dev.mallard.family.deploy.DeployRequest;
-import dev.mallard.family.deploy.DeployTarget;
-import dev.mallard.family.deploy.Deployments;
 import dev.mallard.family.deploy.Feedback;
 import java.io.IOException;
 import java.net.URI;
@@ -24,24 +20,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Probes EVM chains, and deploys the contracts on them. */
-public final class EvmDeployments implements Deployments {
+/** Detects an EVM chain's profile, and whether it can be bridged. */
+public final class ChainProbe {
   private static final int GWEI_DECIMALS = 9;
 
-  @Override
-  public List<String> ownOptions() {
-    return List.of(
-        "--finality",
-        "--profile",
-        "--stake-module",
-        "--validator-contract",
-        "--validator",
-        "--unbonding-days",
-        "--trusting-days");
-  }
+  private ChainProbe() {}
 
-  @Override
-  public Assessment probe(URI rpc, Map<String, String> profile, Feedback feedback)
+  /** Probes the chain at a URL, with the given overrides of its profile. */
+  public static Assessment run(URI rpc, Map<String, String> profile, Feedback feedback)
       throws IOException {
     EvmNode node = new EvmNode(rpc, override(ChainProfile.NONE, profile, feedback));
     long chainId;
@@ -55,26 +41,6 @@ public final class EvmDeployments implements Deployments {
     } catch (IOException failed) {
       throw probeFailure(node, failed);
     }
-  }
-
-  @Override
-  public DeployTarget open(DeployRequest request, Feedback feedback) throws IOException {
-    StakeSelection stake = new StakeSelection(request.stake(), feedback);
-    stake.validate();
-    Optional<ChainFile> existing =
-        request.existing().filter(ChainFile.class::isInstance).map(ChainFile.class::cast);
-    ChainProfile overrides =
-        override(
-            existing.map(ChainFile::profile).orElse(ChainProfile.NONE),
-            request.profile(),
-            feedback);
-    return new EvmTarget(
-        EvmDetection.connect(request.rpc(), overrides),
-        request,
-        existing,
-        overrides,
-        stake,
-        feedback);
   }
 
   private static IOException probeFailure(EvmNode node, IOException cause) {
@@ -107,7 +73,7 @@ public final class EvmDeployments implements Deployments {
   }
 
   /** Returns {@code base} with the overrides applied. An invalid override is a usage error. */
-  private static ChainProfile override(
+  public static ChainProfile override(
       ChainProfile base, Map<String, String> overrides, Feedback feedback) {
     Map<ProfileKey, String> values = new HashMap<>(base.settings());
     overrides.forEach((name, value) -> values.put(key(name, feedback), value));

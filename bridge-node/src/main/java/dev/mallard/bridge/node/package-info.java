@@ -1,0 +1,5 @@
+/** Opens the deployments that a node's configuration names. */
+@NullMarked
+package dev.mallard.bridge.node;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,146 @@
+package dev.mallard.evm.port;
+
+import dev.mallard.chain.evm.ChainProfile;
+import dev.mallard.config.input.Eip55;
+import dev.mallard.evm.account.EvmDetection;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.install.ChainProbe;
+import dev.mallard.evm.install.EvmTarget;
+import dev.mallard.evm.install.StakeSelection;
+import dev.mallard.family.Network;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
+import dev.mallard.family.deploy.Assessment;
+import dev.mallard.family.deploy.DeployDraft;
+import dev.mallard.family.deploy.DeployRequest;
+import dev.mallard.family.deploy.Feedback;
+import dev.mallard.family.model.AccountBalance;
+import dev.mallard.family.model.NetworkId;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/** An EVM chain, with or without the contracts. */
+public final class EvmNetwork implements Network {
+  private static final long TRANSFER_GAS = 21_000;
+
+  private final URI rpc;
+  private final ChainProfile profile;
+  private final Optional<String> label;
+
+  /** The clients by their profile's overrides, which a deployment's options may change. */
+  private final Map<ChainProfile, ChainClient> clients = new HashMap<>();
+
+  /** Creates an instance without sending a request. */
+  public EvmNetwork(URI rpc) {
+    this.rpc = rpc;
+    this.profile = ChainProfile.NONE;
+    this.label = Optional.empty();
+  }
+
+  /** Connects to the chain of a file, and fails if the node serves another chain. */
+  public EvmNetwork(ChainFile file) throws IOException {
+    this.rpc = file.rpc();
+    this.profile = file.profile();
+    this.label = Optional.of(file.label());
+    clients.put(profile, ChainClient.connectChecked(file));
+  }
+
+  @Override
+  public NetworkId id() throws IOException {
+    long id = client(profile).chainId();
+    return new NetworkId(Optional.of(id), label.orElse("chain " + id), Long.toString(id));
+  }
+
+  @Override
+  public AccountBalance balance(AccountKey key) throws IOException {
+    return new AccountBalance(
+        client(profile).balance(key.secp256k1().address().toHex()),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  @Override
+  public Plan planPayments(
+      AccountKey payer,
+      List<String> recipients,
+      BigInteger amount,
+      BiConsumer<String, String> onPaid)
+      throws IOException {
+    ChainClient chain = client(profile);
+    Wallet wallet = Wallet.open(chain, payer);
+    List<Step> steps = new ArrayList<>();
+    for (String to : recipients) {
+      BridgeAddress recipient = Eip55.parse(to);
+      if (chain.isContract(recipient.toHex())) {
+        throw new IOException(
+            to
+                + " is a contract on "
+                + id().label()
+                + ", where the tokens may be lost: use a wallet for it");
+      }
+      steps.add(
+          new Step(
+              "send " + chain.currency().exact(amount) + " to " + to + " on " + id().label(),
+              TRANSFER_GAS,
+              () -> onPaid.accept(to, chain.transfer(wallet, recipient.toHex(), amount))));
+    }
+    return new Plan(wallet, amount.multiply(BigInteger.valueOf(steps.size())), steps);
+  }
+
+  @Override
+  public Assessment probe(Map<String, String> overrides, Feedback feedback) throws IOException {
+    return ChainProbe.run(rpc, overrides, feedback);
+  }
+
+  @Override
+  public void validate(DeployRequest request, Feedback feedback) throws IOException {
+    EvmTarget _ = target(request, feedback);
+  }
+
+  @Override
+  public void requireBridgeable(DeployRequest request, Feedback feedback) throws IOException {
+    target(request, feedback).requireBridgeable();
+  }
+
+  @Override
+  public DeployDraft planDeployment(
+      DeployRequest request, AccountKey administrator, Feedback feedback) throws IOException {
+    return target(request, feedback).draft(administrator);
+  }
+
+  @Override
+  public void close() {
+    clients.values().forEach(ChainClient::close);
+  }
+
+  private EvmTarget target(DeployRequest request, Feedback feedback) throws IOException {
+    StakeSelection stake = new StakeSelection(request.stake(), feedback);
+    stake.validate();
+    Optional<ChainFile> existing =
+        request.existing().filter(ChainFile.class::isInstance).map(ChainFile.class::cast);
+    ChainProfile overrides =
+        ChainProbe.override(
+            existing.map(ChainFile::profile).orElse(profile), request.profile(), feedback);
+    return new EvmTarget(client(overrides), request, existing, overrides, stake, feedback);
+  }
+
+  private ChainClient client(ChainProfile overrides) throws IOException {
+    ChainClient client = clients.get(overrides);
+    if (client == null) {
+      client = EvmDetection.connect(rpc, overrides);
+      clients.put(overrides, client);
+    }
+    return client;
+  }
+}
