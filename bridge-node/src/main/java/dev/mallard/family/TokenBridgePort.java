@@ -1,14 +1,68 @@
 package dev.mallard.family;
 
+import dev.mallard.family.model.TokenRules;
+import dev.mallard.family.model.TokenSupply;
+import dev.mallard.family.token.LocalToken;
+import dev.mallard.family.token.RateLimit;
+import dev.mallard.family.token.TokenId;
+import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
-/** Reads the TokenBridge of a {@link Deployment}. */
+/**
+ * Reads the TokenBridge of a {@link Deployment}. Tokens have their 20-byte addresses on this chain,
+ * where zero is the native token. Amounts are in the token's smallest unit on this chain.
+ */
 public interface TokenBridgePort {
   BridgeAddress address() throws IOException;
 
   /** Returns the token bridge that this chain has bound for another. */
   Optional<BridgeAddress> peer(RsmId remote) throws IOException;
+
+  TokenRules rules();
+
+  /** Returns the native token, the chain file's tokens, and the registered original tokens. */
+  List<BridgeAddress> originals() throws IOException;
+
+  /** Returns what a token reports, whether or not it is registered. */
+  TokenMetadata metadata(BridgeAddress token) throws IOException;
+
+  /**
+   * Returns the supply of a token other than the native one, or empty if the chain has no contract
+   * or asset with this address.
+   */
+  Optional<TokenSupply> supply(BridgeAddress token) throws IOException;
+
+  /** Fails with the reason if there is no token at an address other than zero. */
+  void requireToken(BridgeAddress token) throws IOException;
+
+  /** Describes the powers of a token's issuer over the escrow, as far as the chain shows them. */
+  List<String> issuerWarnings(BridgeAddress token) throws IOException;
+
+  /** Returns the token that an address wraps, or else the address as a token of this chain. */
+  TokenId originOf(BridgeAddress token) throws IOException;
+
+  /** Returns a token's form on this chain, or empty if it is not registered here. */
+  Optional<LocalToken> find(TokenId token) throws IOException;
+
+  /** Returns whether an original token is registered for deposits towards a remote chain. */
+  boolean isRegistered(BridgeAddress token, RsmId remote) throws IOException;
+
+  /** Returns the amount of an original token that is booked as escrow for a remote chain. */
+  BigInteger escrow(BridgeAddress token, RsmId remote) throws IOException;
+
+  /** Returns the rate limit on a token's payouts for transfers from a chain, if there is one. */
+  Optional<RateLimit> limit(BridgeAddress token, RsmId from) throws IOException;
+
+  /**
+   * Returns how many more transfers from a bound chain can be delayed, if this chain limits that.
+   */
+  default OptionalLong freeSlots(RsmId from) throws IOException {
+    return OptionalLong.empty();
+  }
 }

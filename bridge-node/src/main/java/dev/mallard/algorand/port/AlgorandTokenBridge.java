@@ -1,12 +1,34 @@
 package dev.mallard.algorand.port;
 
+import static dev.mallard.algorand.token.AlgorandTokenView.assetOf;
+import static dev.mallard.algorand.token.AlgorandTokenView.origin;
+
+import dev.mallard.algorand.token.AlgorandTokenView;
+import dev.mallard.algorand.token.WrappedAssets;
+import dev.mallard.chain.algorand.internal.algod.Asset;
+import dev.mallard.chain.algorand.internal.algod.Holding;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.token.Origin;
 import dev.mallard.chain.algorand.internal.token.PeerBox;
+import dev.mallard.chain.algorand.internal.token.RouteBox;
 import dev.mallard.family.TokenBridgePort;
+import dev.mallard.family.model.TokenRules;
+import dev.mallard.family.model.TokenSupply;
+import dev.mallard.family.token.LocalToken;
+import dev.mallard.family.token.RateLimit;
+import dev.mallard.family.token.TokenId;
+import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.family.token.TokenText;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.math.BigInteger;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 
 /** Reads the TokenBridge of an Algorand network. */
 record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridgePort {
@@ -18,5 +40,111 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
   @Override
   public Optional<BridgeAddress> peer(RsmId remote) throws IOException {
     return deployment.tokens().peer(remote).map(PeerBox::bridge);
+  }
+
+  @Override
+  public TokenRules rules() {
+    return WrappedAssets.RULES;
+  }
+
+  @Override
+  public List<BridgeAddress> originals() throws IOException {
+    Set<BridgeAddress> tokens = new LinkedHashSet<>(List.of(BridgeAddress.ZERO));
+    tokens.addAll(deployment.file().tokens());
+    deployment.tokens().origins().stream()
+        .filter(origin -> origin.chain().equals(deployment.id()))
+        .forEach(origin -> tokens.add(origin.token()));
+    return List.copyOf(tokens);
+  }
+
+  @Override
+  public List<String> issuerWarnings(BridgeAddress token) throws IOException {
+    Address escrow = deployment.tokens().client().address();
+    return token.equals(BridgeAddress.ZERO)
+        ? List.of()
+        : assets()
+            .asset(token)
+            .map(asset -> AlgorandTokenView.issuerWarnings(asset, escrow))
+            .orElse(List.of("it does not exist, or its manager has destroyed it"));
+  }
+
+  @Override
+  public TokenId originOf(BridgeAddress token) throws IOException {
+    return deployment
+        .tokens()
+        .wrappedBy(assetOf(token).orElse(0))
+        .map(origin -> new TokenId(origin.chain(), origin.token()))
+        .orElseGet(() -> new TokenId(deployment.id(), token));
+  }
+
+  @Override
+  public boolean isRegistered(BridgeAddress token, RsmId remote) throws IOException {
+    return deployment.tokens().route(new Origin(deployment.id(), token), remote).isPresent();
+  }
+
+  @Override
+  public BigInteger escrow(BridgeAddress token, RsmId remote) throws IOException {
+    return deployment
+        .tokens()
+        .route(new Origin(deployment.id(), token), remote)
+        .map(RouteBox::available)
+        .orElse(BigInteger.ZERO);
+  }
+
+  @Override
+  public Optional<RateLimit> limit(BridgeAddress token, RsmId from) throws IOException {
+    Optional<RouteBox> route =
+        deployment
+            .tokens()
+            .route(origin(originOf(token)), from)
+            .filter(box -> box.capacity().signum() != 0);
+    return route.isEmpty()
+        ? Optional.empty()
+        : Optional.of(AlgorandTokenView.limitAt(route.get(), deployment.time().getEpochSecond()));
+  }
+
+  @Override
+  public OptionalLong freeSlots(RsmId from) throws IOException {
+    return deployment.tokens().peer(from).stream().mapToLong(PeerBox::freeSlots).findFirst();
+  }
+
+  @Override
+  public TokenMetadata metadata(BridgeAddress token) throws IOException {
+    return assets().metadata(token);
+  }
+
+  @Override
+  public Optional<LocalToken> find(TokenId token) throws IOException {
+    return assets().find(token);
+  }
+
+  @Override
+  public void requireToken(BridgeAddress token) throws IOException {
+    if (assets().asset(token).isEmpty()) {
+      throw new IOException(TokenText.label(deployment, token) + " does not exist");
+    }
+  }
+
+  /** Many issuers create the largest total, and keep the unissued units in the reserve account. */
+  @Override
+  public Optional<TokenSupply> supply(BridgeAddress token) throws IOException {
+    Optional<Asset> asset = assets().asset(token);
+    if (asset.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<Address> reserve = asset.get().reserve();
+    Optional<Holding> unissued =
+        reserve.isEmpty()
+            ? Optional.empty()
+            : deployment.chain().algod().holding(reserve.get(), assetOf(token).orElseThrow());
+    BigInteger total = asset.get().total();
+    return Optional.of(
+        new TokenSupply(
+            total.subtract(unissued.map(Holding::amount).orElse(BigInteger.ZERO)),
+            Optional.of(total)));
+  }
+
+  private AlgorandTokenView assets() throws IOException {
+    return new AlgorandTokenView(deployment.chain(), deployment.tokens());
   }
 }

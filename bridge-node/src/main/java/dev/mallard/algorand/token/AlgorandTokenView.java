@@ -199,7 +199,7 @@ public record AlgorandTokenView(AlgorandChain chain, TokenReader reader) impleme
 
   @Override
   public TokenMetadata shorten(TokenMetadata original) {
-    return WrappedAssets.shorten(original);
+    return WrappedAssets.RULES.shorten(original);
   }
 
   @Override

@@ -1,30 +1,28 @@
 package dev.mallard.algorand.token;
 
 import dev.mallard.chain.algorand.internal.token.TokenBox;
+import dev.mallard.family.model.TokenRules;
 import dev.mallard.family.register.TokenAdmin;
 import dev.mallard.family.register.Wrapping;
 import dev.mallard.family.token.TokenMetadata;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Fits a token into an asset, whose amounts have 64 bits and whose texts are short. */
-final class WrappedAssets {
-  private static final int NAME_BYTES_MAX = 32;
-  private static final int SYMBOL_BYTES_MAX = 8;
+public final class WrappedAssets {
+  /** A limit's capacity and its refill during the longest wait must fit 64 bits together. */
+  public static final TokenRules RULES =
+      new TokenRules(
+          "asset", /* nameBytesMax= */ 32, /* symbolBytesMax= */ 8, Long.SIZE, Duration.ofDays(7));
+
   private static final int DECIMALS_MAX = 8;
 
   /** The factor by which a supply without a cap may grow, and still fit. */
   private static final BigInteger HEADROOM = BigInteger.valueOf(100);
 
   private WrappedAssets() {}
-
-  static TokenMetadata shorten(TokenMetadata original) {
-    return new TokenMetadata(
-        TokenMetadata.fit(original.name(), NAME_BYTES_MAX),
-        TokenMetadata.fit(original.symbol(), SYMBOL_BYTES_MAX),
-        original.decimals());
-  }
 
   /**
    * Keeps as many decimals as the supply allows. If it does not fit even without decimals, only a
@@ -47,6 +45,8 @@ final class WrappedAssets {
                   + TokenBox.DROPPED_DECIMALS_MAX));
     }
     return new Wrapping(
-        shorten(original.dropDecimals(dropped)), dropped, Optional.of(TokenBox.WRAPPED_TOTAL));
+        RULES.shorten(original.dropDecimals(dropped)),
+        dropped,
+        Optional.of(TokenBox.WRAPPED_TOTAL));
   }
 }

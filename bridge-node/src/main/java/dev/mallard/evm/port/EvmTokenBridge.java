@@ -1,16 +1,44 @@
 package dev.mallard.evm.port;
 
+import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.port.EvmDeployment.number;
 
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.client.ChainText;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.family.TokenBridgePort;
+import dev.mallard.family.model.TokenRules;
+import dev.mallard.family.model.TokenSupply;
+import dev.mallard.family.register.LimitChoice;
+import dev.mallard.family.token.LocalToken;
+import dev.mallard.family.token.RateLimit;
+import dev.mallard.family.token.TokenId;
+import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.apache.tuweni.bytes.Bytes;
+import org.web3j.protocol.core.methods.response.Log;
 
 /** Reads the TokenBridge of an EVM chain. */
 record EvmTokenBridge(DeployedChain chain) implements TokenBridgePort {
+  private static final TokenRules RULES =
+      new TokenRules(
+          "token",
+          TokenMetadata.TEXT_BYTES_MAX,
+          TokenMetadata.TEXT_BYTES_MAX,
+          LimitChoice.BITS_MAX,
+          Duration.ZERO);
+
   @Override
   public BridgeAddress address() {
     return chain.file().bridge();
@@ -19,5 +47,98 @@ record EvmTokenBridge(DeployedChain chain) implements TokenBridgePort {
   @Override
   public Optional<BridgeAddress> peer(RsmId remote) throws IOException {
     return Optional.of(chain.peer(number(remote))).filter(peer -> !peer.equals(BridgeAddress.ZERO));
+  }
+
+  @Override
+  public TokenRules rules() {
+    return RULES;
+  }
+
+  @Override
+  public List<BridgeAddress> originals() throws IOException {
+    Set<BridgeAddress> tokens = new LinkedHashSet<>(List.of(BridgeAddress.ZERO));
+    tokens.addAll(chain.file().tokens());
+    for (Log log : chain.events(chain.bridge(), TokenBridge.HOMEREGISTERED_EVENT).all()) {
+      tokens.add(BridgeAddress.fromHex(TokenBridge.getHomeRegisteredEventFromLog(log).token));
+    }
+    return List.copyOf(tokens);
+  }
+
+  @Override
+  public TokenMetadata metadata(BridgeAddress token) throws IOException {
+    return Erc20Metadata.read(chain, token);
+  }
+
+  @Override
+  public Optional<TokenSupply> supply(BridgeAddress token) throws IOException {
+    if (!chain.chain().hasCode(token.toHex())) {
+      return Optional.empty();
+    }
+    Bytes response = Erc20Metadata.callRaw(chain.chain(), token, chain.token(token).totalSupply());
+    return Optional.of(
+        response.size() < Hash32.HASH_BYTES
+            ? TokenSupply.UNKNOWN
+            : new TokenSupply(
+                response.slice(0, Hash32.HASH_BYTES).toUnsignedBigInteger(), Optional.empty()));
+  }
+
+  @Override
+  public void requireToken(BridgeAddress token) throws IOException {
+    if (!chain.chain().hasCode(token.toHex())) {
+      throw new IOException(ChainText.token(chain.file(), token) + " has no contract code");
+    }
+    var balanceOf = chain.token(token).balanceOf(address().toHex());
+    if (Erc20Metadata.callRaw(chain.chain(), token, balanceOf).size() < Hash32.HASH_BYTES) {
+      throw new IOException(
+          ChainText.token(chain.file(), token)
+              + " is not an ERC-20 token: it does not implement balanceOf");
+    }
+  }
+
+  /** ERC-20 has no standard way to show an issuer's powers. */
+  @Override
+  public List<String> issuerWarnings(BridgeAddress token) {
+    return List.of();
+  }
+
+  @Override
+  public TokenId originOf(BridgeAddress token) throws IOException {
+    var home = ContractState.homeOf(chain.bridge(), token.toHex());
+    if (home.chain().longValue() <= 0) {
+      throw new IOException(
+          ChainText.token(chain.file(), token) + " names an invalid origin chain: " + home.chain());
+    }
+    return new TokenId(new RsmId(home.chain().longValue()), BridgeAddress.fromHex(home.token()));
+  }
+
+  @Override
+  public Optional<LocalToken> find(TokenId token) throws IOException {
+    Optional<BridgeAddress> address = chain.wrapped(number(token.chain()), token.address());
+    if (token.chain().equals(chain.id()) && isHome(token.address())) {
+      address = Optional.of(token.address());
+    }
+    return address.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new LocalToken(token, address.get(), metadata(address.get()), 0));
+  }
+
+  /** One registration serves all remote chains. */
+  @Override
+  public boolean isRegistered(BridgeAddress token, RsmId remote) throws IOException {
+    return isHome(token);
+  }
+
+  private boolean isHome(BridgeAddress token) throws IOException {
+    return callView(chain.bridge().isHome(token.toHex()));
+  }
+
+  @Override
+  public BigInteger escrow(BridgeAddress token, RsmId remote) throws IOException {
+    return callView(chain.bridge().escrowed(token.toHex(), number(remote)));
+  }
+
+  @Override
+  public Optional<RateLimit> limit(BridgeAddress token, RsmId from) throws IOException {
+    return chain.limit(token, number(from));
   }
 }

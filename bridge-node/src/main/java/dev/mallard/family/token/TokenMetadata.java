@@ -29,7 +29,7 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
   /**
    * The maximum length of a name or symbol in bytes, equal to {@code TokenBridge.NAME_BYTES_MAX}.
    */
-  private static final int TEXT_BYTES_MAX = 64;
+  public static final int TEXT_BYTES_MAX = 64;
 
   private static final int CODE_POINTS_MAX = 64;
 

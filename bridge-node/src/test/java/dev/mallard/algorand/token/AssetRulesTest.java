@@ -73,7 +73,7 @@ final class AssetRulesTest {
   void textsAreCutBetweenCharacters() {
     assertEquals(
         new TokenMetadata("n".repeat(31), "€€", OptionalInt.empty()),
-        WrappedAssets.shorten(
+        WrappedAssets.RULES.shorten(
             new TokenMetadata("n".repeat(31) + " x", "€€€", OptionalInt.empty())));
   }
 
