@@ -1,10 +1,13 @@
 package dev.mallard.family;
 
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.connect.Administrator;
+import dev.mallard.family.connect.Finding;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 
 /**
  * The bridge's contracts on one opened chain. Its ports read the newest block on each call, unless
@@ -49,6 +52,12 @@ public interface Deployment extends AutoCloseable {
    * Fails if opening found that the RPC serves another chain than the file names. Sends no request.
    */
   void requireChain() throws IOException;
+
+  /** Returns the deployment's errors, or else one {@code OK} finding and any warnings. */
+  List<Finding> check() throws IOException;
+
+  /** Returns who can replace an expired remote validator set. */
+  Administrator administrator() throws IOException;
 
   @Override
   void close();

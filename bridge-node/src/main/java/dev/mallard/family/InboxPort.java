@@ -1,9 +1,15 @@
 package dev.mallard.family;
 
+import dev.mallard.chain.BundleLimits;
+import dev.mallard.family.connect.Finding;
+import dev.mallard.family.connect.GasCosts;
+import dev.mallard.family.connect.SourceLimits;
 import dev.mallard.family.model.InboxStream;
+import dev.mallard.family.model.SetHistory;
 import dev.mallard.family.model.TrustedSet;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads the Inbox of a {@link Deployment}. */
@@ -16,4 +22,24 @@ public interface InboxPort {
    * expired.
    */
   Optional<TrustedSet> trustedSet(RsmId source) throws IOException;
+
+  /**
+   * Returns what makes a chain unsafe as a source of this one, apart from its {@link SourceLimits}.
+   */
+  List<Finding> checkSource(Deployment source) throws IOException;
+
+  /**
+   * Returns a source's bundle limits, lowered as far as this chain requires ([OUT-3]).
+   *
+   * @throws IOException with a remedy, if that source could block its stream under any limits
+   */
+  BundleLimits fit(SourceLimits source) throws IOException;
+
+  /** Returns what a delivery costs on this chain now. */
+  GasCosts gasCosts() throws IOException;
+
+  /** Returns whether the Inbox's own cap explains why a set expires before its genuine end. */
+  boolean isCapped(RsmId source, TrustedSet held, long genuineEnd) throws IOException;
+
+  SetHistory setHistory(RsmId source) throws IOException;
 }

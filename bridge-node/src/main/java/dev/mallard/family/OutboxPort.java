@@ -1,6 +1,8 @@
 package dev.mallard.family;
 
+import dev.mallard.family.connect.SourceLimits;
 import dev.mallard.family.model.Opening;
+import dev.mallard.family.model.PriceState;
 import dev.mallard.family.model.StreamPosition;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -13,4 +15,21 @@ public interface OutboxPort {
 
   /** Returns the stream to a chain, or empty if it is not open. */
   Optional<Opening> opening(RsmId destination) throws IOException;
+
+  /**
+   * Returns whether a stream is opened by a call that names the remote contracts. Version 1
+   * contracts open it when they register the remote validator set.
+   */
+  boolean hasOpening() throws IOException;
+
+  /** Returns whether the stream to a chain is open, and no reorg can change its first epoch. */
+  boolean isOpenInFinalBlock(RsmId destination) throws IOException;
+
+  /** Fails with a remedy if the Outbox cannot open one more working stream. */
+  void requireCanOpen() throws IOException;
+
+  /** Returns the bounds on what this chain may send to another. */
+  SourceLimits limitsTo(RsmId destination) throws IOException;
+
+  PriceState priceState(RsmId destination) throws IOException;
 }

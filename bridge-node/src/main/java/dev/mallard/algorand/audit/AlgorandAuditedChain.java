@@ -2,12 +2,12 @@ package dev.mallard.algorand.audit;
 
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
-import dev.mallard.algorand.connect.AlgorandView;
+import dev.mallard.algorand.port.AlgorandDeployment;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.audit.AuditedChain;
 import dev.mallard.family.audit.AuditedChain.Snapshot;
 import dev.mallard.family.audit.StreamState;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.connect.ChainView;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 
@@ -21,8 +21,8 @@ public record AlgorandAuditedChain(AlgorandChain chain, RsmId remote) implements
   }
 
   @Override
-  public ChainView view() {
-    return new AlgorandView(chain);
+  public Deployment view() {
+    return new AlgorandDeployment(chain);
   }
 
   @Override

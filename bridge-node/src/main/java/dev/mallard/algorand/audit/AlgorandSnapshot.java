@@ -1,9 +1,9 @@
 package dev.mallard.algorand.audit;
 
 import dev.mallard.algorand.client.AlgorandChain;
-import dev.mallard.algorand.connect.AlgorandView;
 import dev.mallard.algorand.node.AlgorandStakeView;
 import dev.mallard.algorand.node.GovernanceNotices;
+import dev.mallard.algorand.port.AlgorandDeployment;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.RegistryState;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
@@ -74,7 +74,8 @@ record AlgorandSnapshot(
                 () -> new IOException("the deployment on chain " + chain.id() + " is unfinished"))
             .value();
     int validators =
-        new AlgorandView(chain)
+        new AlgorandDeployment(chain)
+            .registry()
             .validatorSet(BigInteger.valueOf(registry.epoch()))
             .map(set -> set.table().size())
             .orElse(0);

@@ -16,8 +16,8 @@ import dev.mallard.family.audit.OpenItem;
 import dev.mallard.family.audit.StreamFault;
 import dev.mallard.family.audit.StreamState;
 import dev.mallard.family.audit.StreamState.Certified;
-import dev.mallard.family.connect.ChainView.Position;
 import dev.mallard.family.message.Lookup;
+import dev.mallard.family.model.StreamPosition;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -77,17 +77,17 @@ final class AlgorandStreams implements StreamState {
   }
 
   @Override
-  public Position sent() {
+  public StreamPosition sent() {
     return outbox
-        .map(box -> new Position(BigInteger.valueOf(box.count()), box.acc()))
-        .orElse(Position.START);
+        .map(box -> new StreamPosition(BigInteger.valueOf(box.count()), box.acc()))
+        .orElse(StreamPosition.START);
   }
 
   @Override
-  public Position accepted() {
+  public StreamPosition accepted() {
     return inbox
-        .map(box -> new Position(BigInteger.valueOf(box.count()), box.acc()))
-        .orElse(Position.START);
+        .map(box -> new StreamPosition(BigInteger.valueOf(box.count()), box.acc()))
+        .orElse(StreamPosition.START);
   }
 
   @Override

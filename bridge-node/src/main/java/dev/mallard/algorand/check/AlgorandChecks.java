@@ -2,14 +2,14 @@ package dev.mallard.algorand.check;
 
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
-import dev.mallard.algorand.connect.AlgorandView;
+import dev.mallard.algorand.port.AlgorandDeployment;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.check.Checks;
-import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -55,13 +55,13 @@ public final class AlgorandChecks implements Checks {
   }
 
   @Override
-  public ChainView viewLocal(NodeConfig.Chain chain, List<ChainDescriptor> files)
+  public Deployment viewLocal(NodeConfig.Chain chain, List<ChainDescriptor> files)
       throws IOException {
-    return new AlgorandView(AlgorandChain.connect(chain));
+    return new AlgorandDeployment(AlgorandChain.connect(chain));
   }
 
   @Override
-  public ChainView viewRemote(NodeConfig.Remote remote, List<ChainDescriptor> files)
+  public Deployment viewRemote(NodeConfig.Remote remote, List<ChainDescriptor> files)
       throws IOException {
     Optional<AlgorandChainFile> file =
         ChainDescriptor.find(files, remote.id())
@@ -73,7 +73,7 @@ public final class AlgorandChecks implements Checks {
     IOException last = new IOException("no algod is configured for that chain");
     for (URI url : urls) {
       try {
-        return new AlgorandView(
+        return new AlgorandDeployment(
             AlgorandChain.connect(
                 file.isPresent() ? file.get().withRpc(url) : locate(remote, url)));
       } catch (IOException failed) {

@@ -53,7 +53,7 @@ record Admission(AlgorandConnectionSide side) {
       return new ConnectionSide.Activation(
           new Candidates(side.id(), AlgorandChain.ALGO, List.of()), side.plan(List.of()));
     }
-    RegistryRules rules = side.view().settings().rules();
+    RegistryRules rules = side.view().chain().reader().globals().settings().rules();
     Map<BridgeAddress, Bond> bonds = named.isEmpty() ? allBonds() : namedAndAdmittedBonds(named);
     Set<BridgeAddress> unwanted = new HashSet<>(excluded);
     if (!named.isEmpty()) {
@@ -87,7 +87,8 @@ record Admission(AlgorandConnectionSide side) {
     return candidates;
   }
 
-  private List<Step> steps(Candidates candidates, Map<BridgeAddress, Bond> bonds) {
+  private List<Step> steps(Candidates candidates, Map<BridgeAddress, Bond> bonds)
+      throws IOException {
     RegistryClient registry = side.view().chain().apps().registry();
     Signer admin = side.wallet().signer();
     List<Step> steps = new ArrayList<>();
@@ -187,6 +188,6 @@ record Admission(AlgorandConnectionSide side) {
   }
 
   private boolean hasEpoch() throws IOException {
-    return side.view().epoch().signum() > 0;
+    return side.view().registry().epoch().signum() > 0;
   }
 }

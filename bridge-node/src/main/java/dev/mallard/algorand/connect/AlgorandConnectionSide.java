@@ -1,15 +1,17 @@
 package dev.mallard.algorand.connect;
 
 import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.algorand.port.AlgorandDeployment;
 import dev.mallard.algorand.token.AlgorandTokenAdmin;
+import dev.mallard.algorand.token.AlgorandTokenView;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.OutboxClient;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
 import dev.mallard.family.connect.Candidates;
-import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.ConnectionSide;
 import dev.mallard.family.connect.ConnectionTerms;
 import dev.mallard.family.connect.MessagePrice;
@@ -28,7 +30,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** An Algorand network's side of a connection. */
-record AlgorandConnectionSide(AlgorandView view, AlgorandWallet wallet) implements ConnectionSide {
+record AlgorandConnectionSide(AlgorandDeployment view, AlgorandWallet wallet)
+    implements ConnectionSide {
   /** An estimate of a group's fees in microALGO, with the opcode budget for the largest set. */
   private static final long GROUP_FEES = 50_000;
 
@@ -69,7 +72,8 @@ record AlgorandConnectionSide(AlgorandView view, AlgorandWallet wallet) implemen
 
   @Override
   public boolean isActive(BridgeAddress key) throws IOException {
-    return view.validatorSet(view.epoch())
+    return view.registry()
+        .validatorSet(view.registry().epoch())
         .filter(set -> set.table().indexOf(key).isPresent())
         .isPresent();
   }
@@ -102,39 +106,39 @@ record AlgorandConnectionSide(AlgorandView view, AlgorandWallet wallet) implemen
   }
 
   @Override
-  public long messageGas(ChainView remote, List<Candidates> sets) throws IOException {
+  public long messageGas(Deployment remote, List<Candidates> sets) throws IOException {
     return messageGas(remote);
   }
 
-  private long messageGas(ChainView remote) throws IOException {
+  private long messageGas(Deployment remote) throws IOException {
     return AlgorandPrices.messageGas(
-        view.limitsTo(remote.id()).validatorsMax(),
-        remote.limitsTo(id()).validatorsMax(),
-        remote.gasCosts());
+        view.outbox().limitsTo(remote.id()).validatorsMax(),
+        remote.outbox().limitsTo(id()).validatorsMax(),
+        remote.inbox().gasCosts());
   }
 
   @Override
-  public Plan planOpening(ChainView remote, BigInteger weiPerGas) throws IOException {
-    Step.Check isOpen = () -> view.opening(remote.id()).isPresent();
+  public Plan planOpening(Deployment remote, BigInteger weiPerGas) throws IOException {
+    Step.Check isOpen = () -> view.outbox().opening(remote.id()).isPresent();
     if (isOpen.holds()) {
       return plan(List.of());
     }
     if (weiPerGas.compareTo(weiPerGasMax()) > 0) {
-      throw MessagePrice.tooHigh(remote.id(), weiPerGas, view.currency());
+      throw MessagePrice.tooHigh(remote.id(), weiPerGas, view.family().currency());
     }
-    SourceLimits own = view.limitsTo(remote.id());
+    SourceLimits own = view.outbox().limitsTo(remote.id());
     OutboxClient.Route route =
         new OutboxClient.Route(
             remote.id(),
-            remote.descriptor().outbox(),
-            remote.descriptor().inbox(),
-            remote.fit(own),
+            remote.file().outbox(),
+            remote.file().inbox(),
+            remote.inbox().fit(own),
             messageGas(remote),
             AlgorandPrices.price(weiPerGas));
     String description =
         ("open the stream to chain " + remote.id())
-            + (" with its Inbox " + remote.notation().address(route.remoteInbox()))
-            + (" and its Outbox " + remote.notation().address(route.remoteOutbox()))
+            + (" with its Inbox " + remote.family().notation().address(route.remoteInbox()))
+            + (" and its Outbox " + remote.family().notation().address(route.remoteOutbox()))
             + (", permanently limit bundles to " + route.limits().gasMax() + " gas,")
             + (" and set the price: "
                 + MessagePrice.exampleFee(storedPrice(weiPerGas), route.messageGas()))
@@ -152,8 +156,10 @@ record AlgorandConnectionSide(AlgorandView view, AlgorandWallet wallet) implemen
   }
 
   @Override
-  public Plan planRegistration(ChainView remote, Stages.FirstSet set) throws IOException {
-    long pages = SourceRules.pages(remote.limitsTo(id()), view.settings());
+  public Plan planRegistration(Deployment remote, Stages.FirstSet set) throws IOException {
+    long pages =
+        SourceRules.pages(
+            remote.outbox().limitsTo(id()), view.chain().reader().globals().settings());
     List<Transaction> calls =
         view.chain()
             .apps()
@@ -167,19 +173,20 @@ record AlgorandConnectionSide(AlgorandView view, AlgorandWallet wallet) implemen
                         + pages
                         + " pages of pending entries",
                     Deposits.source(pages),
-                    () -> view.heldSet(remote.id()).isPresent(),
+                    () -> view.inbox().trustedSet(remote.id()).isPresent(),
                     calls)
                 .permanent(PermanentEffects.REMOTE_SET)));
   }
 
   @Override
-  public Plan planPrice(ChainView remote, BigInteger weiPerGas) {
+  public Plan planPrice(Deployment remote, BigInteger weiPerGas) {
     return plan(List.of());
   }
 
   @Override
   public TokenAdmin tokens() throws IOException {
-    return new AlgorandTokenAdmin(view.tokens(), wallet);
+    return new AlgorandTokenAdmin(
+        new AlgorandTokenView(view.chain(), view.chain().tokens()), wallet);
   }
 
   @Override

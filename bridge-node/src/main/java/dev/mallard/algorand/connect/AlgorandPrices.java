@@ -31,7 +31,7 @@ public final class AlgorandPrices {
    * Returns the costs at a minimum fee in microALGO. The usual price is twice the cost, because the
    * exchange rate drifts, and the validator that delivers shares the fee with the others.
    */
-  static GasCosts costs(long minFee) {
+  public static GasCosts costs(long minFee) {
     BigInteger least = weiPerGas(minFee * TRANSACTIONS_PER_MILLION_GAS);
     return new GasCosts(least.shiftLeft(1), least, SIGNER_GAS);
   }

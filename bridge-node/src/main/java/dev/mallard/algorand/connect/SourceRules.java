@@ -5,12 +5,14 @@ import dev.mallard.chain.algorand.internal.app.Deployer;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.app.StoredTable;
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.family.connect.Finding.Code;
 import dev.mallard.family.connect.Severity;
 import dev.mallard.family.connect.SourceLimits;
+import dev.mallard.family.model.Opening;
+import dev.mallard.family.model.PriceState;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -19,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Checks that nothing a source sends can block its stream to Algorand's Inbox. */
-final class SourceRules {
+public final class SourceRules {
   private static final int PAGE_ENTRIES = 64;
   private static final int PAGES_MAX = 63;
 
@@ -39,10 +41,10 @@ final class SourceRules {
   }
 
   /** Returns what makes the source unsafe for the Algorand chain {@code destination}. */
-  static List<Finding> check(ChainView source, ChainView destination) throws IOException {
+  public static List<Finding> check(Deployment source, Deployment destination) throws IOException {
     SourceRules rules = new SourceRules("stream " + source.id() + "-" + destination.id());
-    if (source.hasOpening()) {
-      rules.checkOutbox(source.descriptor());
+    if (source.outbox().hasOpening()) {
+      rules.checkOutbox(source.file());
       rules.checkLimits(source, destination.id());
       rules.checkOpening(source, destination);
     } else {
@@ -64,8 +66,8 @@ final class SourceRules {
     }
   }
 
-  private void checkLimits(ChainView source, RsmId destination) throws IOException {
-    SourceLimits limits = source.limitsTo(destination);
+  private void checkLimits(Deployment source, RsmId destination) throws IOException {
+    SourceLimits limits = source.outbox().limitsTo(destination);
     if (limits.validatorsMax() > StoredTable.VALIDATORS_MAX) {
       refuse(
           ("the registry of chain " + source.id() + " allows " + limits.validatorsMax())
@@ -73,7 +75,7 @@ final class SourceRules {
               + " would block the stream",
           "deploy again there, with fewer places");
     }
-    if (!source.isFree(destination)) {
+    if (source.outbox().priceState(destination) != PriceState.FREE) {
       return;
     }
     String remedy = "the administrator of chain " + source.id() + " must set a price above 0";
@@ -92,20 +94,20 @@ final class SourceRules {
     }
   }
 
-  private void checkOpening(ChainView source, ChainView destination) throws IOException {
-    Optional<ChainView.Opening> opening = source.opening(destination.id());
+  private void checkOpening(Deployment source, Deployment destination) throws IOException {
+    Optional<Opening> opening = source.outbox().opening(destination.id());
     String deployAgain = "deploy again on Algorand, with another --chain-id";
     if (opening.isPresent() && !opening.get().namesOutbox()) {
       refuse(
           "it was opened without Algorand's Outbox, so no certificate can be accepted",
           deployAgain);
     }
-    if (destination.heldSet(source.id()).isPresent()) {
+    if (destination.inbox().trustedSet(source.id()).isPresent()) {
       return;
     }
-    BigInteger epoch = opening.isPresent() ? opening.get().firstEpoch() : source.epoch();
-    Optional<NamedTable> first = source.validatorSet(epoch);
-    if (first.isPresent() && first.get().endSeconds() <= destination.now().longValueExact()) {
+    BigInteger epoch = opening.isPresent() ? opening.get().firstEpoch() : source.registry().epoch();
+    Optional<NamedTable> first = source.registry().validatorSet(epoch);
+    if (first.isPresent() && first.get().endSeconds() <= destination.time().getEpochSecond()) {
       refuse(
           "its first validator set, of epoch " + epoch + ", has expired",
           opening.isPresent()
@@ -124,7 +126,7 @@ final class SourceRules {
    *
    * @throws IOException if the most pages are too few
    */
-  static long pages(SourceLimits source, Deployer.Settings local) throws IOException {
+  public static long pages(SourceLimits source, Deployer.Settings local) throws IOException {
     long seconds = 0;
     for (long pages = Math.max(local.pagesMin(), PAGES_USUAL); pages <= PAGES_MAX; pages++) {
       // A delivery can touch two pages, so one page may stay unused.

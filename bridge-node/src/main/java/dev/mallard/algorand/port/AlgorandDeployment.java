@@ -2,6 +2,7 @@ package dev.mallard.algorand.port;
 
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.algorand.connect.AppCheck;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.family.Deployment;
@@ -11,12 +12,15 @@ import dev.mallard.family.OutboxPort;
 import dev.mallard.family.Planner;
 import dev.mallard.family.RegistryPort;
 import dev.mallard.family.TokenBridgePort;
+import dev.mallard.family.connect.Administrator;
+import dev.mallard.family.connect.Finding;
 import dev.mallard.family.model.Access;
 import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The bridge's applications on an opened Algorand network, where every block is final. */
@@ -110,6 +114,21 @@ public final class AlgorandDeployment implements Deployment {
   @Override
   public void requireChain() {
     // No read succeeds on another network: see chain().
+  }
+
+  @Override
+  public List<Finding> check() throws IOException {
+    return AppCheck.run(chain());
+  }
+
+  /** An address does not show whether it is a multisignature account, so each counts as one key. */
+  @Override
+  public Administrator administrator() throws IOException {
+    var admin = chain().reader().globals().admin();
+    return admin.bytes().isZero()
+        ? new Administrator.None()
+        : new Administrator.Account(
+            admin.toString(), /* mayBeMultisignature= */ true, /* hasCouncil= */ false);
   }
 
   @Override

@@ -2,19 +2,31 @@ package dev.mallard.algorand.port;
 
 import static dev.mallard.algorand.port.AlgorandDeployment.unsigned;
 
+import dev.mallard.algorand.connect.AlgorandPrices;
+import dev.mallard.algorand.connect.SourceRules;
+import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
 import dev.mallard.chain.algorand.internal.app.SourceBox;
 import dev.mallard.chain.algorand.internal.app.StoredTable;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.InboxPort;
+import dev.mallard.family.connect.Finding;
+import dev.mallard.family.connect.GasCosts;
+import dev.mallard.family.connect.SourceLimits;
 import dev.mallard.family.model.InboxStream;
+import dev.mallard.family.model.SetHistory;
 import dev.mallard.family.model.StreamPosition;
 import dev.mallard.family.model.TrustedSet;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads the Inbox of an Algorand network. */
 record AlgorandInbox(AlgorandDeployment deployment) implements InboxPort {
+  private static final Duration USUAL_CAP = Duration.ofDays(31);
 
   @Override
   public InboxStream stream(RsmId source) throws IOException {
@@ -30,6 +42,43 @@ record AlgorandInbox(AlgorandDeployment deployment) implements InboxPort {
   @Override
   public Optional<TrustedSet> trustedSet(RsmId source) throws IOException {
     return stored(source).map(Stored::set);
+  }
+
+  @Override
+  public List<Finding> checkSource(Deployment source) throws IOException {
+    return SourceRules.check(source, deployment);
+  }
+
+  /** The Inbox accepts 64 hashes at once, which no bundle exceeds. Gas and size do not matter. */
+  @Override
+  public BundleLimits fit(SourceLimits source) throws IOException {
+    long _ = SourceRules.pages(source, deployment.chain().reader().globals().settings());
+    return source.bundles();
+  }
+
+  @Override
+  public GasCosts gasCosts() throws IOException {
+    return AlgorandPrices.costs(deployment.chain().algod().transactionParams().minFee());
+  }
+
+  /** The Inbox keeps a set as it arrived, with the expiry that it had before the cap. */
+  @Override
+  public boolean isCapped(RsmId source, TrustedSet held, long genuineEnd) throws IOException {
+    return stored(source)
+            .filter(stored -> stored.set().equals(held))
+            .orElseThrow(() -> TrustedSet.keepsChanging(deployment.id()))
+            .statedEnd()
+        == genuineEnd;
+  }
+
+  @Override
+  public SetHistory setHistory(RsmId source) throws IOException {
+    Optional<SourceBox> box = box(source);
+    return new SetHistory(
+        box.map(SourceBox::tableSecondsMax)
+            .filter(cap -> cap > USUAL_CAP.toSeconds())
+            .map(BigInteger::valueOf),
+        Optional.of(unsigned(box.map(SourceBox::replacements).orElse(0L))));
   }
 
   /** A set, and the expiry that it had before the Inbox's cap. */

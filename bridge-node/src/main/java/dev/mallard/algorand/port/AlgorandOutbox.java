@@ -2,10 +2,15 @@ package dev.mallard.algorand.port;
 
 import static dev.mallard.algorand.port.AlgorandDeployment.unsigned;
 
+import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
+import dev.mallard.chain.algorand.internal.app.RegistryRules;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
+import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.family.OutboxPort;
+import dev.mallard.family.connect.SourceLimits;
 import dev.mallard.family.model.Opening;
+import dev.mallard.family.model.PriceState;
 import dev.mallard.family.model.StreamPosition;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -13,6 +18,11 @@ import java.util.Optional;
 
 /** Reads the Outbox of an Algorand network. */
 record AlgorandOutbox(AlgorandDeployment deployment) implements OutboxPort {
+  private static final int DESTINATIONS_MAX = 14;
+
+  /** Eight segments of 500 messages, and as many again for exits under a notice ([AVM-6]). */
+  private static final long BACKLOG_MESSAGES_MAX = 2 * 4_000;
+
   @Override
   public StreamPosition stream(RsmId destination) throws IOException {
     return box(destination)
@@ -24,6 +34,51 @@ record AlgorandOutbox(AlgorandDeployment deployment) implements OutboxPort {
   public Optional<Opening> opening(RsmId destination) throws IOException {
     return box(destination)
         .map(box -> new Opening(unsigned(box.firstEpoch()), box.remoteOutbox(), box.remoteInbox()));
+  }
+
+  @Override
+  public boolean hasOpening() {
+    return true;
+  }
+
+  @Override
+  public boolean isOpenInFinalBlock(RsmId destination) throws IOException {
+    return box(destination).isPresent();
+  }
+
+  @Override
+  public void requireCanOpen() throws IOException {
+    if (deployment.chain().reader().globals().destinations().size() >= DESTINATIONS_MAX) {
+      throw new IOException(
+          ("chain " + deployment.id() + " is already connected to " + DESTINATIONS_MAX + " chains,")
+              + " the most that its Outbox allows: use another deployment");
+    }
+    Optional<NamedTable> current =
+        deployment.registry().validatorSet(deployment.registry().epoch());
+    if (current.isPresent() && current.get().endSeconds() <= deployment.time().getEpochSecond()) {
+      throw new IOException(
+          ("the validator set of chain " + deployment.id() + " has expired:")
+              + " run its nodes until they begin a new epoch");
+    }
+  }
+
+  @Override
+  public SourceLimits limitsTo(RsmId destination) throws IOException {
+    RegistryRules rules = deployment.chain().reader().globals().settings().rules();
+    return new SourceLimits(
+        deployment.id(),
+        Math.toIntExact(rules.validatorsMax()),
+        box(destination).map(StreamBox::limits).orElse(BundleLimits.V1),
+        true,
+        new SourceLimits.Backlog(
+            BACKLOG_MESSAGES_MAX, false, rules.tableSeconds() - rules.epochSecondsMax()));
+  }
+
+  @Override
+  public PriceState priceState(RsmId destination) throws IOException {
+    return box(destination)
+        .map(box -> box.price() == 0 ? PriceState.FREE : PriceState.CHARGED)
+        .orElse(PriceState.UNSET);
   }
 
   private Optional<StreamBox> box(RsmId destination) throws IOException {

@@ -5,7 +5,7 @@ import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChange;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.algorand.connect.AlgorandPrices;
-import dev.mallard.algorand.connect.AlgorandView;
+import dev.mallard.algorand.port.AlgorandDeployment;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
@@ -13,9 +13,9 @@ import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Step;
-import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.price.FeeShare;
 import dev.mallard.family.price.Price;
 import dev.mallard.family.price.PriceBounds;
@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** An Algorand deployment's prices in wei per gas, and the call that changes them. */
-public record AlgorandPriceView(ChainView chain, AlgorandChain deployment) implements PriceView {
+public record AlgorandPriceView(Deployment chain, AlgorandChain deployment) implements PriceView {
   /** The Outbox's {@code BYTE_GAS}. */
   private static final long BYTE_GAS = 100;
 
@@ -47,8 +47,8 @@ public record AlgorandPriceView(ChainView chain, AlgorandChain deployment) imple
   /** Algod has no index of logs, and keeps this many blocks unless it is archival. */
   private static final long BLOCKS_MAX = 1_000;
 
-  public static PriceView of(ChainView view) {
-    return new AlgorandPriceView(view, ((AlgorandView) view).chain());
+  public static PriceView of(Deployment view) throws IOException {
+    return new AlgorandPriceView(view, ((AlgorandDeployment) view).chain());
   }
 
   @Override
@@ -114,7 +114,7 @@ public record AlgorandPriceView(ChainView chain, AlgorandChain deployment) imple
 
   @Override
   public BigInteger gasPrice() throws IOException {
-    return chain.gasCosts().weiPerGasMin();
+    return chain.inbox().gasCosts().weiPerGasMin();
   }
 
   @Override
@@ -173,7 +173,7 @@ public record AlgorandPriceView(ChainView chain, AlgorandChain deployment) imple
 
   /** Other accounts could distort the result with needlessly expensive deliveries. */
   private Set<Address> validatorAccounts() throws IOException {
-    return chain.validatorSet(chain.epoch()).map(NamedTable::table).stream()
+    return chain.registry().validatorSet(chain.registry().epoch()).map(NamedTable::table).stream()
         .flatMap(table -> IntStream.range(0, table.size()).mapToObj(table::keyOf))
         .map(BridgeKeyAccount::address)
         .collect(Collectors.toSet());

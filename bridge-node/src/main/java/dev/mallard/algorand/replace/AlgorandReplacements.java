@@ -2,19 +2,19 @@ package dev.mallard.algorand.replace;
 
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandWallet;
-import dev.mallard.algorand.connect.AlgorandView;
+import dev.mallard.algorand.port.AlgorandDeployment;
 import dev.mallard.chain.algorand.internal.app.InboxClient;
 import dev.mallard.chain.algorand.internal.app.OutboxClient;
 import dev.mallard.chain.algorand.internal.app.StoredTable;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
-import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.replace.ReplacementCheck;
 import dev.mallard.family.replace.Replacements;
 import dev.mallard.keys.AccountKey;
@@ -33,9 +33,9 @@ public final class AlgorandReplacements implements Replacements {
   private static final long RENEWAL_MICROALGOS = 50_000;
 
   @Override
-  public Plan planAnnouncement(ChainView local, AccountKey caller, RsmId remote)
+  public Plan planAnnouncement(Deployment local, AccountKey caller, RsmId remote)
       throws IOException {
-    Notice.read((AlgorandView) local, remote).requireCanAnnounce();
+    Notice.read((AlgorandDeployment) local, remote).requireCanAnnounce();
     Caller account = new Caller(chain(local), caller);
     OutboxClient outbox = chain(local).apps().outbox();
     account.requireAdmin(outbox.id(), "announce_replacement(" + remote + ")");
@@ -46,8 +46,8 @@ public final class AlgorandReplacements implements Replacements {
   }
 
   @Override
-  public Plan planWithdrawal(ChainView local, AccountKey caller, RsmId remote) throws IOException {
-    Notice notice = Notice.read((AlgorandView) local, remote);
+  public Plan planWithdrawal(Deployment local, AccountKey caller, RsmId remote) throws IOException {
+    Notice notice = Notice.read((AlgorandDeployment) local, remote);
     notice.requireAnnounced();
     Caller account = new Caller(chain(local), caller);
     OutboxClient outbox = chain(local).apps().outbox();
@@ -62,12 +62,12 @@ public final class AlgorandReplacements implements Replacements {
 
   @Override
   public Plan planRenewal(
-      ChainView local, AccountKey caller, ChainDescriptor remote, Consumer<String> warnings)
+      Deployment local, AccountKey caller, ChainDescriptor remote, Consumer<String> warnings)
       throws IOException {
-    Notice.read((AlgorandView) local, remote.id()).requirePassed();
+    Notice.read((AlgorandDeployment) local, remote.id()).requirePassed();
     Family family = Families.of(remote);
-    try (ChainView source = family.connections().view(remote)) {
-      BigInteger epoch = BigInteger.valueOf(source.finalSet().epoch().number());
+    try (Deployment source = family.connections().view(remote)) {
+      BigInteger epoch = BigInteger.valueOf(source.registry().finalSet().epoch().number());
       NamedTable set =
           new ReplacementCheck(local, source, family.replacements(), warnings).verify(epoch);
       if (set.table().size() > StoredTable.VALIDATORS_MAX) {
@@ -87,12 +87,12 @@ public final class AlgorandReplacements implements Replacements {
   }
 
   @Override
-  public boolean isSlashed(ChainView local, BridgeAddress key) throws IOException {
+  public boolean isSlashed(Deployment local, BridgeAddress key) throws IOException {
     return chain(local).reader().bond(key).filter(bond -> bond.value().isSlashed()).isPresent();
   }
 
-  private static AlgorandChain chain(ChainView view) {
-    return ((AlgorandView) view).chain();
+  private static AlgorandChain chain(Deployment view) throws IOException {
+    return ((AlgorandDeployment) view).chain();
   }
 
   /** The account that makes a call. */

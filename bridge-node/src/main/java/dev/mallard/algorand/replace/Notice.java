@@ -1,6 +1,6 @@
 package dev.mallard.algorand.replace;
 
-import dev.mallard.algorand.connect.AlgorandView;
+import dev.mallard.algorand.port.AlgorandDeployment;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.stake.RsmId;
@@ -24,7 +24,7 @@ record Notice(
   /** The end of the year 9999, at which all values from the chain are capped. */
   private static final long SECONDS_MAX = 253_402_300_799L;
 
-  static Notice read(AlgorandView local, RsmId remote) throws IOException {
+  static Notice read(AlgorandDeployment local, RsmId remote) throws IOException {
     BridgeReader reader = local.chain().reader();
     StreamBox stream =
         reader.stream(remote)
@@ -41,7 +41,7 @@ record Notice(
         stream.isAnnounced(),
         announcedAt,
         readyAt,
-        local.now().longValueExact());
+        local.time().getEpochSecond());
   }
 
   private static long capped(long unsigned) {

@@ -15,17 +15,18 @@ import dev.mallard.evm.client.RemoteSet;
 import dev.mallard.evm.client.ReplacementNotice;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.deploy.ChainCapacity;
-import dev.mallard.evm.deploy.EvmChainView;
+import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.recovery.Divergence;
 import dev.mallard.evm.recovery.FalseCertificates;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
-import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.Comparison;
-import dev.mallard.family.connect.TrustedSet;
+import dev.mallard.family.connect.SetVerdict;
+import dev.mallard.family.model.Opening;
 import dev.mallard.family.register.OriginToken;
 import dev.mallard.family.replace.ReplacementCheck;
 import dev.mallard.family.replace.Replacements;
@@ -101,16 +102,19 @@ public final class AdminCalls {
   }
 
   private String encodeWithRemoteData(CouncilCall call, List<String> arguments) throws IOException {
-    try (ChainView remote = view(arguments.getFirst())) {
+    try (Deployment remote = view(arguments.getFirst())) {
       if (call.name().equals(OPEN)) {
         return call.encode(
             call.needsCompletion(arguments) ? openArguments(remote) : arguments, new byte[0]);
       }
       BigInteger first = call.name().equals(ADD_SOURCE) ? firstEpoch(remote) : BigInteger.ZERO;
       BigInteger epoch =
-          first.signum() > 0 ? first : BigInteger.valueOf(remote.finalSet().epoch().number());
+          first.signum() > 0
+              ? first
+              : BigInteger.valueOf(remote.registry().finalSet().epoch().number());
       byte[] table =
           remote
+              .registry()
               .validatorSet(epoch)
               .orElseThrow(() ->
                   new IOException(
@@ -125,21 +129,21 @@ public final class AdminCalls {
     }
   }
 
-  private ChainView view(String id) throws IOException {
+  private Deployment view(String id) throws IOException {
     ChainDescriptor file = chains.apply(id);
     return Families.of(file).connections().view(file);
   }
 
-  private BigInteger firstEpoch(ChainView remote) throws IOException {
-    return remote.opening(local.id()).map(ChainView.Opening::firstEpoch).orElse(BigInteger.ZERO);
+  private BigInteger firstEpoch(Deployment remote) throws IOException {
+    return remote.outbox().opening(local.id()).map(Opening::firstEpoch).orElse(BigInteger.ZERO);
   }
 
   /** A rewind needs the whole history of the stream, which is read from EVM logs. */
-  private static DeployedChain rewindable(ChainView remote) throws IOException {
-    if (remote instanceof EvmChainView evm) {
-      return evm.deployment();
+  private static DeployedChain rewindable(Deployment remote) throws IOException {
+    if (remote instanceof EvmDeployment evm) {
+      return evm.chain();
     }
-    throw onlyEvm(REANCHOR, remote.descriptor());
+    throw onlyEvm(REANCHOR, remote.file());
   }
 
   private static IOException onlyEvm(String call, ChainDescriptor remote) {
@@ -148,13 +152,13 @@ public final class AdminCalls {
             + (" is of the family \"" + remote.family() + "\""));
   }
 
-  private static BigInteger number(ChainView chain) {
+  private static BigInteger number(Deployment chain) {
     return BigInteger.valueOf(chain.id().value());
   }
 
-  private List<String> openArguments(ChainView remote) throws IOException {
+  private List<String> openArguments(Deployment remote) throws IOException {
     BridgeAddress outbox = ChainConnection.remoteOutboxForOpening(local, remote);
-    return List.of(remote.id().toString(), outbox.toHex(), remote.descriptor().inbox().toHex());
+    return List.of(remote.id().toString(), outbox.toHex(), remote.file().inbox().toHex());
   }
 
   private static List<String> reanchorArguments(Divergence divergence) {
@@ -188,10 +192,10 @@ public final class AdminCalls {
     if (!namesRemote(call)) {
       return;
     }
-    try (ChainView remote = view(invocation.arguments().getFirst())) {
+    try (Deployment remote = view(invocation.arguments().getFirst())) {
       if (call.name().equals(OPEN)) {
         requireSame(invocation, openArguments(remote), subject);
-        Comparison.requireNoError(Comparison.compare(new EvmChainView(local), remote));
+        Comparison.requireNoError(Comparison.compare(new EvmDeployment(local), remote));
       } else {
         requireGenuineSet(invocation, remote, subject);
       }
@@ -231,11 +235,13 @@ public final class AdminCalls {
       }
       return;
     }
-    try (ChainView remote = family.connections().view(descriptor)) {
+    try (Deployment remote = family.connections().view(descriptor)) {
       requireSame(
-          invocation, List.of(remote.id().toString(), remote.tokenBridge().toHex()), subject);
-      Comparison.requireNoError(Comparison.compare(new EvmChainView(local), remote));
-      if (!TrustedSet.areBothValid(new EvmChainView(local), remote)) {
+          invocation,
+          List.of(remote.id().toString(), remote.tokenBridge().address().toHex()),
+          subject);
+      Comparison.requireNoError(Comparison.compare(new EvmDeployment(local), remote));
+      if (!SetVerdict.areBothValid(new EvmDeployment(local), remote)) {
         throw new IOException(
             subject
                 + " would allow deposits before both Inboxes trust the other chain's validator"
@@ -277,9 +283,10 @@ public final class AdminCalls {
    * Throws unless the call names a validator set from the remote registry. The set of a past epoch
    * also passes, because the remote epoch may end while the council votes.
    */
-  private static void requireGenuineSet(Invocation invocation, ChainView remote, String subject)
+  private static void requireGenuineSet(Invocation invocation, Deployment remote, String subject)
       throws IOException {
     if (remote
+        .registry()
         .validatorSet(invocation.epoch())
         .filter(set -> set.toUpdate().toHexString().equals(invocation.table()))
         .isEmpty()) {
@@ -297,7 +304,7 @@ public final class AdminCalls {
    * the opening of that stream must be finalized. Checks nothing if the local contracts are version
    * 1.
    */
-  private void requireFirstSet(Invocation invocation, ChainView remote, String subject)
+  private void requireFirstSet(Invocation invocation, Deployment remote, String subject)
       throws IOException {
     if (!local.version().has(OPENING)) {
       return;
@@ -306,11 +313,11 @@ public final class AdminCalls {
       throw new IOException("first execute `" + OPEN + " " + remote.id() + "` on this chain");
     }
     BigInteger first = firstEpoch(remote);
-    if (!remote.isOpenInFinalBlock(local.id())) {
-      String opening = (remote.hasOpening() ? OPEN : ADD_SOURCE) + " " + local.id();
+    if (!remote.outbox().isOpenInFinalBlock(local.id())) {
+      String opening = (remote.outbox().hasOpening() ? OPEN : ADD_SOURCE) + " " + local.id();
       throw new IOException(
           "first execute `"
-              + (remote instanceof EvmChainView ? opening : "mallard connect")
+              + (remote instanceof EvmDeployment ? opening : "mallard connect")
               + "` on chain "
               + remote.id()
               + ", and wait until that is final");
@@ -327,19 +334,19 @@ public final class AdminCalls {
     }
   }
 
-  private void verifyReplacement(Invocation invocation, ChainView remote, String subject)
+  private void verifyReplacement(Invocation invocation, Deployment remote, String subject)
       throws IOException {
     ReplacementNotice notice = ReplacementNotice.read(local, local.version(), number(remote));
     if (notice.isLapsed(ChainTime.now(local.chain()))) {
       throw new IOException(
           notice.describeLapse() + ": start the notice again with Outbox.announceReplacement");
     }
-    if (remote instanceof EvmChainView || invocation.call().name().equals(REANCHOR)) {
+    if (remote instanceof EvmDeployment || invocation.call().name().equals(REANCHOR)) {
       verifyAgainstHistory(invocation, rewindable(remote), subject);
     } else {
-      Replacements family = Families.of(remote.descriptor()).replacements();
+      Replacements family = Families.of(remote.file()).replacements();
       var _ =
-          new ReplacementCheck(new EvmChainView(local), remote, family, warnings)
+          new ReplacementCheck(new EvmDeployment(local), remote, family, warnings)
               .verify(invocation.epoch());
     }
   }
@@ -390,10 +397,10 @@ public final class AdminCalls {
    * Throws if the local chain's bundle limits are too high for a transaction on the remote chain,
    * or if the remote chain cannot choose limits that fit a local transaction ([OUT-3]).
    */
-  private void checkBundleLimits(ChainView remote) throws IOException {
-    if (remote.heldSet(local.id()).isEmpty()) {
+  private void checkBundleLimits(Deployment remote) throws IOException {
+    if (remote.inbox().trustedSet(local.id()).isEmpty()) {
       // Receipts travel from the remote chain.
-      var _ = new EvmChainView(local).fit(remote.limitsTo(local.id()));
+      var _ = new EvmDeployment(local).inbox().fit(remote.outbox().limitsTo(local.id()));
     }
     Optional<ChainCapacity.Choice> choice = ChainCapacity.chooseLimits(local, remote);
     if (choice.isPresent() && !choice.get().fitsAsRecorded()) {

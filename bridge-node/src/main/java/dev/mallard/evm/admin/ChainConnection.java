@@ -14,13 +14,14 @@ import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ChainCapacity;
 import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.deploy.DeploymentCheck;
-import dev.mallard.evm.deploy.EvmChainView;
+import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.price.MessageGas;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
-import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.MessagePrice;
 import dev.mallard.family.connect.Stages;
+import dev.mallard.family.model.Opening;
 import dev.mallard.family.price.Price;
 import dev.mallard.family.register.PermanentEffects;
 import dev.mallard.family.register.TokenLink;
@@ -73,9 +74,9 @@ public final class ChainConnection {
    * @throws IOException if the chain files disagree with the chains
    */
   public Plan plan(WritableChain remote, BigInteger weiPerGas) throws IOException {
-    ChainView there = new EvmChainView(remote);
+    Deployment there = new EvmDeployment(remote);
     return Stages.planNext(
-            new EvmChainView(local),
+            new EvmDeployment(local),
             there,
             planOpening(remote),
             set -> planRegistration(there, set),
@@ -89,13 +90,13 @@ public final class ChainConnection {
    */
   public Plan planOpening(WritableChain remote) throws IOException {
     ConnectionComparison.requireNoError(ConnectionComparison.compare(local, remote));
-    return planOpening(new EvmChainView(remote));
+    return planOpening(new EvmDeployment(remote));
   }
 
   /**
    * Plans the opening of the stream to a chain of any family. The caller has compared the chains.
    */
-  public Plan planOpening(ChainView remote) throws IOException {
+  public Plan planOpening(Deployment remote) throws IOException {
     List<Step> steps = new ArrayList<>();
     Optional<ChainCapacity.Choice> limits = ChainCapacity.chooseLimits(local, remote);
     limits
@@ -104,8 +105,8 @@ public final class ChainConnection {
     steps.addAll(
         planOpening(
             remoteOutboxForOpening(local, remote),
-            remote.descriptor().inbox(),
-            remote.notation(),
+            remote.file().inbox(),
+            remote.family().notation(),
             describeLimits(limits)));
     return local.plan(steps).remaining();
   }
@@ -125,12 +126,16 @@ public final class ChainConnection {
    * therefore zero if the remote contracts are version 1, or have already opened their stream with
    * the version 1 format.
    */
-  static BridgeAddress remoteOutboxForOpening(DeployedChain local, ChainView remote)
+  static BridgeAddress remoteOutboxForOpening(DeployedChain local, Deployment remote)
       throws IOException {
 
     boolean usesVersion2 =
-        remote.opening(local.id()).map(ChainView.Opening::namesOutbox).orElse(remote.hasOpening());
-    return usesVersion2 ? remote.descriptor().outbox() : BridgeAddress.ZERO;
+        remote
+            .outbox()
+            .opening(local.id())
+            .map(Opening::namesOutbox)
+            .orElse(remote.outbox().hasOpening());
+    return usesVersion2 ? remote.file().outbox() : BridgeAddress.ZERO;
   }
 
   private List<Step> planOpening(
@@ -157,7 +162,7 @@ public final class ChainConnection {
   }
 
   /** Returns the step that registers the remote chain's first validator set. */
-  public Plan planRegistration(ChainView remote, Stages.FirstSet set) throws IOException {
+  public Plan planRegistration(Deployment remote, Stages.FirstSet set) throws IOException {
     String note =
         local.version().has(OPENING)
             ? ""

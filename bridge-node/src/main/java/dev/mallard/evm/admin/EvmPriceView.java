@@ -13,15 +13,15 @@ import dev.mallard.evm.client.EventQuery;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
-import dev.mallard.evm.deploy.EvmChainView;
+import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.price.MessageGas;
 import dev.mallard.evm.price.OutboxTerms;
 import dev.mallard.evm.price.PriceHistory;
 import dev.mallard.evm.price.PriceNotices;
 import dev.mallard.evm.price.RecentDeliveries;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Step;
-import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.price.FeeShare;
 import dev.mallard.family.price.Price;
 import dev.mallard.family.price.PriceBounds;
@@ -40,13 +40,13 @@ import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.EthGasPrice;
 
 /** An EVM chain's prices at one block, and the call that changes them. */
-public record EvmPriceView(ChainView chain, PinnedChain pinned) implements PriceView {
+public record EvmPriceView(Deployment chain, PinnedChain pinned) implements PriceView {
   private static final long GAS = 100_000;
   private static final long MOVING_GAS = 200_000;
 
   /** Returns the prices at the newest block. */
-  public static PriceView read(ChainView view) throws IOException {
-    DeployedChain chain = ((EvmChainView) view).deployment();
+  public static PriceView read(Deployment view) throws IOException {
+    DeployedChain chain = ((EvmDeployment) view).chain();
     return new EvmPriceView(view, PinnedChain.newest(chain.file(), chain.chain(), chain.version()));
   }
 

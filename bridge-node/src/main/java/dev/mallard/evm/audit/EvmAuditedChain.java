@@ -3,12 +3,12 @@ package dev.mallard.evm.audit;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.PinnedChain;
-import dev.mallard.evm.deploy.EvmChainView;
+import dev.mallard.evm.port.EvmDeployment;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.audit.AuditedChain;
 import dev.mallard.family.audit.AuditedChain.Snapshot;
 import dev.mallard.family.audit.StreamState;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.connect.ChainView;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -32,8 +32,8 @@ public final class EvmAuditedChain implements AuditedChain {
   }
 
   @Override
-  public ChainView view() {
-    return new EvmChainView(deployment);
+  public Deployment view() {
+    return new EvmDeployment(deployment);
   }
 
   @Override

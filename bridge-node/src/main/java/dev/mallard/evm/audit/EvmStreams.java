@@ -4,13 +4,13 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.client.SentSearch;
-import dev.mallard.evm.deploy.EvmChainView;
+import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.recovery.DeliveryCalldata;
 import dev.mallard.family.audit.StreamFault;
 import dev.mallard.family.audit.StreamState;
 import dev.mallard.family.audit.StreamState.Certified;
-import dev.mallard.family.connect.ChainView.Position;
 import dev.mallard.family.message.Lookup;
+import dev.mallard.family.model.StreamPosition;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -25,12 +25,16 @@ import org.web3j.protocol.core.methods.response.Transaction;
 import org.web3j.utils.Numeric;
 
 /** An EVM chain's ends of two streams, at a pinned block. */
-record EvmStreams(PinnedChain pinned, StreamId outgoing, Position sent, Position accepted)
+record EvmStreams(
+    PinnedChain pinned, StreamId outgoing, StreamPosition sent, StreamPosition accepted)
     implements StreamState {
   static EvmStreams read(PinnedChain pinned, RsmId remote) throws IOException {
-    EvmChainView view = new EvmChainView(pinned);
+    EvmDeployment view = new EvmDeployment(pinned);
     return new EvmStreams(
-        pinned, new StreamId(pinned.id(), remote), view.sent(remote), view.accepted(remote));
+        pinned,
+        new StreamId(pinned.id(), remote),
+        view.outbox().stream(remote),
+        view.inbox().stream(remote).accepted());
   }
 
   /** The Inbox executes an entry when it accepts it. */

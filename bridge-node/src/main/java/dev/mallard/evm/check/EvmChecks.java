@@ -6,11 +6,11 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.deploy.EvmChainView;
+import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.validator.LostStake;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.check.Checks;
-import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
@@ -56,16 +56,16 @@ public final class EvmChecks implements Checks {
   }
 
   @Override
-  public ChainView viewLocal(NodeConfig.Chain chain, List<ChainDescriptor> files)
+  public Deployment viewLocal(NodeConfig.Chain chain, List<ChainDescriptor> files)
       throws IOException {
     Optional<ChainFile> file = ChainFile.find(ChainFile.among(files), chain.id());
-    return new EvmChainView(local(chain.id(), EvmChain.of(chain).orElseThrow(), file));
+    return new EvmDeployment(local(chain.id(), EvmChain.of(chain).orElseThrow(), file));
   }
 
   @Override
-  public ChainView viewRemote(NodeConfig.Remote remote, List<ChainDescriptor> files)
+  public Deployment viewRemote(NodeConfig.Remote remote, List<ChainDescriptor> files)
       throws IOException {
-    return new EvmChainView(remote(remote, ChainFile.find(ChainFile.among(files), remote.id())));
+    return new EvmDeployment(remote(remote, ChainFile.find(ChainFile.among(files), remote.id())));
   }
 
   private static DeployedChain local(RsmId id, EvmChain own, Optional<ChainFile> file)

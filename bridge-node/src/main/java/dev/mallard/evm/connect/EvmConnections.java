@@ -5,9 +5,9 @@ import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
-import dev.mallard.evm.deploy.EvmChainView;
+import dev.mallard.evm.port.EvmDeployment;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.ConnectionSide;
 import dev.mallard.family.connect.Connections;
 import dev.mallard.keys.AccountKey;
@@ -16,8 +16,8 @@ import java.io.IOException;
 /** The EVM operations for connecting a chain to another. */
 public final class EvmConnections implements Connections {
   @Override
-  public ChainView view(ChainDescriptor chain) throws IOException {
-    return new EvmChainView(DeployedChain.connect((ChainFile) chain));
+  public Deployment view(ChainDescriptor chain) throws IOException {
+    return new EvmDeployment(DeployedChain.connect((ChainFile) chain));
   }
 
   @Override

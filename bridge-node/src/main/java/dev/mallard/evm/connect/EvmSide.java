@@ -11,12 +11,12 @@ import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ChainCapacity;
 import dev.mallard.evm.deploy.ChainPreflight;
-import dev.mallard.evm.deploy.EvmChainView;
+import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.price.MessageGas;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.connect.Candidates;
-import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.ConnectionSide;
 import dev.mallard.family.connect.ConnectionTerms;
 import dev.mallard.family.connect.Dialog;
@@ -35,8 +35,8 @@ import java.util.function.Consumer;
 /** An EVM chain's side of a connection. */
 public record EvmSide(WritableChain chain) implements ConnectionSide {
   @Override
-  public ChainView view() {
-    return new EvmChainView(chain);
+  public Deployment view() {
+    return new EvmDeployment(chain);
   }
 
   @Override
@@ -96,7 +96,7 @@ public record EvmSide(WritableChain chain) implements ConnectionSide {
   }
 
   @Override
-  public long messageGas(ChainView remote, List<Candidates> sets) throws IOException {
+  public long messageGas(Deployment remote, List<Candidates> sets) throws IOException {
     long signers =
         sets.stream()
             .map(set -> set.included().stream().map(Candidates.Candidate::stake).toList())
@@ -106,19 +106,21 @@ public record EvmSide(WritableChain chain) implements ConnectionSide {
   }
 
   @Override
-  public Plan planOpening(ChainView remote, BigInteger weiPerGas) throws IOException {
+  public Plan planOpening(Deployment remote, BigInteger weiPerGas) throws IOException {
     return new ChainConnection(chain, remote.id()).planOpening(remote);
   }
 
   @Override
-  public Plan planRegistration(ChainView remote, Stages.FirstSet set) throws IOException {
+  public Plan planRegistration(Deployment remote, Stages.FirstSet set) throws IOException {
     return new ChainConnection(chain, remote.id()).planRegistration(remote, set);
   }
 
   @Override
-  public Plan planPrice(ChainView remote, BigInteger weiPerGas) throws IOException {
+  public Plan planPrice(Deployment remote, BigInteger weiPerGas) throws IOException {
     return chain.plan(
-        List.of(new ChainConnection(chain, remote.id()).planPrice(remote.finalSet(), weiPerGas)));
+        List.of(
+            new ChainConnection(chain, remote.id())
+                .planPrice(remote.registry().finalSet(), weiPerGas)));
   }
 
   @Override

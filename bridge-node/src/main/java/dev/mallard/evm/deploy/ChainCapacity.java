@@ -1,13 +1,18 @@
 package dev.mallard.evm.deploy;
 
+import static dev.mallard.evm.client.ContractViews.callView;
+
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.DeliveryBudget;
 import dev.mallard.chain.evm.BundleLimitsReader;
+import dev.mallard.chain.evm.ContractsFeature;
+import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.WritableChain;
-import dev.mallard.family.connect.ChainView;
+import dev.mallard.family.Deployment;
+import dev.mallard.family.connect.MessagePrice;
 import dev.mallard.family.connect.SourceLimits;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -31,7 +36,30 @@ public final class ChainCapacity {
   private static final String REMEDY =
       ": raise the chain's block gas limit or its RPC's gas cap, or correct transaction-gas-max";
 
+  /** The Outbox's {@code BACKLOG_GAS_MAX}, and as much again for exits under a notice. */
+  private static final long BACKLOG_GAS_MAX = 2 * 24_000_000_000L;
+
   private ChainCapacity() {}
+
+  /** Returns the bounds on what a chain may send to another. */
+  public static SourceLimits limitsTo(DeployedChain deployment, RsmId destination)
+      throws IOException {
+    StakeRegistry registry = deployment.registry();
+    boolean canLower = !hasVersion1Limits(deployment);
+    BigInteger toArrive =
+        callView(registry.tableSeconds()).subtract(callView(registry.epochSecondsMax()));
+    return new SourceLimits(
+        deployment.id(),
+        callView(registry.validatorsMax()).intValueExact(),
+        canLower
+            ? recordedLimits(deployment, BigInteger.valueOf(destination.value()))
+            : BundleLimits.V1,
+        canLower,
+        new SourceLimits.Backlog(
+            BACKLOG_GAS_MAX / MessagePrice.MESSAGE_GAS_MIN,
+            !deployment.version().has(ContractsFeature.BACKLOG_IN_GAS),
+            DeploymentCheck.seconds(toArrive).toSeconds()));
+  }
 
   /**
    * The bundle limits of a stream that is not connected yet.
@@ -89,17 +117,17 @@ public final class ChainCapacity {
    *
    * @throws IOException if the source cannot record any limits that fit
    */
-  public static Optional<Choice> chooseLimits(DeployedChain source, ChainView destination)
+  public static Optional<Choice> chooseLimits(DeployedChain source, Deployment destination)
       throws IOException {
     if (isConnected(source, BigInteger.valueOf(destination.id().value()))) {
       return Optional.empty();
     }
-    SourceLimits limits = new EvmChainView(source).limitsTo(destination.id());
-    return Optional.of(new Choice(limits.bundles(), destination.fit(limits)));
+    SourceLimits limits = limitsTo(source, destination.id());
+    return Optional.of(new Choice(limits.bundles(), destination.inbox().fit(limits)));
   }
 
-  /** Implements {@link ChainView#fit} for an EVM destination. */
-  static BundleLimits fit(SourceLimits source, ChainClient destination) throws IOException {
+  /** Returns a source's bundle limits, lowered as far as an EVM destination requires ([OUT-3]). */
+  public static BundleLimits fit(SourceLimits source, ChainClient destination) throws IOException {
     DeliveryBudget budget = new DeliveryBudget(source.validatorsMax());
     if (!source.canLowerBundles()) {
       requireVersion1(

@@ -1,6 +1,7 @@
 package dev.mallard.evm.deploy;
 
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.Finding;
 import java.io.IOException;
@@ -12,13 +13,13 @@ public final class ConnectionComparison {
 
   /** Checks both deployments, and compares the streams in both directions. */
   public static List<Finding> compare(DeployedChain one, DeployedChain other) throws IOException {
-    return Comparison.compare(new EvmChainView(one), new EvmChainView(other));
+    return Comparison.compare(new EvmDeployment(one), new EvmDeployment(other));
   }
 
   /** Compares as {@link #compare} does, but without the accumulators. */
   public static List<Finding> compareBindings(DeployedChain one, DeployedChain other)
       throws IOException {
-    return Comparison.compareBindings(new EvmChainView(one), new EvmChainView(other));
+    return Comparison.compareBindings(new EvmDeployment(one), new EvmDeployment(other));
   }
 
   /** Fails with the first error among the findings, if there is one. */

@@ -1,11 +1,15 @@
 package dev.mallard.evm.port;
 
+import static dev.mallard.evm.client.ContractViews.callAddressView;
+
+import dev.mallard.chain.spi.Notation;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.family.Chains;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.History;
@@ -13,6 +17,8 @@ import dev.mallard.family.InboxPort;
 import dev.mallard.family.OutboxPort;
 import dev.mallard.family.RegistryPort;
 import dev.mallard.family.TokenBridgePort;
+import dev.mallard.family.connect.Administrator;
+import dev.mallard.family.connect.Finding;
 import dev.mallard.family.model.Access;
 import dev.mallard.family.model.MismatchException;
 import dev.mallard.keys.AccountKey;
@@ -23,6 +29,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The bridge's contracts on an opened EVM chain. */
@@ -88,6 +95,28 @@ public final class EvmDeployment implements Deployment {
   @Override
   public EvmPlanner as(AccountKey key) throws IOException {
     return new EvmPlanner(this, new WritableChain(file(), chain.chain(), wallet(key)));
+  }
+
+  @Override
+  public List<Finding> check() throws IOException {
+    return DeploymentCheck.run(chain);
+  }
+
+  /** A replacement needs the administrators of both contracts, so this returns the weaker one. */
+  @Override
+  public Administrator administrator() throws IOException {
+    List<BridgeAddress> admins =
+        List.of(callAddressView(chain.inbox().admin()), callAddressView(chain.outbox().admin()));
+    if (admins.contains(BridgeAddress.ZERO)) {
+      return new Administrator.None();
+    }
+    for (BridgeAddress admin : admins) {
+      if (!chain.chain().isContract(admin.toHex())) {
+        return new Administrator.Account(
+            Notation.HEX.address(admin), /* mayBeMultisignature= */ false, /* hasCouncil= */ true);
+      }
+    }
+    return new Administrator.Contract();
   }
 
   private synchronized Wallet wallet(AccountKey key) throws IOException {

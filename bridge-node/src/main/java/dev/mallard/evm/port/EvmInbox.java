@@ -3,11 +3,19 @@ package dev.mallard.evm.port;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.port.EvmDeployment.number;
 
+import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.deploy.ChainCapacity;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.InboxPort;
+import dev.mallard.family.connect.Finding;
+import dev.mallard.family.connect.GasCosts;
+import dev.mallard.family.connect.SourceLimits;
 import dev.mallard.family.model.InboxStream;
+import dev.mallard.family.model.SetHistory;
 import dev.mallard.family.model.StreamPosition;
 import dev.mallard.family.model.TrustedSet;
 import dev.mallard.stake.BridgeAddress;
@@ -17,9 +25,13 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.web3j.protocol.core.methods.response.Log;
 
 /** Reads the Inbox of an EVM chain. */
 record EvmInbox(DeployedChain chain) implements InboxPort {
+  /** The Outbox's {@code SIGNER_GAS}. */
+  private static final long SIGNER_GAS = 4_400;
+
   @Override
   public InboxStream stream(RsmId source) throws IOException {
     var stream = ContractState.incoming(chain.inbox(), number(source));
@@ -49,5 +61,53 @@ record EvmInbox(DeployedChain chain) implements InboxPort {
       }
     }
     throw TrustedSet.keepsChanging(chain.id());
+  }
+
+  /** An EVM Inbox can serve every source whose bundles {@link #fit}. */
+  @Override
+  public List<Finding> checkSource(Deployment source) {
+    return List.of();
+  }
+
+  @Override
+  public BundleLimits fit(SourceLimits source) throws IOException {
+    return ChainCapacity.fit(source, chain.chain());
+  }
+
+  @Override
+  public GasCosts gasCosts() throws IOException {
+    return new GasCosts(chain.chain().feePerGasWithMinimum(), BigInteger.ZERO, SIGNER_GAS);
+  }
+
+  @Override
+  public boolean isCapped(RsmId source, TrustedSet held, long genuineEnd) throws IOException {
+    if (!chain.version().has(ContractsFeature.REWIND)) {
+      return false;
+    }
+    String missing =
+        "the RPC of chain "
+            + chain.id()
+            + " lacks the log of a validator set's arrival: use one that keeps logs";
+    Log arrival =
+        chain
+            .events(chain.inbox(), Inbox.TABLETAKENUP_EVENT, number(source))
+            .newest()
+            .orElseThrow(() -> new IOException(missing));
+    BigInteger longest = callView(chain.inbox().tableSecondsMax(number(source)));
+    BigInteger arrivedAt =
+        chain.chain().block(arrival.getBlockNumber().longValueExact()).getTimestamp();
+    return held.end().equals(arrivedAt.add(longest));
+  }
+
+  @Override
+  public SetHistory setHistory(RsmId source) throws IOException {
+    if (!chain.version().has(ContractsFeature.REWIND)) {
+      return new SetHistory(Optional.empty(), Optional.empty());
+    }
+    BigInteger usual = callView(chain.inbox().TABLE_SECONDS_MAX());
+    return new SetHistory(
+        Optional.of(callView(chain.inbox().tableSecondsMax(number(source))))
+            .filter(cap -> cap.compareTo(usual) > 0),
+        Optional.of(ContractState.recoveryOf(chain.inbox(), number(source)).replacements()));
   }
 }

@@ -1,12 +1,18 @@
 package dev.mallard.evm.port;
 
 import static dev.mallard.evm.client.ContractViews.callAddressView;
+import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.evm.client.ContractViews.callViewIfImplemented;
 import static dev.mallard.evm.port.EvmDeployment.number;
 
+import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.deploy.ChainCapacity;
 import dev.mallard.family.OutboxPort;
+import dev.mallard.family.connect.SourceLimits;
 import dev.mallard.family.model.Opening;
+import dev.mallard.family.model.PriceState;
 import dev.mallard.family.model.StreamPosition;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -32,5 +38,43 @@ record EvmOutbox(DeployedChain chain) implements OutboxPort {
                 firstEpoch,
                 chain.outboxAt(remote),
                 callAddressView(chain.outbox().inboxAt(remote))));
+  }
+
+  @Override
+  public boolean hasOpening() throws IOException {
+    return chain.version().has(ContractsFeature.OPENING);
+  }
+
+  @Override
+  public boolean isOpenInFinalBlock(RsmId destination) throws IOException {
+    return chain.isOpenInFinalBlock(number(destination));
+  }
+
+  @Override
+  public void requireCanOpen() throws IOException {
+    BigInteger most = callView(chain.outbox().DESTINATIONS_MAX());
+    if (callViewIfImplemented(chain.outbox().destinations(most.subtract(BigInteger.ONE)))
+        .isPresent()) {
+      throw new IOException(
+          ("chain " + chain.id() + " is already connected to " + most + " chains,")
+              + " the most that its Outbox allows: use another deployment");
+    }
+  }
+
+  @Override
+  public SourceLimits limitsTo(RsmId destination) throws IOException {
+    return ChainCapacity.limitsTo(chain, destination);
+  }
+
+  @Override
+  public PriceState priceState(RsmId destination) throws IOException {
+    if (ContractState.priceBounds(chain.outbox(), number(destination)).setAt().signum() == 0) {
+      return PriceState.UNSET;
+    }
+    // A quote reverts while the backlog is full.
+    BigInteger zero = BigInteger.ZERO;
+    Optional<BigInteger> fee =
+        callViewIfImplemented(chain.outbox().quote(number(destination), zero, zero, zero));
+    return fee.equals(Optional.of(zero)) ? PriceState.FREE : PriceState.CHARGED;
   }
 }

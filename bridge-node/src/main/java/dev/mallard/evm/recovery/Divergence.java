@@ -1,10 +1,10 @@
 package dev.mallard.evm.recovery;
 
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.deploy.EvmChainView;
+import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.recovery.AcceptedHistory.AcceptedEntry;
 import dev.mallard.evm.recovery.AcceptedHistory.Delivery;
-import dev.mallard.family.connect.TrustedSet;
+import dev.mallard.family.connect.SetVerdict;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;
@@ -91,7 +91,7 @@ public record Divergence(
 
   /** Returns whether the Inbox trusts a validator set that the source never had in that epoch. */
   public boolean hasForgedSet() throws IOException {
-    return TrustedSet.read(new EvmChainView(source), new EvmChainView(destination)).state()
-        == TrustedSet.State.FOREIGN;
+    return SetVerdict.read(new EvmDeployment(source), new EvmDeployment(destination)).state()
+        == SetVerdict.State.FOREIGN;
   }
 }

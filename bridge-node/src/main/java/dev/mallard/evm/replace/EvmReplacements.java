@@ -4,11 +4,11 @@ import dev.mallard.evm.admin.AdminCalls;
 import dev.mallard.evm.admin.CouncilCall;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.deploy.EvmChainView;
+import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.recovery.FalseCertificates;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
-import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.replace.Replacements;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
@@ -23,19 +23,19 @@ import java.util.function.Consumer;
  */
 public final class EvmReplacements implements Replacements {
   @Override
-  public Plan planAnnouncement(ChainView local, AccountKey caller, RsmId remote)
+  public Plan planAnnouncement(Deployment local, AccountKey caller, RsmId remote)
       throws IOException {
     return plan(local, caller, CouncilCall.ANNOUNCE_REPLACEMENT, remote, withoutRemote(local));
   }
 
   @Override
-  public Plan planWithdrawal(ChainView local, AccountKey caller, RsmId remote) throws IOException {
+  public Plan planWithdrawal(Deployment local, AccountKey caller, RsmId remote) throws IOException {
     return plan(local, caller, CouncilCall.WITHDRAW_REPLACEMENT, remote, withoutRemote(local));
   }
 
   @Override
   public Plan planRenewal(
-      ChainView local, AccountKey caller, ChainDescriptor remote, Consumer<String> warnings)
+      Deployment local, AccountKey caller, ChainDescriptor remote, Consumer<String> warnings)
       throws IOException {
     return plan(
         local,
@@ -46,20 +46,20 @@ public final class EvmReplacements implements Replacements {
   }
 
   @Override
-  public boolean isSlashed(ChainView local, BridgeAddress key) throws IOException {
+  public boolean isSlashed(Deployment local, BridgeAddress key) throws IOException {
     DeployedChain deployment = deployment(local);
     return FalseCertificates.isSlashed(deployment.registry(), deployment.version(), key);
   }
 
   private static Plan plan(
-      ChainView local, AccountKey caller, String name, RsmId remote, AdminCalls calls)
+      Deployment local, AccountKey caller, String name, RsmId remote, AdminCalls calls)
       throws IOException {
     CouncilCall call = CouncilCall.named(name).orElseThrow();
     String data = calls.encode(call, List.of(remote.toString()), /* isByCouncil= */ false);
     return calls.planCall(Wallet.open(deployment(local).chain(), caller), call, data);
   }
 
-  private static AdminCalls withoutRemote(ChainView local) {
+  private static AdminCalls withoutRemote(Deployment local) {
     return new AdminCalls(
         deployment(local),
         id -> {
@@ -68,7 +68,7 @@ public final class EvmReplacements implements Replacements {
         _ -> {});
   }
 
-  private static DeployedChain deployment(ChainView view) {
-    return ((EvmChainView) view).deployment();
+  private static DeployedChain deployment(Deployment view) {
+    return ((EvmDeployment) view).chain();
   }
 }

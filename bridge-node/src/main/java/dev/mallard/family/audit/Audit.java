@@ -1,8 +1,8 @@
 package dev.mallard.family.audit;
 
+import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.connect.Administrator;
-import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.guide.EscrowCover;
@@ -41,8 +41,8 @@ public final class Audit {
       throws IOException {
     try (AuditedChain a = audits.open(first, second.id());
         AuditedChain b = audits.open(second, first.id())) {
-      Comparison.requireNoError(a.view().checkDeployment());
-      Comparison.requireNoError(b.view().checkDeployment());
+      Comparison.requireNoError(a.view().check());
+      Comparison.requireNoError(b.view().check());
       for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
         Optional<AuditReport> report = new Audit(coinValue).attempt(a, b);
         if (report.isPresent()) {
@@ -116,7 +116,7 @@ public final class Audit {
         Exposure.cover(cut.second().stakes(), cut.first().stakes(), tokens, inverse));
   }
 
-  private void checkAdministrator(ChainView chain, ChainView remote) throws IOException {
+  private void checkAdministrator(Deployment chain, Deployment remote) throws IOException {
     Administrator administrator = chain.administrator();
     String remedy = administrator.remedy().map(clause -> "; " + clause).orElse("");
     administrator

@@ -1,13 +1,13 @@
 package dev.mallard.family.audit;
 
-import dev.mallard.family.connect.ChainView;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.escrow.StakeView;
 import java.io.IOException;
 
 /** One chain's side of an audited connection. */
 public interface AuditedChain extends AutoCloseable {
   /** Returns a view of the newest block, which is closed with this chain. */
-  ChainView view();
+  Deployment view();
 
   /** Reads only the streams, at the newest block. */
   StreamState streams() throws IOException;

@@ -1,8 +1,8 @@
 package dev.mallard.family.audit;
 
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.family.connect.ChainView.Position;
 import dev.mallard.family.message.Lookup;
+import dev.mallard.family.model.StreamPosition;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
@@ -16,10 +16,10 @@ public interface StreamState {
   StreamId outgoing();
 
   /** Returns how far the Outbox has written. */
-  Position sent();
+  StreamPosition sent();
 
   /** Returns how far the Inbox has accepted. */
-  Position accepted();
+  StreamPosition accepted();
 
   /** Returns the indexes of the accepted entries that are not executed yet ([AVM-3]). */
   List<Long> pending();

@@ -1,8 +1,8 @@
 package dev.mallard.family.check;
 
 import dev.mallard.config.NodeConfig;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -38,12 +38,12 @@ public interface Checks {
    * Opens the node's own deployment. The addresses in its configuration take precedence over the
    * chain files, because the node runs with them. The caller closes the view.
    */
-  ChainView viewLocal(NodeConfig.Chain chain, List<ChainDescriptor> files) throws IOException;
+  Deployment viewLocal(NodeConfig.Chain chain, List<ChainDescriptor> files) throws IOException;
 
   /**
    * Opens a remote deployment through the first endpoint that works. The caller closes the view.
    */
-  ChainView viewRemote(NodeConfig.Remote remote, List<ChainDescriptor> files) throws IOException;
+  Deployment viewRemote(NodeConfig.Remote remote, List<ChainDescriptor> files) throws IOException;
 
   /** Signals that a chain responded, but does not have the configured deployment. */
   final class Mismatch extends IOException {

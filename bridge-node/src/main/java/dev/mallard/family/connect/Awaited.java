@@ -1,8 +1,9 @@
 package dev.mallard.family.connect;
 
+import dev.mallard.family.Deployment;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
-import java.math.BigInteger;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,17 +17,17 @@ final class Awaited {
   private Awaited() {}
 
   /** Returns what is missing until both chains have a finalized epoch. */
-  static Optional<String> epochs(ChainView one, ChainView other) throws IOException {
-    for (ChainView chain : List.of(one, other)) {
-      if (chain.epoch().signum() == 0) {
+  static Optional<String> epochs(Deployment one, Deployment other) throws IOException {
+    for (Deployment chain : List.of(one, other)) {
+      if (chain.registry().epoch().signum() == 0) {
         return Optional.of(administrator(chain, "run `mallard connect` and begin its first epoch"));
       }
     }
-    for (ChainView chain : List.of(one, other)) {
+    for (Deployment chain : List.of(one, other)) {
       try {
-        StakeTable _ = chain.finalSet();
+        StakeTable _ = chain.registry().finalSet();
       } catch (IOException notYet) {
-        BigInteger _ = chain.now(); // This throws if the chain is unreachable.
+        Instant _ = chain.time(); // This throws if the chain is unreachable.
         return Optional.of("chain " + chain.id() + " to finalize its first epoch");
       }
     }
@@ -35,14 +36,16 @@ final class Awaited {
 
   /** Returns what the local administrator waits for, or empty if it should try again. */
   static Optional<String> next(ConnectionSide here, ConnectionSide there) throws IOException {
-    ChainView local = here.view();
-    ChainView remote = there.view();
+    Deployment local = here.view();
+    Deployment remote = there.view();
     // A reorg may have undone one of this administrator's own steps.
-    if (local.epoch().signum() == 0 || (there.isAdmin() && remote.epoch().signum() == 0)) {
+    if (local.registry().epoch().signum() == 0
+        || (there.isAdmin() && remote.registry().epoch().signum() == 0)) {
       return Optional.empty();
     }
     Optional<String> epochs = epochs(local, remote);
-    if (epochs.isPresent() || (local.hasOpening() && local.opening(remote.id()).isEmpty())) {
+    if (epochs.isPresent()
+        || (local.outbox().hasOpening() && local.outbox().opening(remote.id()).isEmpty())) {
       return epochs;
     }
     if (Stages.waitsForFinality(local, remote)) {
@@ -59,11 +62,12 @@ final class Awaited {
         : remoteStep(local, remote).map(step -> administrator(remote, step));
   }
 
-  private static Optional<String> remoteStep(ChainView local, ChainView remote) throws IOException {
-    if (remote.hasOpening() && remote.opening(local.id()).isEmpty()) {
+  private static Optional<String> remoteStep(Deployment local, Deployment remote)
+      throws IOException {
+    if (remote.outbox().hasOpening() && remote.outbox().opening(local.id()).isEmpty()) {
       return Optional.of("open its stream with `mallard connect`");
     }
-    if (TrustedSet.read(local, remote).needsRegistration()) {
+    if (SetVerdict.read(local, remote).needsRegistration()) {
       return Optional.of("register the validators of chain " + local.id());
     }
     return Stages.isConnected(local, remote) && !Stages.isConnected(remote, local)
@@ -71,11 +75,11 @@ final class Awaited {
         : Optional.empty();
   }
 
-  static String administrator(ChainView chain, String step) {
+  static String administrator(Deployment chain, String step) {
     return "the administrator of chain " + chain.id() + " to " + step;
   }
 
-  private static String finality(ChainView chain) {
+  private static String finality(Deployment chain) {
     return "chain " + chain.id() + " to finalize the opening of its stream";
   }
 }

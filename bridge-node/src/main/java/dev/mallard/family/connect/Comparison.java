@@ -1,7 +1,10 @@
 package dev.mallard.family.connect;
 
 import dev.mallard.chain.spi.Notation;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.connect.Finding.Code;
+import dev.mallard.family.model.Opening;
+import dev.mallard.family.model.StreamPosition;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
@@ -25,11 +28,11 @@ public final class Comparison {
   private static final String FORGED =
       "check that both RPC nodes are in sync; if they are, see the runbook in docs/SECURITY.md";
 
-  private final ChainView source;
-  private final ChainView destination;
+  private final Deployment source;
+  private final Deployment destination;
   private final List<Finding> findings;
 
-  private Comparison(ChainView source, ChainView destination, List<Finding> findings) {
+  private Comparison(Deployment source, Deployment destination, List<Finding> findings) {
     this.source = source;
     this.destination = destination;
     this.findings = findings;
@@ -41,7 +44,7 @@ public final class Comparison {
    *
    * @throws IOException if a chain is unreachable
    */
-  public static List<Finding> compare(ChainView one, ChainView other) throws IOException {
+  public static List<Finding> compare(Deployment one, Deployment other) throws IOException {
     return compare(one, other, true);
   }
 
@@ -50,22 +53,22 @@ public final class Comparison {
    * validator set with the real ones. Unlike {@link #compare}, it does not compare the
    * accumulators.
    */
-  public static List<Finding> compareBindings(ChainView one, ChainView other) throws IOException {
+  public static List<Finding> compareBindings(Deployment one, Deployment other) throws IOException {
     return compare(one, other, false);
   }
 
   /** Compares only the entries that an Inbox has accepted with those that the source has sent. */
-  public static List<Finding> compareAccumulators(ChainView source, ChainView destination)
+  public static List<Finding> compareAccumulators(Deployment source, Deployment destination)
       throws IOException {
     List<Finding> findings = new ArrayList<>();
     new Comparison(source, destination, findings).compareAccumulator();
     return List.copyOf(findings);
   }
 
-  private static List<Finding> compare(ChainView one, ChainView other, boolean withAccumulators)
+  private static List<Finding> compare(Deployment one, Deployment other, boolean withAccumulators)
       throws IOException {
-    List<Finding> findings = new ArrayList<>(one.checkDeployment());
-    findings.addAll(other.checkDeployment());
+    List<Finding> findings = new ArrayList<>(one.check());
+    findings.addAll(other.check());
     if (one.id().equals(other.id())) {
       findings.add(
           new Finding(
@@ -95,7 +98,7 @@ public final class Comparison {
   }
 
   private void compareStream(boolean withAccumulator) throws IOException {
-    findings.addAll(destination.checkSource(source));
+    findings.addAll(destination.inbox().checkSource(source));
     compareOutbox();
     compareBridge();
     comparePrice();
@@ -107,18 +110,22 @@ public final class Comparison {
   }
 
   private void compareOutbox() throws IOException {
-    Optional<ChainView.Opening> opening = source.opening(destination.id());
+    Optional<Opening> opening = source.outbox().opening(destination.id());
     if (opening.isEmpty()) {
       add(Code.CONNECT_UNFINISHED, Severity.INCOMPLETE, "the Outbox has not opened it", CONNECT);
       return;
     }
     BridgeAddress inbox = opening.get().remoteInbox();
     BridgeAddress outbox = opening.get().remoteOutbox();
-    requireSame("Inbox", inbox, destination.descriptor().inbox());
-    requireSame("Outbox", outbox, destination.descriptor().outbox());
+    requireSame("Inbox", inbox, destination.file().inbox());
+    requireSame("Outbox", outbox, destination.file().outbox());
     if (!outbox.equals(BridgeAddress.ZERO)) {
-      if (!destination.hasOpening()
-          || destination.opening(source.id()).filter(back -> !back.namesOutbox()).isPresent()) {
+      if (!destination.outbox().hasOpening()
+          || destination
+              .outbox()
+              .opening(source.id())
+              .filter(back -> !back.namesOutbox())
+              .isPresent()) {
         add(
             Code.DIGEST_VERSION,
             Severity.ERROR,
@@ -127,8 +134,8 @@ public final class Comparison {
                 + " uses the version 2 digest, but the other chain uses version 1",
             "no certificate can be accepted: deploy again");
       }
-    } else if (source.hasOpening()
-        && (inbox.equals(BridgeAddress.ZERO) || destination.hasOpening())) {
+    } else if (source.outbox().hasOpening()
+        && (inbox.equals(BridgeAddress.ZERO) || destination.outbox().hasOpening())) {
       add(
           Code.DIGEST_VERSION,
           Severity.WARNING,
@@ -140,7 +147,7 @@ public final class Comparison {
   }
 
   private void compareBridge() throws IOException {
-    BridgeAddress peer = source.boundBridge(destination.id());
+    BridgeAddress peer = source.tokenBridge().peer(destination.id()).orElse(BridgeAddress.ZERO);
     if (peer.equals(BridgeAddress.ZERO)) {
       add(
           Code.CONNECT_UNFINISHED,
@@ -150,7 +157,7 @@ public final class Comparison {
               + " has not bound the remote TokenBridge, so no token can be bridged",
           CONNECT);
     }
-    requireSame("TokenBridge", peer, destination.tokenBridge());
+    requireSame("TokenBridge", peer, destination.tokenBridge().address());
   }
 
   /**
@@ -158,9 +165,9 @@ public final class Comparison {
    * stands for it, with the exit code of a warning.
    */
   private void comparePrice() throws IOException {
-    if (!source.currency().equals(destination.currency())
-        && source.opening(destination.id()).isPresent()
-        && !source.hasPrice(destination.id())) {
+    if (!source.family().currency().equals(destination.family().currency())
+        && source.outbox().opening(destination.id()).isPresent()
+        && !source.outbox().priceState(destination.id()).isSet()) {
       add(
           Code.CONNECT_UNFINISHED,
           Severity.INCOMPLETE,
@@ -176,7 +183,7 @@ public final class Comparison {
    */
   private void requireSame(String contract, BridgeAddress bound, BridgeAddress actual) {
     if (!bound.equals(BridgeAddress.ZERO) && !bound.equals(actual)) {
-      Notation notation = destination.notation();
+      Notation notation = destination.family().notation();
       add(
           Code.REMOTE_ADDRESS,
           Severity.ERROR,
@@ -190,7 +197,7 @@ public final class Comparison {
   }
 
   private void compareSet() throws IOException {
-    TrustedSet set = TrustedSet.read(source, destination);
+    SetVerdict set = SetVerdict.read(source, destination);
     String held = "the Inbox's validator set of epoch " + set.epoch();
     String stale = held + " cannot certify the stream, which begins in epoch " + set.firstEpoch();
     String replace = "the administrator of chain " + destination.id() + " must replace the set";
@@ -209,7 +216,7 @@ public final class Comparison {
                   held + " may change before the stream opens",
                   CONNECT);
           case STALE ->
-              destination.hasOpening()
+              destination.outbox().hasOpening()
                   ? finding(Code.TRUSTED_SET, Severity.ERROR, stale, replace)
                   : finding(Code.CONNECT_UNFINISHED, Severity.INCOMPLETE, stale, CONNECT);
           case FOREIGN ->
@@ -231,7 +238,7 @@ public final class Comparison {
    * then applies to all later sets.
    */
   private void compareTrustingPeriod() throws IOException {
-    Optional<BigInteger> longest = destination.raisedCap(source.id());
+    Optional<BigInteger> longest = destination.inbox().setHistory(source.id()).raisedCap();
     if (longest.isPresent()) {
       add(
           Code.TRUSTING_PERIOD,
@@ -244,12 +251,12 @@ public final class Comparison {
   }
 
   private void compareAccumulator() throws IOException {
-    ChainView.Position accepted = destination.accepted(source.id());
+    StreamPosition accepted = destination.inbox().stream(source.id()).accepted();
     BigInteger count = accepted.count();
     if (count.signum() == 0) {
       return;
     }
-    ChainView.Position sent = source.sent(destination.id());
+    StreamPosition sent = source.outbox().stream(destination.id());
     String entries = count + (count.equals(BigInteger.ONE) ? " entry" : " entries");
     String held = "the Inbox's accumulator after " + entries;
     if (count.compareTo(sent.count()) > 0) {
@@ -263,7 +270,7 @@ public final class Comparison {
     Optional<Hash32> genuine =
         count.equals(sent.count())
             ? Optional.of(sent.acc())
-            : source.accumulatorAt(destination.id(), count.longValue());
+            : source.history().accumulatorAt(destination.id(), count.longValue());
     if (genuine.isEmpty()) {
       add(
           Code.ACCUMULATOR,

@@ -1,5 +1,6 @@
 package dev.mallard.family.connect;
 
+import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.Change;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.connect.Dialog.Result;
@@ -109,7 +110,7 @@ public final class Connection {
   /** Fails if an Inbox holds an expired set, which no amount of waiting resolves. */
   private void requireUnexpired() throws IOException {
     for (ConnectionSide side : List.of(first, second)) {
-      if (TrustedSet.read(remoteOf(side), side.view()).state() == TrustedSet.State.EXPIRED) {
+      if (SetVerdict.read(remoteOf(side), side.view()).state() == SetVerdict.State.EXPIRED) {
         throw new Refusal(
             ("chain "
                     + side.id()
@@ -122,8 +123,8 @@ public final class Connection {
 
   private Outcome finishTogether(TokenLink tokens, Review review) throws IOException {
     ConnectionSide here = administered.getFirst();
-    ChainView there = remoteOf(here);
-    if (!Stages.isConnected(here.view(), there) || !TrustedSet.areBothValid(here.view(), there)) {
+    Deployment there = remoteOf(here);
+    if (!Stages.isConnected(here.view(), there) || !SetVerdict.areBothValid(here.view(), there)) {
       return new Outcome.Waiting("each chain to register the other's validators");
     }
     Optional<Gateways> gateways = here.gatewaysWith(otherThan(here), dialog);
@@ -145,7 +146,7 @@ public final class Connection {
   }
 
   /** Waits for a step that the other administrator plans only with the same files and options. */
-  private Outcome awaitOptionalStep(ChainView there, String step) {
+  private Outcome awaitOptionalStep(Deployment there, String step) {
     dialog.println(
         "If the next wait does not end, compare your chain files and --limit options with the other"
             + " administrator's. --dry-run without --wait lists what is missing.");
@@ -170,7 +171,7 @@ public final class Connection {
   private Result openEarly(Result firstEpochs, Optional<Review> review) throws IOException {
     ConnectionSide side = administered.getFirst();
     Result end =
-        firstEpochs.isDone() && remoteOf(side).epoch().signum() == 0
+        firstEpochs.isDone() && remoteOf(side).registry().epoch().signum() == 0
             ? dialog.execute(List.of(planOpening(side, price(review))))
             : firstEpochs;
     if (end == Result.ONLY_SHOWN) {
@@ -183,7 +184,7 @@ public final class Connection {
   private MessagePrice price(Optional<Review> review) throws IOException {
     MessagePrice price = pricing.now();
     for (ConnectionSide side : administered) {
-      if (review.isPresent() && !side.view().hasPrice(remoteOf(side).id())) {
+      if (review.isPresent() && !side.view().outbox().priceState(remoteOf(side).id()).isSet()) {
         review.get().verifyPrice(side, remoteOf(side), pricing.on(side, price));
       }
     }
@@ -306,7 +307,7 @@ public final class Connection {
   private Optional<Plan> planNextStage(
       ConnectionSide side, MessagePrice price, TokenLink tokens, Optional<Review> review)
       throws IOException {
-    ChainView remote = remoteOf(side);
+    Deployment remote = remoteOf(side);
     return Stages.planNext(
         side.view(),
         remote,
@@ -360,8 +361,8 @@ public final class Connection {
       dialog.println("Still to do on " + limit.chain().label() + ": " + limit.description());
       dialog.println("  Next: its administrator or council runs `mallard token add` for it.");
     }
-    ChainView here = administered.getFirst().view();
-    ChainView there = remoteOf(administered.getFirst());
+    Deployment here = administered.getFirst().view();
+    Deployment there = remoteOf(administered.getFirst());
     List<Finding> findings = compare(administered.getFirst());
     boolean isConnectedThere = Stages.isConnected(there, here);
     boolean isDone =
@@ -464,7 +465,7 @@ public final class Connection {
     return findings;
   }
 
-  private ChainView remoteOf(ConnectionSide side) {
+  private Deployment remoteOf(ConnectionSide side) {
     return otherThan(side).view();
   }
 

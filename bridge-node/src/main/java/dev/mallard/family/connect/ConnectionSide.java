@@ -1,6 +1,7 @@
 package dev.mallard.family.connect;
 
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.register.TokenAdmin;
@@ -19,7 +20,7 @@ import java.util.function.Consumer;
  */
 public interface ConnectionSide extends AutoCloseable {
   /** Returns the deployment's facts. Closing this side closes the view. */
-  ChainView view();
+  Deployment view();
 
   default RsmId id() {
     return view().id();
@@ -27,12 +28,12 @@ public interface ConnectionSide extends AutoCloseable {
 
   /** Returns the chain's id, with its name if the chain file has one. */
   default String label() {
-    return view().descriptor().label();
+    return view().file().label();
   }
 
   /** Returns the native token's unit, with its symbol if the chain file has one. */
   default Currency currency() {
-    return view().currency();
+    return view().family().currency();
   }
 
   /** Returns the account in the chain's notation. */
@@ -71,16 +72,16 @@ public interface ConnectionSide extends AutoCloseable {
   }
 
   /** Returns the overhead that each message to a chain will pay, given both chains' validators. */
-  long messageGas(ChainView remote, List<Candidates> sets) throws IOException;
+  long messageGas(Deployment remote, List<Candidates> sets) throws IOException;
 
   /** Plans the opening of the stream to a chain, which need not have an epoch yet. */
-  Plan planOpening(ChainView remote, BigInteger weiPerGas) throws IOException;
+  Plan planOpening(Deployment remote, BigInteger weiPerGas) throws IOException;
 
   /** Plans the registration of a chain's first validator set. */
-  Plan planRegistration(ChainView remote, Stages.FirstSet set) throws IOException;
+  Plan planRegistration(Deployment remote, Stages.FirstSet set) throws IOException;
 
   /** Plans the price of messages, unless opening the stream sets it. */
-  Plan planPrice(ChainView remote, BigInteger weiPerGas) throws IOException;
+  Plan planPrice(Deployment remote, BigInteger weiPerGas) throws IOException;
 
   /** Returns the token bridge, with this side's account. */
   TokenAdmin tokens() throws IOException;

@@ -1,10 +1,11 @@
 package dev.mallard.family.connect;
 
 import dev.mallard.chain.TimedWait;
+import dev.mallard.family.Deployment;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 
 /** Waits until the facts that another chain is about to register can no longer be reorganized. */
@@ -16,8 +17,8 @@ record Finality(Dialog dialog) {
       ": check that the chain finalizes blocks, then repeat this command";
 
   /** Waits until a chain's first epoch is finalized, and fails if it has not begun. */
-  void awaitEpoch(ChainView chain) throws IOException {
-    if (chain.epoch().signum() == 0) {
+  void awaitEpoch(Deployment chain) throws IOException {
+    if (chain.registry().epoch().signum() == 0) {
       throw new IOException(
           "chain "
               + chain.id()
@@ -28,11 +29,11 @@ record Finality(Dialog dialog) {
     TimedWait wait = newWait();
     for (boolean isFirstTry = true; ; isFirstTry = false) {
       try {
-        StakeTable _ = chain.finalSet();
+        StakeTable _ = chain.registry().finalSet();
         return;
       } catch (IOException notYet) {
         if (isFirstTry) {
-          BigInteger _ = chain.now(); // This throws if the chain is unreachable.
+          Instant _ = chain.time(); // This throws if the chain is unreachable.
           dialog.println("Waiting until " + epoch + " is final …");
         }
         if (!wait.pause("waiting until " + epoch + " is final")) {
@@ -44,7 +45,7 @@ record Finality(Dialog dialog) {
   }
 
   /** Waits while the remote stream is open, but not yet in a finalized block. */
-  void awaitOpening(ChainView local, ChainView remote) throws IOException {
+  void awaitOpening(Deployment local, Deployment remote) throws IOException {
     TimedWait wait = newWait();
     String stream = "the stream of chain " + remote.id();
     while (Stages.waitsForFinality(local, remote)) {

@@ -64,7 +64,7 @@ public final class FirstEpochs {
     }
     for (ConnectionSide side : sides) {
       // This is not an error, because an unfinished connection is resumed with the same options.
-      if (side.view().epoch().signum() > 0) {
+      if (side.view().registry().epoch().signum() > 0) {
         dialog.println(
             ("Warning: --admit has no effect on chain " + side.id())
                 + ", whose first epoch has begun. `mallard validator status` lists its validators.");
@@ -102,7 +102,7 @@ public final class FirstEpochs {
     boolean isNeeded = false;
     boolean isKnown = false;
     for (ConnectionSide side : sides) {
-      isNeeded |= side.view().epoch().signum() == 0;
+      isNeeded |= side.view().registry().epoch().signum() == 0;
       isKnown |= side.isRegistered(key);
     }
     if (isNeeded && !isKnown) {

@@ -11,7 +11,7 @@ public record LedgerConnection(
   /** Takes all steps that remain on the chain. */
   public Dialog.Result run() throws IOException {
     side.preflight(dialog::println);
-    Comparison.requireNoError(side.view().checkDeployment());
+    Comparison.requireNoError(side.view().check());
     if (!side.isAdmin()) {
       throw new IOException(
           ("account " + side.account() + " is not the administrator of chain " + side.id())
@@ -26,7 +26,7 @@ public record LedgerConnection(
     Dialog.Result end = FirstEpochs.begin(List.of(side), terms, dialog);
     if (end.isDone()) {
       new Finality(dialog).awaitEpoch(side.view());
-      BigInteger price = terms.weiPerGas().orElse(side.view().gasCosts().weiPerGas());
+      BigInteger price = terms.weiPerGas().orElse(side.view().inbox().gasCosts().weiPerGas());
       end = dialog.execute(List.of(side.planLedger(ledger, price)));
     }
     return end.isDone() && terms.isHandOverRequested()

@@ -14,18 +14,18 @@ record Pricing(ConnectionSide first, ConnectionSide second, ConnectionTerms term
    */
   Optional<String> check() throws IOException {
     if (terms.weiPerGas().isPresent()
-        && first.view().currency().decimals() != Amounts.NATIVE_DECIMALS) {
+        && first.view().family().currency().decimals() != Amounts.NATIVE_DECIMALS) {
       throw new ConnectionTerms.Unsuitable(
           ("--wei-per-gas is in wei of the first chain, but chain " + first.id())
-              + (" counts in " + first.view().currency().label())
+              + (" counts in " + first.view().family().currency().label())
               + ": omit it, or list an EVM chain first");
     }
-    boolean isFirstPriced = first.view().hasPrice(second.id());
-    boolean isSecondPriced = second.view().hasPrice(first.id());
+    boolean isFirstPriced = first.view().outbox().priceState(second.id()).isSet();
+    boolean isSecondPriced = second.view().outbox().priceState(first.id()).isSet();
     if (isFirstPriced && isSecondPriced) {
       return Optional.empty();
     }
-    boolean areAlike = first.view().currency().equals(second.view().currency());
+    boolean areAlike = first.view().family().currency().equals(second.view().family().currency());
     if (!areAlike && terms.coinValue().isEmpty()) {
       throw new ConnectionTerms.Unsuitable(
           "these chains have unlike native tokens, so give --coin-value N, where " + rate("N"));
@@ -47,7 +47,7 @@ record Pricing(ConnectionSide first, ConnectionSide second, ConnectionTerms term
   Optional<String> describeUnchanged(ConnectionSide side) throws IOException {
     ConnectionSide remote = side.id().equals(first.id()) ? second : first;
     boolean isChosen = terms.coinValue().isPresent() || terms.weiPerGas().isPresent();
-    return isChosen && side.view().hasPrice(remote.id())
+    return isChosen && side.view().outbox().priceState(remote.id()).isSet()
         ? Optional.of(
             "The price of messages from "
                 + side.label()
@@ -60,7 +60,9 @@ record Pricing(ConnectionSide first, ConnectionSide second, ConnectionTerms term
     return terms.weiPerGas().isPresent()
         ? new MessagePrice(new BigDecimal(terms.weiPerGas().get()), coinValue())
         : MessagePrice.covering(
-            first.view().gasCosts().weiPerGas(), second.view().gasCosts().weiPerGas(), coinValue());
+            first.view().inbox().gasCosts().weiPerGas(),
+            second.view().inbox().gasCosts().weiPerGas(),
+            coinValue());
   }
 
   /** Returns the price in the wei of the given side. */
@@ -71,8 +73,8 @@ record Pricing(ConnectionSide first, ConnectionSide second, ConnectionTerms term
   private void requireCovered(MessagePrice price) throws IOException {
     BigInteger least =
         MessagePrice.covering(
-                first.view().gasCosts().weiPerGasMin(),
-                second.view().gasCosts().weiPerGasMin(),
+                first.view().inbox().gasCosts().weiPerGasMin(),
+                second.view().inbox().gasCosts().weiPerGasMin(),
                 coinValue())
             .onFirst();
     if (price.onFirst().compareTo(least) < 0) {

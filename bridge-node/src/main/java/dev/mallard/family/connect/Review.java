@@ -1,6 +1,7 @@
 package dev.mallard.family.connect;
 
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.register.LimitSetup;
 import dev.mallard.stake.BridgeAddress;
@@ -54,7 +55,7 @@ final class Review {
     List<String> lines = new ArrayList<>();
     MessagePrice price = pricing.now();
     for (ConnectionSide side : List.of(one, other)) {
-      ChainView remote = (side.equals(one) ? other : one).view();
+      Deployment remote = (side.equals(one) ? other : one).view();
       Candidates current = current(side);
       Candidates first = unregisteredFirstSet(side, remote, current.currency()).orElse(current);
       requireChosen(side, remote, first);
@@ -69,8 +70,10 @@ final class Review {
     }
     List<Candidates> sets = read.values().stream().map(Shown::current).toList();
     for (ConnectionSide side : List.of(one, other)) {
-      ChainView remote = (side.equals(one) ? other : one).view();
-      if (side.isAdmin() && !side.view().hasPrice(remote.id()) && terms.weiPerGas().isEmpty()) {
+      Deployment remote = (side.equals(one) ? other : one).view();
+      if (side.isAdmin()
+          && !side.view().outbox().priceState(remote.id()).isSet()
+          && terms.weiPerGas().isEmpty()) {
         lines.add(
             ("At current gas prices, a message from " + side.label())
                 + (" with a gas limit of " + MessagePrice.EXAMPLE_GAS + " will cost ")
@@ -84,9 +87,9 @@ final class Review {
   }
 
   /** Fails if the other administrator has not followed this run's choice of keys. */
-  private void requireChosen(ConnectionSide side, ChainView remote, Candidates first)
+  private void requireChosen(ConnectionSide side, Deployment remote, Candidates first)
       throws IOException {
-    if (remote.heldSet(side.id()).isPresent()) {
+    if (remote.inbox().trustedSet(side.id()).isPresent()) {
       return;
     }
     boolean isRestricted = side.admitsKeys() && !terms.admitted().isEmpty();
@@ -116,7 +119,8 @@ final class Review {
   }
 
   /** Fails if a price that is about to be set has risen too far. */
-  void verifyPrice(ConnectionSide side, ChainView remote, BigInteger weiPerGas) throws IOException {
+  void verifyPrice(ConnectionSide side, Deployment remote, BigInteger weiPerGas)
+      throws IOException {
     BigInteger before = of(side.id()).weiPerGas();
     if (weiPerGas.compareTo(before.multiply(PRICE_RISE_MAX)) > 0) {
       long gas = side.messageGas(remote, shown.values().stream().map(Shown::current).toList());
@@ -156,13 +160,13 @@ final class Review {
   private Candidates current(ConnectionSide side) throws IOException {
     Candidates candidates = side.candidates(terms);
     // The epoch is read second, because it may begin while the candidates are read.
-    BigInteger epoch = side.view().epoch();
+    BigInteger epoch = side.view().registry().epoch();
     return epoch.signum() == 0 ? candidates : setOf(side, epoch, candidates.currency());
   }
 
   private static Optional<Candidates> unregisteredFirstSet(
-      ConnectionSide side, ChainView remote, Currency unit) throws IOException {
-    TrustedSet set = TrustedSet.read(side.view(), remote);
+      ConnectionSide side, Deployment remote, Currency unit) throws IOException {
+    SetVerdict set = SetVerdict.read(side.view(), remote);
     return set.needsRegistration() && set.firstEpoch().signum() > 0
         ? Optional.of(setOf(side, set.firstEpoch(), unit))
         : Optional.empty();
@@ -171,7 +175,8 @@ final class Review {
   private static Candidates setOf(ConnectionSide side, BigInteger epoch, Currency unit)
       throws IOException {
     String missing = "the registry of chain " + side.id() + " has no valid validator set";
-    NamedTable set = side.view().validatorSet(epoch).orElseThrow(() -> new IOException(missing));
+    NamedTable set =
+        side.view().registry().validatorSet(epoch).orElseThrow(() -> new IOException(missing));
     return Candidates.of(set.table(), unit);
   }
 

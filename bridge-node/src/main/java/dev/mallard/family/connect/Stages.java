@@ -2,8 +2,8 @@ package dev.mallard.family.connect;
 
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.Plan;
-import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -50,19 +50,19 @@ public final class Stages {
    * Fails with a remedy if either stream could not be opened, or could be blocked. A chain that has
    * registered the other passes, because its limits can no longer change.
    */
-  public static void requireConnectable(ChainView one, ChainView other) throws IOException {
+  public static void requireConnectable(Deployment one, Deployment other) throws IOException {
     requireStream(one, other);
     requireStream(other, one);
   }
 
-  private static void requireStream(ChainView source, ChainView destination) throws IOException {
-    if (source.heldSet(destination.id()).isPresent()) {
+  private static void requireStream(Deployment source, Deployment destination) throws IOException {
+    if (source.inbox().trustedSet(destination.id()).isPresent()) {
       return;
     }
-    SourceLimits limits = source.limitsTo(destination.id());
-    BundleLimits fitting = destination.fit(limits);
-    if (source.opening(destination.id()).isEmpty()) {
-      source.requireCanOpen();
+    SourceLimits limits = source.outbox().limitsTo(destination.id());
+    BundleLimits fitting = destination.inbox().fit(limits);
+    if (source.outbox().opening(destination.id()).isEmpty()) {
+      source.outbox().requireCanOpen();
     } else if (!fitting.equals(limits.bundles())) {
       throw new Refusal(
           ("chain " + source.id() + " has opened its stream with bundles that are too large")
@@ -75,20 +75,20 @@ public final class Stages {
    * Returns whether the remote validator set cannot be registered yet because the block in which
    * the remote chain opened its stream is not finalized.
    */
-  public static boolean waitsForFinality(ChainView local, ChainView remote) throws IOException {
-    TrustedSet set = TrustedSet.read(remote, local);
+  public static boolean waitsForFinality(Deployment local, Deployment remote) throws IOException {
+    SetVerdict set = SetVerdict.read(remote, local);
     return set.needsRegistration()
         && set.firstEpoch().signum() > 0
-        && !remote.isOpenInFinalBlock(local.id());
+        && !remote.outbox().isOpenInFinalBlock(local.id());
   }
 
   /**
    * Returns whether the local chain has the remote validator set, a price and the remote bridge.
    */
-  static boolean isConnected(ChainView local, ChainView remote) throws IOException {
-    return local.heldSet(remote.id()).isPresent()
-        && local.hasPrice(remote.id())
-        && !local.boundBridge(remote.id()).equals(BridgeAddress.ZERO);
+  static boolean isConnected(Deployment local, Deployment remote) throws IOException {
+    return local.inbox().trustedSet(remote.id()).isPresent()
+        && local.outbox().priceState(remote.id()).isSet()
+        && local.tokenBridge().peer(remote.id()).isPresent();
   }
 
   /** Plans the second stage. */
@@ -111,7 +111,11 @@ public final class Stages {
    * @param opening the remaining steps of the first stage
    */
   public static <P extends Plan> Optional<P> planNext(
-      ChainView local, ChainView remote, P opening, Registration<P> registration, LastStage<P> last)
+      Deployment local,
+      Deployment remote,
+      P opening,
+      Registration<P> registration,
+      LastStage<P> last)
       throws IOException {
     if (!opening.descriptions().isEmpty()) {
       return Optional.of(opening);
@@ -120,24 +124,25 @@ public final class Stages {
     if (set.isPresent()) {
       return Optional.of(registration.plan(set.get()));
     }
-    return TrustedSet.areBothValid(local, remote) ? Optional.of(last.plan()) : Optional.empty();
+    return SetVerdict.areBothValid(local, remote) ? Optional.of(last.plan()) : Optional.empty();
   }
 
   /** Returns the remote validator set to register now, or empty if that is done or must wait. */
-  static Optional<FirstSet> setToRegister(ChainView local, ChainView remote) throws IOException {
-    TrustedSet set = TrustedSet.read(remote, local);
+  static Optional<FirstSet> setToRegister(Deployment local, Deployment remote) throws IOException {
+    SetVerdict set = SetVerdict.read(remote, local);
     if (!set.needsRegistration()) {
       return Optional.empty();
     }
     BigInteger epoch = set.firstEpoch();
-    if (epoch.signum() == 0 && !local.hasOpening() && !remote.hasOpening()) {
-      epoch = BigInteger.valueOf(remote.finalSet().epoch().number());
-    } else if (!remote.isOpenInFinalBlock(local.id())) {
+    if (epoch.signum() == 0 && !local.outbox().hasOpening() && !remote.outbox().hasOpening()) {
+      epoch = BigInteger.valueOf(remote.registry().finalSet().epoch().number());
+    } else if (!remote.outbox().isOpenInFinalBlock(local.id())) {
       return Optional.empty();
     }
     String missing = "the registry of chain " + remote.id() + " has no valid validator set";
     return Optional.of(
         new FirstSet(
-            remote.validatorSet(epoch).orElseThrow(() -> new IOException(missing)), set.epoch()));
+            remote.registry().validatorSet(epoch).orElseThrow(() -> new IOException(missing)),
+            set.epoch()));
   }
 }

@@ -111,7 +111,7 @@ public final class WaitingConnection {
   private boolean bothRespond() {
     for (Opener chain : List.of(firstChain, secondChain)) {
       try (ConnectionSide side = chain.open()) {
-        BigInteger _ = side.view().epoch();
+        BigInteger _ = side.view().registry().epoch();
       } catch (IOException unreachable) {
         return false;
       }

@@ -1,7 +1,7 @@
 package dev.mallard.family.price;
 
+import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.connect.ChainView;
 import dev.mallard.guide.Governance.Notice;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
@@ -14,14 +14,14 @@ import java.util.Optional;
 /** What one chain charges for messages, and what deliveries to it cost. */
 public interface PriceView {
   /** Returns the deployment's other facts. */
-  ChainView chain();
+  Deployment chain();
 
   default RsmId id() {
     return chain().id();
   }
 
   default String label() {
-    return chain().descriptor().label();
+    return chain().file().label();
   }
 
   /** Returns the words that follow an amount of the native token. */

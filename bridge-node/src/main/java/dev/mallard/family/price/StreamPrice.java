@@ -71,7 +71,7 @@ public record StreamPrice(
         terms.byteGas(),
         destination.gasPrice(),
         source.share().towards(destination.share()),
-        recent.withMessages().withFeesFrom(source.chain().currency()),
+        recent.withMessages().withFeesFrom(source.chain().family().currency()),
         recent.withoutMessages(),
         source.hasExitPrice()
             && (source.isAnnounced(destination.id()) || destination.isAnnounced(source.id())),
@@ -87,8 +87,8 @@ public record StreamPrice(
    * rate, the destination's minimum only rules out a price of zero.
    */
   public BigInteger weiPerGasMin(Optional<BigDecimal> rate) throws IOException {
-    BigInteger here = source.chain().gasCosts().weiPerGasMin();
-    BigInteger there = destination.chain().gasCosts().weiPerGasMin();
+    BigInteger here = source.chain().inbox().gasCosts().weiPerGasMin();
+    BigInteger there = destination.chain().inbox().gasCosts().weiPerGasMin();
     return rate.map(known -> MessagePrice.covering(here, there, known).onFirst())
         .orElse(here.max(there.min(BigInteger.ONE)));
   }

@@ -1,12 +1,12 @@
 package dev.mallard.family.replace;
 
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.Finding;
-import dev.mallard.family.connect.HeldSet;
 import dev.mallard.family.connect.Severity;
+import dev.mallard.family.model.TrustedSet;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.Validator;
 import java.io.IOException;
@@ -21,12 +21,13 @@ import java.util.function.Consumer;
  * @param remoteFamily the operations of the remote chain's family
  */
 public record ReplacementCheck(
-    ChainView local, ChainView remote, Replacements remoteFamily, Consumer<String> warnings) {
+    Deployment local, Deployment remote, Replacements remoteFamily, Consumer<String> warnings) {
   /** Returns the remote set of an epoch, and fails unless it is safe and repairs the stream. */
   public NamedTable verify(BigInteger epoch) throws IOException {
-    HeldSet held =
+    TrustedSet held =
         local
-            .heldSet(remote.id())
+            .inbox()
+            .trustedSet(remote.id())
             .orElseThrow(() ->
                 new IOException(
                     "chain " + local.id() + " is not connected to chain " + remote.id()));
@@ -38,10 +39,10 @@ public record ReplacementCheck(
       throw new IOException(
           name + " is not later than the registered one, of epoch " + held.epoch() + later);
     }
-    Optional<NamedTable> set = remote.validatorSet(epoch);
+    Optional<NamedTable> set = remote.registry().validatorSet(epoch);
     if (set.isEmpty()
-        || BigInteger.valueOf(set.get().endSeconds()).compareTo(local.now().max(remote.now()))
-            < 0) {
+        || set.get().endSeconds()
+            < Math.max(local.time().getEpochSecond(), remote.time().getEpochSecond())) {
       throw new IOException(name + " has expired" + later);
     }
     StakeTable table = set.get().table();
@@ -55,9 +56,10 @@ public record ReplacementCheck(
     return set.get();
   }
 
-  private static void requireBound(ChainView one, ChainView other) throws IOException {
-    ChainDescriptor file = other.descriptor();
-    if (one.opening(other.id())
+  private static void requireBound(Deployment one, Deployment other) throws IOException {
+    ChainDescriptor file = other.file();
+    if (one.outbox()
+        .opening(other.id())
         .filter(opening ->
             opening.remoteOutbox().equals(file.outbox())
                 && opening.remoteInbox().equals(file.inbox()))

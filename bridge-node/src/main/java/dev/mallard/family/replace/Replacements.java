@@ -1,8 +1,8 @@
 package dev.mallard.family.replace;
 
+import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
-import dev.mallard.family.connect.ChainView;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -16,10 +16,10 @@ import java.util.function.Consumer;
  */
 public interface Replacements {
   /** Plans the administrator's announcement, which starts the notice. */
-  Plan planAnnouncement(ChainView local, AccountKey caller, RsmId remote) throws IOException;
+  Plan planAnnouncement(Deployment local, AccountKey caller, RsmId remote) throws IOException;
 
   /** Plans the end of a notice without a replacement. */
-  Plan planWithdrawal(ChainView local, AccountKey caller, RsmId remote) throws IOException;
+  Plan planWithdrawal(Deployment local, AccountKey caller, RsmId remote) throws IOException;
 
   /**
    * Plans the replacement by the current set of the remote chain, which may be of any family.
@@ -27,9 +27,9 @@ public interface Replacements {
    * @param warnings receives the checks that could not be made
    */
   Plan planRenewal(
-      ChainView local, AccountKey caller, ChainDescriptor remote, Consumer<String> warnings)
+      Deployment local, AccountKey caller, ChainDescriptor remote, Consumer<String> warnings)
       throws IOException;
 
   /** Returns whether the chain has slashed one of its own validators. */
-  boolean isSlashed(ChainView local, BridgeAddress key) throws IOException;
+  boolean isSlashed(Deployment local, BridgeAddress key) throws IOException;
 }

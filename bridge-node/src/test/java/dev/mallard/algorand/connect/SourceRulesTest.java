@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.chain.algorand.internal.app.Deployer;
 import dev.mallard.chain.algorand.internal.app.RegistryRules;
 import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.FakeChain;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.family.connect.Severity;
 import dev.mallard.family.connect.SourceLimits;
+import dev.mallard.family.model.Opening;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -35,7 +35,7 @@ final class SourceRulesTest {
   @Test
   void aRegistryMayHave126Places() throws IOException {
     source.validatorsMax = 126;
-    assertEquals(List.of(), SourceRules.check(source, algorand));
+    assertEquals(List.of(), SourceRules.check(source.view(), algorand.view()));
     source.validatorsMax = 127;
     assertFound(Severity.ERROR, "allows 127 validators");
   }
@@ -51,7 +51,7 @@ final class SourceRulesTest {
   @Test
   void theStreamMustNameTheOutbox() throws IOException {
     source.opening =
-        Optional.of(new ChainView.Opening(BigInteger.ONE, BridgeAddress.ZERO, BridgeAddress.ZERO));
+        Optional.of(new Opening(BigInteger.ONE, BridgeAddress.ZERO, BridgeAddress.ZERO));
     assertFound(Severity.ERROR, "without Algorand's Outbox");
   }
 
@@ -67,7 +67,7 @@ final class SourceRulesTest {
     algorand.now = FakeChain.TRUSTING_SECONDS;
     assertFound(Severity.ERROR, "of epoch 1, has expired");
     source.epoch = 2;
-    assertEquals(List.of(), SourceRules.check(source, algorand));
+    assertEquals(List.of(), SourceRules.check(source.view(), algorand.view()));
   }
 
   @Test
@@ -87,7 +87,7 @@ final class SourceRulesTest {
   }
 
   private void assertFound(Severity severity, String text) throws IOException {
-    List<Finding> findings = SourceRules.check(source, algorand);
+    List<Finding> findings = SourceRules.check(source.view(), algorand.view());
     assertEquals(List.of(severity), findings.stream().map(Finding::severity).toList());
     assertTrue(findings.getFirst().detail().contains(text), findings::toString);
   }

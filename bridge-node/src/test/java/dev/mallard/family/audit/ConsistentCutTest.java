@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import dev.mallard.family.connect.ChainView;
+import dev.mallard.family.Deployment;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,7 +55,7 @@ final class ConsistentCutTest {
     }
 
     @Override
-    public ChainView view() {
+    public Deployment view() {
       return fail("a cut depends only on the streams");
     }
 

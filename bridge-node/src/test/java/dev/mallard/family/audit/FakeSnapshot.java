@@ -9,9 +9,9 @@ import dev.mallard.family.audit.TokenAccounts.Escrow;
 import dev.mallard.family.audit.TokenAccounts.IssuerAction;
 import dev.mallard.family.audit.TokenAccounts.Payout;
 import dev.mallard.family.audit.TokenAccounts.Supply;
-import dev.mallard.family.connect.ChainView.Position;
 import dev.mallard.family.escrow.StakeView;
 import dev.mallard.family.message.Lookup;
+import dev.mallard.family.model.StreamPosition;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -37,7 +37,7 @@ final class FakeSnapshot implements AuditedChain.Snapshot, StreamState, TokenAcc
   final List<OpenItem> open = new ArrayList<>();
   final Map<Hash32, Hash32> refundsByCause = new HashMap<>();
   final List<String> controllers = new ArrayList<>();
-  Position accepted = Position.START;
+  StreamPosition accepted = StreamPosition.START;
   Optional<IssuerAction> issuerAction = Optional.empty();
   boolean isPruned;
   boolean isReorgSearchSlow;
@@ -50,7 +50,7 @@ final class FakeSnapshot implements AuditedChain.Snapshot, StreamState, TokenAcc
   private final List<OutboxEntry> entries = new ArrayList<>();
   private final List<TokenEntry.Transfer> records = new ArrayList<>();
   private boolean isStateDropped;
-  private Position sent = Position.START;
+  private StreamPosition sent = StreamPosition.START;
 
   FakeSnapshot(long id, long remote) {
     this.outgoing = new StreamId(new RsmId(id), new RsmId(remote));
@@ -95,7 +95,7 @@ final class FakeSnapshot implements AuditedChain.Snapshot, StreamState, TokenAcc
             entries.size() + 1L, BRIDGE, BRIDGE, 0, flags, 0, BigInteger.ZERO, payload));
     Hash32 hash = ACCUMULATOR.entryHash(outgoing, entries.getLast());
     sent =
-        new Position(
+        new StreamPosition(
             BigInteger.valueOf(entries.size()), KeccakAccumulator.extend(sent.acc(), hash));
     return hash;
   }
@@ -130,12 +130,12 @@ final class FakeSnapshot implements AuditedChain.Snapshot, StreamState, TokenAcc
   }
 
   @Override
-  public Position sent() {
+  public StreamPosition sent() {
     return sent;
   }
 
   @Override
-  public Position accepted() {
+  public StreamPosition accepted() {
     return accepted;
   }
 

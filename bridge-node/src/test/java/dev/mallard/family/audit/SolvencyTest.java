@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.family.audit.AuditReport.InFlight;
-import dev.mallard.family.connect.ChainView.Position;
+import dev.mallard.family.model.StreamPosition;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -38,7 +38,7 @@ final class SolvencyTest {
   void recordsExposeAForgery() throws IOException {
     origin.transfer(3);
     origin.transfer(4);
-    remote.accepted = new Position(BigInteger.ONE, Hash32.ZERO);
+    remote.accepted = new StreamPosition(BigInteger.ONE, Hash32.ZERO);
     remote.amount += 3;
 
     check();
@@ -135,7 +135,7 @@ final class SolvencyTest {
   @Test
   void anInboxWithoutEntriesMustHaveTheInitialAccumulator() throws IOException {
     TokenEntry.Transfer transfer = remote.transfer(3);
-    origin.accepted = new Position(BigInteger.ZERO, transfer.hash());
+    origin.accepted = new StreamPosition(BigInteger.ZERO, transfer.hash());
     check();
     assertFound(findings.mismatches(), "not match what chain 2 sent");
   }

@@ -76,7 +76,7 @@ final class ConnectionTest {
     assertEquals(BigInteger.ONE, evm.held.orElseThrow().epoch());
 
     assertTrue(runAs(algorand, USUAL).contains("the administrator there runs this command too"));
-    assertTrue(Comparison.compare(evm, algorand).toString().contains("has no price"));
+    assertTrue(Comparison.compare(evm.view(), algorand.view()).toString().contains("has no price"));
     assertTrue(runAs(evm, HAND_OVER).contains("The chains are connected"));
     assertFalse(evm.isAdmin);
   }
@@ -207,10 +207,10 @@ final class ConnectionTest {
     run(USUAL);
     algorand.epoch = 2;
     algorand.oldestStoredEpoch = 2;
-    assertEquals(TrustedSet.State.FOREIGN, TrustedSet.read(algorand, evm).state());
+    assertEquals(SetVerdict.State.FOREIGN, SetVerdict.read(algorand.view(), evm.view()).state());
     algorand.now = FakeChain.TRUSTING_SECONDS + 1;
     evm.now = algorand.now;
-    assertEquals(TrustedSet.State.EXPIRED, TrustedSet.read(algorand, evm).state());
+    assertEquals(SetVerdict.State.EXPIRED, SetVerdict.read(algorand.view(), evm.view()).state());
   }
 
   private static ConnectionTerms priced(Optional<BigDecimal> rate, long weiPerGas) {

@@ -1,9 +1,8 @@
 package dev.mallard.family.connect;
 
+import dev.mallard.family.FakePorts;
 import dev.mallard.family.chain.Plan;
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -130,26 +129,21 @@ final class FakeAdministrator implements Dialog, AutoCloseable {
     }
   }
 
+  /** Returns a chain as this administrator sees it. */
   private ConnectionSide open(FakeChain chain) {
-    return (ConnectionSide)
-        Proxy.newProxyInstance(
-            getClass().getClassLoader(),
-            new Class<?>[] {ConnectionSide.class, ChainView.class},
-            (proxy, method, arguments) -> {
-              if (method.getExceptionTypes().length > 0 && !method.getName().equals("close")) {
-                requests++;
-                onRequest.run();
-              }
-              try {
-                return switch (method.getName()) {
-                  case "view" -> proxy;
-                  case "equals" -> chain.id().equals(((ConnectionSide) arguments[0]).id());
-                  case "isAdmin" -> chain.equals(own) && chain.isAdmin;
-                  default -> method.invoke(chain, arguments);
-                };
-              } catch (InvocationTargetException thrown) {
-                throw thrown.getTargetException();
-              }
-            });
+    Hook counting =
+        () -> {
+          requests++;
+          onRequest.run();
+        };
+    return FakePorts.of(
+        ConnectionSide.class, counting::run, new Role(chain, own), chain, chain.tokens);
+  }
+
+  /** Gives an administrator the role only on its own chain. */
+  record Role(FakeChain chain, FakeChain own) {
+    public boolean isAdmin() {
+      return chain.equals(own) && chain.isAdmin;
+    }
   }
 }

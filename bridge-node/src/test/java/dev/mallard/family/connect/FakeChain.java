@@ -4,9 +4,16 @@ import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.family.Deployment;
+import dev.mallard.family.FakePorts;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.model.InboxStream;
+import dev.mallard.family.model.Opening;
+import dev.mallard.family.model.PriceState;
+import dev.mallard.family.model.SetHistory;
+import dev.mallard.family.model.TrustedSet;
 import dev.mallard.family.price.Price;
 import dev.mallard.family.register.FakePlan;
 import dev.mallard.family.register.FakeTokens;
@@ -14,7 +21,6 @@ import dev.mallard.family.register.TokenAdmin;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.FaultModel;
-import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
@@ -22,6 +28,7 @@ import dev.mallard.stake.Validator;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +38,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** A deployment in memory that has at most one remote chain. */
-public final class FakeChain implements ChainView, ConnectionSide {
+public final class FakeChain implements ConnectionSide {
   public static final long TRUSTING_SECONDS = 1_000;
 
   public final List<String> steps = new ArrayList<>();
@@ -39,8 +46,8 @@ public final class FakeChain implements ChainView, ConnectionSide {
   public GasCosts costs = new GasCosts(BigInteger.ONE, BigInteger.ZERO, 1);
   public SourceLimits.Backlog backlog = new SourceLimits.Backlog(1, false, TRUSTING_SECONDS);
   public List<Finding> objections = List.of();
-  public Optional<ChainView.Opening> opening = Optional.empty();
-  public Optional<HeldSet> held = Optional.empty();
+  public Optional<Opening> opening = Optional.empty();
+  public Optional<TrustedSet> held = Optional.empty();
   public Optional<BigInteger> price = Optional.empty();
   public boolean isAdmin = true;
   public boolean hasCouncil = true;
@@ -68,24 +75,45 @@ public final class FakeChain implements ChainView, ConnectionSide {
   }
 
   @Override
+  public Deployment view() {
+    return FakePorts.of(Deployment.class, () -> {}, this, tokens);
+  }
+
+  public Notation notation() {
+    return Notation.HEX;
+  }
+
+  public Instant time() {
+    return Instant.ofEpochSecond(now);
+  }
+
+  public PriceState priceState(RsmId destination) {
+    return price
+        .map(set -> set.signum() == 0 ? PriceState.FREE : PriceState.CHARGED)
+        .orElse(PriceState.UNSET);
+  }
+
+  /** Returns the Inbox's stream. The Outbox's is read only once the Inbox has accepted an entry. */
+  public InboxStream stream(RsmId source) {
+    return InboxStream.NONE;
+  }
+
+  public SetHistory setHistory(RsmId source) {
+    return new SetHistory(Optional.empty(), Optional.of(BigInteger.ZERO));
+  }
+
+  public BridgeAddress address() {
+    return address;
+  }
+
+  @Override
   public RsmId id() {
     return id;
   }
 
-  @Override
-  public ChainView view() {
-    return this;
-  }
-
-  @Override
-  public ChainDescriptor descriptor() {
+  public ChainDescriptor file() {
     return new ChainFile(
         id, URI.create("http://unused.invalid"), outbox, address, address, address, 1, List.of());
-  }
-
-  @Override
-  public Notation notation() {
-    return Notation.HEX;
   }
 
   @Override
@@ -93,55 +121,40 @@ public final class FakeChain implements ChainView, ConnectionSide {
     return currency;
   }
 
-  @Override
-  public BigInteger now() {
-    return BigInteger.valueOf(now);
-  }
-
-  @Override
-  public List<Finding> checkDeployment() {
+  public List<Finding> check() {
     return List.of();
   }
 
-  @Override
-  public List<Finding> checkSource(ChainView source) {
+  public List<Finding> checkSource(Deployment source) {
     return objections;
   }
 
-  @Override
   public boolean hasOpening() {
     return hasOpening;
   }
 
-  @Override
   public void requireCanOpen() {}
 
-  @Override
   public SourceLimits limitsTo(RsmId destination) {
     return new SourceLimits(id, validatorsMax, BundleLimits.V1, true, backlog);
   }
 
-  @Override
   public BundleLimits fit(SourceLimits source) {
     return source.bundles();
   }
 
-  @Override
   public GasCosts gasCosts() {
     return costs;
   }
 
-  @Override
   public BigInteger epoch() {
     return BigInteger.valueOf(epoch);
   }
 
-  @Override
   public StakeTable finalSet() {
     return validatorSet(epoch()).orElseThrow().table();
   }
 
-  @Override
   public Optional<NamedTable> validatorSet(BigInteger number) {
     if (number.longValue() < oldestStoredEpoch || number.longValue() > epoch) {
       return Optional.empty();
@@ -156,69 +169,20 @@ public final class FakeChain implements ChainView, ConnectionSide {
     return Optional.of(new NamedTable(table, number.longValue() * TRUSTING_SECONDS));
   }
 
-  @Override
-  public Optional<ChainView.Opening> opening(RsmId destination) {
+  public Optional<Opening> opening(RsmId destination) {
     return opening;
   }
 
-  @Override
   public boolean isOpenInFinalBlock(RsmId destination) {
     return opening.isPresent() && isFinal;
   }
 
-  @Override
-  public boolean hasPrice(RsmId destination) {
-    return price.isPresent();
-  }
-
-  @Override
-  public boolean isFree(RsmId destination) {
-    return price.equals(Optional.of(BigInteger.ZERO));
-  }
-
-  @Override
-  public ChainView.Position sent(RsmId destination) {
-    return ChainView.Position.START;
-  }
-
-  @Override
-  public Optional<Hash32> accumulatorAt(RsmId destination, long count) {
-    return Optional.empty();
-  }
-
-  @Override
-  public ChainView.Position accepted(RsmId source) {
-    return ChainView.Position.START;
-  }
-
-  @Override
-  public Optional<HeldSet> heldSet(RsmId source) {
+  public Optional<TrustedSet> trustedSet(RsmId source) {
     return held;
   }
 
-  @Override
-  public boolean isCapped(RsmId source, HeldSet set, long genuineEnd) {
+  public boolean isCapped(RsmId source, TrustedSet set, long genuineEnd) {
     return false;
-  }
-
-  @Override
-  public Optional<BigInteger> raisedCap(RsmId source) {
-    return Optional.empty();
-  }
-
-  @Override
-  public Optional<BigInteger> replacements(RsmId source) {
-    return Optional.of(BigInteger.ZERO);
-  }
-
-  @Override
-  public BridgeAddress tokenBridge() {
-    return address;
-  }
-
-  @Override
-  public BridgeAddress boundBridge(RsmId remote) {
-    return tokens.peer(remote).orElse(BridgeAddress.ZERO);
   }
 
   @Override
@@ -296,42 +260,41 @@ public final class FakeChain implements ChainView, ConnectionSide {
   }
 
   @Override
-  public Plan planOpening(ChainView remote, BigInteger weiPerGas) throws IOException {
-    ChainDescriptor file = remote.descriptor();
-    BridgeAddress named = remote.hasOpening() ? file.outbox() : BridgeAddress.ZERO;
+  public Plan planOpening(Deployment remote, BigInteger weiPerGas) throws IOException {
+    ChainDescriptor file = remote.file();
+    BridgeAddress named = remote.outbox().hasOpening() ? file.outbox() : BridgeAddress.ZERO;
     return plan(
         "open",
         opening.isPresent() || !hasOpening,
-        () -> opening = Optional.of(new ChainView.Opening(epoch(), named, file.inbox())));
+        () -> opening = Optional.of(new Opening(epoch(), named, file.inbox())));
   }
 
   @Override
-  public Plan planRegistration(ChainView remote, Stages.FirstSet set) {
+  public Plan planRegistration(Deployment remote, Stages.FirstSet set) {
     StakeTable table = set.validators().table();
-    HeldSet next =
-        new HeldSet(
+    TrustedSet next =
+        TrustedSet.of(
             BigInteger.valueOf(table.epoch().number()),
             BigInteger.valueOf(set.validators().endSeconds()),
-            HeldSet.Members.of(table));
+            table);
     return plan(
         "register",
         false,
         () -> {
           held = Optional.of(next);
           if (opening.isEmpty()) {
-            opening =
-                Optional.of(new ChainView.Opening(epoch(), BridgeAddress.ZERO, BridgeAddress.ZERO));
+            opening = Optional.of(new Opening(epoch(), BridgeAddress.ZERO, BridgeAddress.ZERO));
           }
         });
   }
 
   @Override
-  public long messageGas(ChainView remote, List<Candidates> sets) {
+  public long messageGas(Deployment remote, List<Candidates> sets) {
     return 925_200;
   }
 
   @Override
-  public Plan planPrice(ChainView remote, BigInteger weiPerGas) {
+  public Plan planPrice(Deployment remote, BigInteger weiPerGas) {
     return plan("price", price.isPresent(), () -> price = Optional.of(weiPerGas));
   }
 
@@ -340,7 +303,6 @@ public final class FakeChain implements ChainView, ConnectionSide {
     return tokens;
   }
 
-  @Override
   public Administrator administrator() {
     return isHandedOver
         ? new Administrator.Contract()

@@ -281,7 +281,7 @@ final class WaitingConnectionTest {
       assertEquals(1, admin.count("The chains are connected"));
       assertEquals(2, admin.count("Registered validators on chain"));
     }
-    assertTrue(TrustedSet.areBothValid(a, b));
+    assertTrue(SetVerdict.areBothValid(a.view(), b.view()));
     assertFalse(a.isAdmin || b.isAdmin);
   }
 

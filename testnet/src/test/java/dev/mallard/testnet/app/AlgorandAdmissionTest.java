@@ -50,9 +50,9 @@ final class AlgorandAdmissionTest {
         assertContains(
             assertThrows(IOException.class, () -> reviewed.run(_ -> {})).toString(),
             other.address().toHex() + " now has 3 ALGO");
-        assertEquals(BigInteger.ZERO, algorand.view.epoch());
+        assertEquals(BigInteger.ZERO, algorand.view.registry().epoch());
         side.planFirstEpoch(TERMS).plan().run(_ -> {});
-        assertEquals(BigInteger.ONE, algorand.view.epoch());
+        assertEquals(BigInteger.ONE, algorand.view.registry().epoch());
       }
     }
   }

@@ -15,13 +15,12 @@ import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.deploy.ContractDeployment;
-import dev.mallard.evm.deploy.EvmChainView;
 import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.evm.deploy.Safeguards;
-import dev.mallard.family.connect.ChainView;
+import dev.mallard.evm.port.EvmDeployment;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.Finding;
-import dev.mallard.family.connect.HeldSet;
 import dev.mallard.family.connect.Severity;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.Ed25519Key;
@@ -118,12 +117,13 @@ final class AlgorandConnectTest {
         "with its Inbox " + algorand.chain.apps().inbox().id() + " and",
         "Chain 4160 has no council");
     assertFalse(output.contains(algod.token()));
-    assertComplete(new EvmChainView(evm.deployed()));
+    assertComplete(new EvmDeployment(evm.deployed()));
     assertEquals(200_000, algorand.stream(EVM).price());
     assertEquals(
         BigInteger.valueOf(50_000_000_000L), evm.outbox().priceBounds(NUMBER).send().component2());
-    assertEquals(algorand.view.tokenBridge(), evm.deployed().peer(NUMBER));
-    assertEquals(evm.file().bridge(), algorand.view.boundBridge(EVM));
+    assertEquals(algorand.view.tokenBridge().address(), evm.deployed().peer(NUMBER));
+    assertEquals(
+        evm.file().bridge(), algorand.view.tokenBridge().peer(EVM).orElse(BridgeAddress.ZERO));
     List<Long> blocks = blocks();
     assertContains(TestCli.run(connect()), CONNECTED);
     assertEquals(blocks, blocks());
@@ -145,8 +145,8 @@ final class AlgorandConnectTest {
     assertFalse(TestCli.run(other).contains(CONNECTED));
     assertFalse(TestCli.run(one).contains(CONNECTED));
     assertContains(TestCli.run(other), CONNECTED);
-    assertComplete(new EvmChainView(evm.deployed()));
-    assertEquals(BigInteger.ONE, algorand.view.heldSet(EVM).orElseThrow().epoch());
+    assertComplete(new EvmDeployment(evm.deployed()));
+    assertEquals(BigInteger.ONE, algorand.view.inbox().trustedSet(EVM).orElseThrow().epoch());
   }
 
   @Test
@@ -163,7 +163,7 @@ final class AlgorandConnectTest {
           TestCli.run(connect(evm.path, algorand.path, algorand.key, options)), CONNECTED);
       assertContains(onEvm.get(), "2 ALGO", CONNECTED);
     }
-    assertComplete(new EvmChainView(evm.deployed()));
+    assertComplete(new EvmDeployment(evm.deployed()));
   }
 
   @Test
@@ -186,7 +186,7 @@ final class AlgorandConnectTest {
             evm.key,
             evm.path,
             algorand.path);
-    String real = algorand.view.tokenBridge().toHex();
+    String real = algorand.view.tokenBridge().address().toHex();
     assertRefused(1, (bind + algorand.chain.file().inbox().toHex()).split(" ", -1), real);
     TestCli.run((bind + real).split(" ", -1));
 
@@ -263,7 +263,12 @@ final class AlgorandConnectTest {
     assertEquals(blocks, blocks());
 
     TestCli.run(connect(RATE, "--leave-out=" + unwanted.toHex()));
-    assertEquals(members, Set.copyOf(HeldSet.Members.of(algorand.view.finalSet()).keys()));
+    assertEquals(
+        members,
+        Set.copyOf(
+            algorand.view.registry().finalSet().validators().stream()
+                .map(member -> member.key())
+                .toList()));
     assertRefused(
         1,
         connect("--leave-out=" + members.iterator().next().toHex()),
@@ -282,7 +287,11 @@ final class AlgorandConnectTest {
     String output = TestCli.run(connect(RATE, "--admit=" + wanted.toHex()));
     assertContains(output, CONNECTED, "exclude " + admittedEarlier.toHex());
     assertFalse(output.contains(unlisted.toHex()), output);
-    assertEquals(List.of(wanted), HeldSet.Members.of(algorand.view.finalSet()).keys());
+    assertEquals(
+        List.of(wanted),
+        algorand.view.registry().finalSet().validators().stream()
+            .map(member -> member.key())
+            .toList());
   }
 
   @Test
@@ -476,9 +485,10 @@ final class AlgorandConnectTest {
               .apps()
               .outbox()
               .send(algorand.admin.signer(), AlgorandSetupChain.ALGO, message));
-      accumulators.add(algorand.view.sent(EVM).acc());
+      accumulators.add(algorand.view.outbox().stream(EVM).acc());
     }
-    assertEquals(Optional.of(accumulators.getFirst()), algorand.view.accumulatorAt(EVM, 1));
+    assertEquals(
+        Optional.of(accumulators.getFirst()), algorand.view.history().accumulatorAt(EVM, 1));
   }
 
   @Test
@@ -489,15 +499,17 @@ final class AlgorandConnectTest {
       evm.deploy(2);
       TestCli.run(connect(RATE));
       evm.endEpoch(); // This puts anvil's clock a week ahead.
-      ChainView source = new EvmChainView(evm.deployed());
-      NamedTable next = source.validatorSet(BigInteger.TWO).orElseThrow();
+      Deployment source = new EvmDeployment(evm.deployed());
+      NamedTable next = source.registry().validatorSet(BigInteger.TWO).orElseThrow();
       BridgeApps apps = algorand.chain.apps();
       algorand.send(List.of(apps.outbox().announceReplacement(algorand.admin.signer(), EVM)));
       own.advanceTime(Duration.ofHours(25));
       algorand.send(
           List.of(apps.inbox().renewTable(algorand.admin.signer(), EVM, next.toUpdate())));
 
-      assertTrue(algorand.view.heldSet(EVM).orElseThrow().end().longValue() < next.endSeconds());
+      assertTrue(
+          algorand.view.inbox().trustedSet(EVM).orElseThrow().end().longValue()
+              < next.endSeconds());
       assertComplete(source);
     }
   }
@@ -551,7 +563,7 @@ final class AlgorandConnectTest {
   /**
    * Asserts that each chain holds the other's set, and that nothing else is said of the streams.
    */
-  private void assertComplete(ChainView other) throws IOException {
+  private void assertComplete(Deployment other) throws IOException {
     List<Finding> streams =
         Comparison.compare(algorand.view, other).stream()
             .filter(finding -> finding.part().startsWith("stream"))

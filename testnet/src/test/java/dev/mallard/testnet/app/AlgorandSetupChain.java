@@ -3,7 +3,7 @@ package dev.mallard.testnet.app;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.algorand.client.AlgorandWallet;
-import dev.mallard.algorand.connect.AlgorandView;
+import dev.mallard.algorand.port.AlgorandDeployment;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
@@ -39,7 +39,7 @@ final class AlgorandSetupChain {
   final Path path;
   final String key;
   final AlgorandChain chain;
-  final AlgorandView view;
+  final AlgorandDeployment view;
   final AlgorandWallet admin;
 
   /** Deploys with a test account as the administrator, and a stake floor of 2 ALGO. */
@@ -68,7 +68,7 @@ final class AlgorandSetupChain {
     file.write(path);
     key = TestCli.account(folder, "admin" + id, account);
     chain = AlgorandChain.connect(file);
-    view = new AlgorandView(chain);
+    view = new AlgorandDeployment(chain);
   }
 
   /** Starts an algod whose clock stands at the present, where anvil's begins. */

@@ -10,7 +10,7 @@ import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.deploy.EvmChainView;
+import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
 import dev.mallard.fixture.ScriptedServer;
@@ -37,10 +37,10 @@ final class HiddenMinimumTest {
         ScriptedServer proxy = new ScriptedServer(request -> respond(chain.rpcUrl(), request));
         ChainClient client = ChainClient.connect(URI.create("http://127.0.0.1:" + proxy.port()))) {
       TestCli.run(chain.deployCommand());
-      EvmChainView view = new EvmChainView(new DeployedChain(chain.file(), client));
+      EvmDeployment view = new EvmDeployment(new DeployedChain(chain.file(), client));
       Plan plan = Wallet.open(client, 0).plan(List.of(new Step("pay", 1, () -> {})));
       assertAll(
-          () -> assertTrue(view.gasCosts().weiPerGas().longValue() >= MINIMUM, "the price"),
+          () -> assertTrue(view.inbox().gasCosts().weiPerGas().longValue() >= MINIMUM, "the price"),
           () -> assertTrue(plan.estimate().fees().longValue() >= MINIMUM, "the estimate"));
 
       // Another sender's price must not keep an account from sending.

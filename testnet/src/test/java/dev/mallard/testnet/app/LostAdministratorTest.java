@@ -11,9 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.evm.deploy.DeploymentCheck;
-import dev.mallard.evm.deploy.EvmChainView;
+import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.family.connect.Finding;
-import dev.mallard.family.connect.TrustedSet;
+import dev.mallard.family.connect.SetVerdict;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -121,8 +121,8 @@ final class LostAdministratorTest {
       chain.advanceTime(Duration.ofDays(28));
       other.advanceTime(Duration.ofDays(28));
       assertTrue(
-          TrustedSet.areBothValid(
-              new EvmChainView(chain.deployed()), new EvmChainView(other.deployed())));
+          SetVerdict.areBothValid(
+              new EvmDeployment(chain.deployed()), new EvmDeployment(other.deployed())));
     }
   }
 

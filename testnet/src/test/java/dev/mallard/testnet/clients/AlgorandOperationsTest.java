@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.algorand.client.AlgorandWallet;
-import dev.mallard.algorand.connect.AlgorandView;
+import dev.mallard.algorand.port.AlgorandDeployment;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.stake.BridgeAddress;
 import io.vertx.core.json.JsonObject;
@@ -93,7 +93,8 @@ final class AlgorandOperationsTest extends ManualBridgeTestBase {
               .getJsonObject(0);
       long due = Instant.parse(step.getString("notBefore")).getEpochSecond();
       algod.advanceTime(
-          Duration.ofSeconds(due - new AlgorandView(bridge.algorand).now().longValueExact() - 1));
+          Duration.ofSeconds(
+              due - new AlgorandDeployment(bridge.algorand).time().getEpochSecond() - 1));
       cli.expect(1, set(100_000), "no step is possible now");
       assertThrows(
           IOException.class,

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.algorand.client.AlgorandWallet;
-import dev.mallard.algorand.connect.AlgorandView;
+import dev.mallard.algorand.port.AlgorandDeployment;
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.family.Families;
@@ -58,7 +58,7 @@ final class AlgorandReleasedProgramsTest extends ManualBridgeTestBase {
     transfer(bridge, IN + "--amount 2", OLD);
     List<String> weaknesses = generation().weaknesses();
     cli.expect(0, "audit", weaknesses.toArray(String[]::new));
-    String checked = new AlgorandView(bridge.algorand).checkDeployment().toString();
+    String checked = new AlgorandDeployment(bridge.algorand).check().toString();
     assertTrue(weaknesses.stream().allMatch(checked::contains), checked);
     cli.expect(
         1,

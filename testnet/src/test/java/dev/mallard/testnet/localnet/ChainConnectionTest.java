@@ -14,9 +14,9 @@ import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.connect.EvmSide;
 import dev.mallard.evm.deploy.ContractDeployment;
-import dev.mallard.evm.deploy.EvmChainView;
 import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.evm.deploy.Safeguards;
+import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.validator.Registration;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.connect.Candidates;
@@ -139,7 +139,7 @@ final class ChainConnectionTest {
       ChainConnection connection = new ChainConnection(local, b.id());
       execute(connection.planOpening(remote));
       execute(new ChainConnection(remote, a.id()).planOpening(local));
-      assertTrue(Stages.waitsForFinality(new EvmChainView(local), new EvmChainView(remote)));
+      assertTrue(Stages.waitsForFinality(new EvmDeployment(local), new EvmDeployment(remote)));
       assertEquals(List.of(), connection.plan(remote, BigInteger.ONE).steps());
 
       b.makeFinal();

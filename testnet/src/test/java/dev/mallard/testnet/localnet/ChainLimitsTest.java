@@ -14,7 +14,7 @@ import dev.mallard.evm.admin.CouncilCall;
 import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.deploy.ChainCapacity;
-import dev.mallard.evm.deploy.EvmChainView;
+import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.family.chain.Step;
 import dev.mallard.family.connect.Stages;
 import dev.mallard.node.MallardNode;
@@ -100,13 +100,13 @@ final class ChainLimitsTest {
           "version 1 Outbox",
           () ->
               Stages.requireConnectable(
-                  new EvmChainView(small.writable), new EvmChainView(a.writable)));
+                  new EvmDeployment(small.writable), new EvmDeployment(a.writable)));
       assertRefused("version 1 Outbox", () -> a.connection(small));
       assertRefused(
           "largest entry of chain 63",
           () ->
               Stages.requireConnectable(
-                  new EvmChainView(large.writable), new EvmChainView(small.writable)));
+                  new EvmDeployment(large.writable), new EvmDeployment(small.writable)));
       assertRefused(
           "ledger 9", () -> ChainCapacity.requireConnectable(small.writable, new RsmId(9), 3));
       ChainCapacity.requireConnectable(a.writable, new RsmId(9), 3);

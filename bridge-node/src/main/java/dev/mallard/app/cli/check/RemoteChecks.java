@@ -1,11 +1,11 @@
 package dev.mallard.app.cli.check;
 
 import dev.mallard.config.NodeConfig;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.check.Checks;
-import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.family.connect.Finding.Code;
@@ -62,14 +62,14 @@ final class RemoteChecks {
       return;
     }
 
-    try (ChainView local = own.get().checks().viewLocal(config.chain(), files)) {
-      add(local.checkDeployment());
+    try (Deployment local = own.get().checks().viewLocal(config.chain(), files)) {
+      add(local.check());
       Optional<Family> family = Families.named(remote.family());
       if (!remote.hasContracts() || family.isEmpty()) {
         notCompared(remote, "that chain has no contracts", manualRemedy);
         return;
       }
-      try (ChainView other = family.get().checks().viewRemote(remote, files)) {
+      try (Deployment other = family.get().checks().viewRemote(remote, files)) {
         add(Comparison.compare(local, other));
       }
     }

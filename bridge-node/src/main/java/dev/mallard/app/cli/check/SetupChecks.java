@@ -2,10 +2,10 @@ package dev.mallard.app.cli.check;
 
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.input.Amounts;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.Finding.Code;
 import dev.mallard.keys.BridgeSigner;
@@ -60,13 +60,14 @@ public record SetupChecks(
   private SetupStage readStage() throws IOException {
     Set<RsmId> withoutEpoch = new HashSet<>();
     Set<RsmId> unconnected = new HashSet<>();
-    try (ChainView local =
+    try (Deployment local =
         Families.require(config.chain()).checks().viewLocal(config.chain(), files)) {
-      Comparison.requireNoError(local.checkDeployment());
+      Comparison.requireNoError(local.check());
       boolean hasEpoch = false;
       for (NodeConfig.Remote remote : config.remotes()) {
         hasEpoch |= hasFinalEpoch(local, remote.id());
-        if (local.heldSet(remote.id()).isEmpty() || !local.isOpenInFinalBlock(remote.id())) {
+        if (local.inbox().trustedSet(remote.id()).isEmpty()
+            || !local.outbox().isOpenInFinalBlock(remote.id())) {
           unconnected.add(remote.id());
         }
         if (remote.registry().isPresent() && !hasFinalEpoch(remote)) {
@@ -85,8 +86,8 @@ public record SetupChecks(
     if (family.isEmpty()) {
       return true;
     }
-    try (ChainView view = family.get().checks().viewRemote(remote, files)) {
-      Comparison.requireNoError(view.checkDeployment());
+    try (Deployment view = family.get().checks().viewRemote(remote, files)) {
+      Comparison.requireNoError(view.check());
       return hasFinalEpoch(view, config.chain().id());
     } catch (IOException unusable) {
       throw new IOException(
@@ -104,8 +105,10 @@ public record SetupChecks(
   /**
    * A stream opens only after the first epoch has begun, so a final stream implies a final epoch.
    */
-  private static boolean hasFinalEpoch(ChainView chain, RsmId other) throws IOException {
-    BigInteger epoch = chain.epoch();
-    return epoch.equals(BigInteger.ONE) ? chain.isOpenInFinalBlock(other) : epoch.signum() > 0;
+  private static boolean hasFinalEpoch(Deployment chain, RsmId other) throws IOException {
+    BigInteger epoch = chain.registry().epoch();
+    return epoch.equals(BigInteger.ONE)
+        ? chain.outbox().isOpenInFinalBlock(other)
+        : epoch.signum() > 0;
   }
 }

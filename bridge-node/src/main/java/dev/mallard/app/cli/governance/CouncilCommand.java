@@ -16,13 +16,13 @@ import dev.mallard.evm.admin.CouncilClient.Share;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.claim.ClaimChain;
 import dev.mallard.family.claim.Claims;
-import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.pause.Holds;
 import dev.mallard.family.pause.Part;
 import dev.mallard.family.pause.PauseSession;
@@ -343,7 +343,7 @@ public final class CouncilCommand extends CommandGroup {
     RsmId id = remoteId(remote, file);
     Family family = Families.of(file);
     Replacements replacements = family.replacements();
-    try (ChainView local = family.connections().view(file)) {
+    try (Deployment local = family.connections().view(file)) {
       AccountKey key = options.openAccount();
       Plan plan =
           switch (call) {

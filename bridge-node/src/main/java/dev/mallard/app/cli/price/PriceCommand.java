@@ -9,9 +9,9 @@ import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.MessagePrice;
 import dev.mallard.family.price.Price;
@@ -106,8 +106,8 @@ public final class PriceCommand extends BaseCommand {
     if (from != null) {
       ChainDescriptor _ = new TokenChoice(this).chain("--from", from, chains);
     }
-    try (ChainView first = view(chains.getFirst());
-        ChainView second = view(chains.getLast())) {
+    try (Deployment first = view(chains.getFirst());
+        Deployment second = view(chains.getLast())) {
       Comparison.requireNoError(Comparison.compareBindings(first, second));
       List<PriceJson.Findings> directions = read(prices(first), prices(second));
       PrintWriter text = isSet ? options.progressWriter() : json.text();
@@ -161,12 +161,12 @@ public final class PriceCommand extends BaseCommand {
     return coinValue != null && weiPerGas == null;
   }
 
-  private static ChainView view(ChainDescriptor file) throws IOException {
+  private static Deployment view(ChainDescriptor file) throws IOException {
     return Families.of(file).connections().view(file);
   }
 
-  private static PriceView prices(ChainView chain) throws IOException {
-    return Families.of(chain.descriptor()).prices().read(chain);
+  private static PriceView prices(Deployment chain) throws IOException {
+    return Families.of(chain.file()).prices().read(chain);
   }
 
   private List<PriceJson.Findings> read(PriceView first, PriceView second) throws IOException {
@@ -206,10 +206,12 @@ public final class PriceCommand extends BaseCommand {
               ? new MessagePrice(new BigDecimal(weiPerGas), coinValue).onSecond()
               : weiPerGas;
     } else if (rate.isPresent()) {
-      BigInteger destinationWei = stream.destination().chain().gasCosts().weiPerGas();
+      BigInteger destinationWei = stream.destination().chain().inbox().gasCosts().weiPerGas();
       wei =
           MessagePrice.covering(
-                  stream.source().chain().gasCosts().weiPerGas(), destinationWei, rate.get())
+                  stream.source().chain().inbox().gasCosts().weiPerGas(),
+                  destinationWei,
+                  rate.get())
               .onFirst()
               .max(stream.breakEvenWei(gas, rate.get(), destinationWei));
     }

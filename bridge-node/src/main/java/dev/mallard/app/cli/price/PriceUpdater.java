@@ -2,10 +2,10 @@ package dev.mallard.app.cli.price;
 
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.Change;
 import dev.mallard.family.chain.Plan;
-import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.price.Price;
 import dev.mallard.family.price.PriceCall;
 import dev.mallard.family.price.PriceChange;
@@ -43,7 +43,7 @@ final class PriceUpdater {
       return priceCall.change();
     }
 
-    ChainView source() {
+    Deployment source() {
       return change.stream().source().chain();
     }
   }
@@ -82,7 +82,7 @@ final class PriceUpdater {
             new DueStep(
                 change,
                 step.get(),
-                stream.source().call(key, stream.destination().chain().descriptor(), step.get())));
+                stream.source().call(key, stream.destination().chain().file(), step.get())));
       }
     }
     if (due.isEmpty()) {
@@ -152,9 +152,9 @@ final class PriceUpdater {
 
   /** Returns what the account can send for a step at the newest block, if anything. */
   private Optional<Plan> plan(DueStep due) throws IOException {
-    boolean hasAccount = Families.of(due.source().descriptor()).accountOf(key).isPresent();
+    boolean hasAccount = Families.of(due.source().file()).accountOf(key).isPresent();
     if (!hasAccount
-        || due.source().now().longValueExact() < due.step().notBefore().getEpochSecond()) {
+        || due.source().time().getEpochSecond() < due.step().notBefore().getEpochSecond()) {
       return Optional.empty();
     }
     return Optional.of(due.call().plan()).filter(plan -> !plan.descriptions().isEmpty());

@@ -1,6 +1,9 @@
 package dev.mallard.family.connect;
 
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.family.Deployment;
+import dev.mallard.family.model.Opening;
+import dev.mallard.family.model.TrustedSet;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Optional;
@@ -13,7 +16,7 @@ import java.util.Optional;
  * @param firstEpoch the epoch in which the source's stream begins; zero while the stream is not
  *     open
  */
-public record TrustedSet(State state, BigInteger epoch, BigInteger firstEpoch) {
+public record SetVerdict(State state, BigInteger epoch, BigInteger firstEpoch) {
   /** How the Inbox's validator set relates to the source's registry. */
   public enum State {
     /** The Inbox has no validator set for the source. */
@@ -53,7 +56,7 @@ public record TrustedSet(State state, BigInteger epoch, BigInteger firstEpoch) {
    * Returns whether each Inbox holds a genuine, unexpired validator set that can certify the other
    * chain's next entries.
    */
-  public static boolean areBothValid(ChainView one, ChainView other) throws IOException {
+  public static boolean areBothValid(Deployment one, Deployment other) throws IOException {
     return read(other, one).state() == State.RIGHT && read(one, other).state() == State.RIGHT;
   }
 
@@ -61,32 +64,33 @@ public record TrustedSet(State state, BigInteger epoch, BigInteger firstEpoch) {
    * Reads the Inbox's set and checks it against the source. The destination is read first, so that
    * any set that it holds already exists on the source.
    */
-  public static TrustedSet read(ChainView source, ChainView destination) throws IOException {
-    Optional<HeldSet> found = destination.heldSet(source.id());
+  public static SetVerdict read(Deployment source, Deployment destination) throws IOException {
+    Optional<TrustedSet> found = destination.inbox().trustedSet(source.id());
     BigInteger first =
-        source.opening(destination.id()).map(ChainView.Opening::firstEpoch).orElse(BigInteger.ZERO);
+        source.outbox().opening(destination.id()).map(Opening::firstEpoch).orElse(BigInteger.ZERO);
     if (found.isEmpty()) {
-      return new TrustedSet(State.MISSING, BigInteger.ZERO, first);
+      return new SetVerdict(State.MISSING, BigInteger.ZERO, first);
     }
-    HeldSet held = found.get();
-    Optional<NamedTable> genuine = source.validatorSet(held.epoch());
+    TrustedSet held = found.get();
+    Optional<NamedTable> genuine = source.registry().validatorSet(held.epoch());
     State state;
     if (genuine.isEmpty()) {
       // A registry may delete a set, but only after it has expired.
-      boolean isDeleted = held.epoch().compareTo(source.epoch()) < 0 && isPast(source, held.end());
-      state = isDeleted && isPast(destination, held.end()) ? State.EXPIRED : State.FOREIGN;
+      boolean isDeleted =
+          held.epoch().compareTo(source.registry().epoch()) < 0 && held.isExpiredAt(source.time());
+      state = isDeleted && held.isExpiredAt(destination.time()) ? State.EXPIRED : State.FOREIGN;
     } else if (!isGenuine(destination, held, genuine.get())) {
       state = State.FOREIGN;
     } else if (first.signum() == 0) {
       state = State.PROVISIONAL;
     } else if (!held.epoch().equals(first)
-        && destination.accepted(source.id()).count().signum() == 0
+        && destination.inbox().stream(source.id()).accepted().count().signum() == 0
         && !isReplacement(source, destination, held.epoch(), first)) {
       state = State.STALE;
     } else {
-      state = isPast(destination, held.end()) ? State.EXPIRED : State.RIGHT;
+      state = held.isExpiredAt(destination.time()) ? State.EXPIRED : State.RIGHT;
     }
-    return new TrustedSet(state, held.epoch(), first);
+    return new SetVerdict(state, held.epoch(), first);
   }
 
   /**
@@ -95,13 +99,15 @@ public record TrustedSet(State state, BigInteger epoch, BigInteger firstEpoch) {
    * replace the expired set while holders cannot withdraw. It is therefore accepted only if it
    * results from the Inbox's own cap on the trusting period.
    */
-  private static boolean isGenuine(ChainView destination, HeldSet held, NamedTable genuine)
+  private static boolean isGenuine(Deployment destination, TrustedSet held, NamedTable genuine)
       throws IOException {
     int order = held.end().compareTo(BigInteger.valueOf(genuine.endSeconds()));
-    return held.members().equals(HeldSet.Members.of(genuine.table()))
+    return held.matches(genuine.table())
         && (order == 0
             || (order < 0
-                && destination.isCapped(genuine.table().rsm(), held, genuine.endSeconds())));
+                && destination
+                    .inbox()
+                    .isCapped(genuine.table().rsm(), held, genuine.endSeconds())));
   }
 
   /**
@@ -110,21 +116,17 @@ public record TrustedSet(State state, BigInteger epoch, BigInteger firstEpoch) {
    * its epoch ([EPOCH-8]).
    */
   private static boolean isReplacement(
-      ChainView source, ChainView destination, BigInteger epoch, BigInteger first)
+      Deployment source, Deployment destination, BigInteger epoch, BigInteger first)
       throws IOException {
     if (epoch.compareTo(first) < 0) {
       return false;
     }
-    Optional<BigInteger> replacements = destination.replacements(source.id());
+    Optional<BigInteger> replacements = destination.inbox().setHistory(source.id()).replacements();
     if (replacements.isPresent()) {
       return replacements.get().signum() > 0;
     }
-    Optional<NamedTable> replaced = source.validatorSet(first);
+    Optional<NamedTable> replaced = source.registry().validatorSet(first);
     return replaced.isPresent()
-        && isPast(destination, BigInteger.valueOf(replaced.get().endSeconds()));
-  }
-
-  private static boolean isPast(ChainView deployment, BigInteger seconds) throws IOException {
-    return deployment.now().compareTo(seconds) > 0;
+        && destination.time().getEpochSecond() > replaced.get().endSeconds();
   }
 }
