@@ -2,10 +2,12 @@ import type { Coverage, Deployment, Health, Overdue, Peers, Status, Stream } fro
 import { bridge, useAnswer } from './bridge.js';
 import { useCell } from './cell.js';
 import { coinOf, coinsOf, count, duration, nameOf, percent, sentence, shorten } from './format.js';
+import { withCode } from './older-nodes.js';
 import { Hex, Trouble, useNow, Waiting } from './parts.js';
 import { describeState, findWarnings } from './warnings.js';
 
 const VALIDATORS_SHOWN = 12;
+const START_CODES = ['starting', 'start-not-deployed', 'start-no-epoch', 'start-failed'];
 
 /** What an operator wants to see at three in the morning: what is wrong, what to do, then the rest. */
 export function Network() {
@@ -13,7 +15,7 @@ export function Network() {
   const { value, error } = useAnswer(
     async (signal) => {
       const [status, peers] = await Promise.all([mallard.status(signal), mallard.peers(signal)]);
-      return { status, peers };
+      return { status: { ...status, health: status.health.map(withCode) }, peers };
     },
     [mallard],
     2_000,
@@ -33,7 +35,7 @@ export function Network() {
   const { status, peers } = value;
   const { deployment } = mallard;
   // Until it has started, a node knows no validators and no routes.
-  const isStarting = status.health.some(({ component }) => component === 'start');
+  const isStarting = status.health.some(({ code = '' }) => START_CODES.includes(code));
   const sides = isStarting ? [] : peers.sides;
   const problems = findProblems(deployment, status, sides);
   const warnings = findWarnings(deployment, status);
@@ -94,8 +96,7 @@ function findProblems(deployment: Deployment, { health }: Status, sides: Peers['
       remedy:
         'Messages are queued until a quorum reconnects. Start the offline nodes, or contact their operators.',
     }));
-  const isRepeated = ({ component, detail }: Health) =>
-    detail.startsWith('connected stake') && lacking.some(({ rsm }) => component === `peers ${rsm}`);
+  const isRepeated = ({ code, chain }: Health) => code === 'peers' && lacking.some(({ rsm }) => rsm === chain);
   return [...missing, ...health.filter((check) => !check.ok && !isRepeated(check))];
 }
 

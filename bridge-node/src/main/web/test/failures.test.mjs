@@ -125,26 +125,38 @@ test('the network view shows an overdue message and each endpoint’s state', as
   await close(page);
 });
 
-test('a starting node shows no validators, and a lost quorum counts once', async () => {
+async function showHealth(lostQuorum, starting) {
   const page = await open('#/network');
   const [status, peers] = await Promise.all(['status', 'peers'].map(async (name) => (await fetch(`${node.url}/v1/${name}`)).json()));
   await page.route(/\/v1\/status/, (route) => route.fulfill({ json: status }));
   await page.route(/\/v1\/peers/, (route) => route.fulfill({ json: peers }));
 
   Object.assign(peers.sides[0], { connectedStake: '50', isEnough: false });
-  status.health = [{ component: 'peers 31337', ok: false, detail: `connected stake 50 %, ${zeroHash}`, remedy: '' }];
+  status.health = [{ ...lostQuorum, ok: false, detail: `${lostQuorum.detail}, ${zeroHash}`, remedy: '' }];
   await page.setViewportSize({ width: 360, height: 740 });
   await page.getByText('Health checks (1)').click(PATIENCE);
   await page.getByText('50 % of the validator stake of Northchain is unreachable.').waitFor(PATIENCE);
   assert.equal(await page.getByRole('heading', { level: 1 }).innerText(), '1 issue needs attention');
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'it fits a phone');
 
-  status.health = [{ component: 'start', ok: false, detail: 'starting', remedy: 'wait a moment' }];
+  status.health = [{ ...starting, ok: false, remedy: 'wait a moment' }];
   status.node.index = -1;
   await page.getByRole('heading', { name: 'This node is starting' }).waitFor(PATIENCE);
   assert.doesNotMatch(await page.locator('main').innerText(), /Validator|unreachable|Routes/);
   await close(page);
-});
+}
+
+test('a starting node shows no validators, and a lost quorum counts once', () =>
+  showHealth(
+    { code: 'peers', chain: 31337, component: 'any name', detail: 'any wording' },
+    { code: 'start-no-epoch', component: 'any name', detail: 'any wording' },
+  ));
+
+test('a starting node and a lost quorum are recognized by the texts of releases 0.1.0 to 0.3.0', () =>
+  showHealth(
+    { component: 'peers 31337', detail: 'connected stake 50 of 100, needed 67' },
+    { component: 'start', detail: 'starting' },
+  ));
 
 test('no symbol is guessed before the node has described its chain', async () => {
   const page = await open('#/network');

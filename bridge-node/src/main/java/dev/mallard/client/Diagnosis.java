@@ -7,6 +7,7 @@ import dev.mallard.api.json.PeersJson;
 import dev.mallard.api.json.StatusJson;
 import dev.mallard.api.json.StreamJson;
 import dev.mallard.chain.Printable;
+import dev.mallard.status.HealthCode;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.text.Percent;
 import java.math.BigInteger;
@@ -25,7 +26,6 @@ import tools.jackson.databind.JsonNode;
  * state of its chain, streams and peers.
  */
 public final class Diagnosis {
-  private static final List<String> NOTICE_CHECKS = List.of("governance ", "price ", "fees ");
 
   private final List<String> lines = new ArrayList<>();
 
@@ -33,7 +33,7 @@ public final class Diagnosis {
    * A problem that does not affect the node's readiness, with the affected component and a remedy,
    * which may be empty.
    */
-  public record Warning(String component, String detail, String remedy) {}
+  public record Warning(String code, String component, String detail, String remedy) {}
 
   private Diagnosis() {}
 
@@ -55,6 +55,7 @@ public final class Diagnosis {
               + reasonSuffix(late.summary());
       warnings.add(
           new Warning(
+              HealthCode.OVERDUE.id(),
               "overdue " + late.stream(),
               Printable.of(text + reasonSuffix(late.detail())),
               late.remedy()));
@@ -63,6 +64,7 @@ public final class Diagnosis {
       if (rpc.isFaulty()) {
         warnings.add(
             new Warning(
+                HealthCode.RPC.id(),
                 "rpc " + rpc.url(),
                 Printable.of(rpc.state().orElseThrow() + reasonSuffix(rpc.detail().orElse(""))),
                 "if this lasts, repair that endpoint or replace it in chain.rpc-urls"));
@@ -70,7 +72,12 @@ public final class Diagnosis {
     }
     for (NodeStatus.Health check : status.health()) {
       if (isShownAsWarning(check)) {
-        warnings.add(new Warning(check.component(), Printable.of(check.detail()), check.remedy()));
+        warnings.add(
+            new Warning(
+                OlderNodes.withCode(check).code(),
+                check.component(),
+                Printable.of(check.detail()),
+                check.remedy()));
       }
     }
     return warnings;
@@ -81,7 +88,8 @@ public final class Diagnosis {
    * which is shown as a warning.
    */
   static boolean isShownAsWarning(NodeStatus.Health check) {
-    return check.isNotice() && NOTICE_CHECKS.stream().anyMatch(check.component()::startsWith);
+    return check.isNotice()
+        && OlderNodes.withCode(check).is(HealthCode.GOVERNANCE, HealthCode.PRICE, HealthCode.FEES);
   }
 
   /**
@@ -159,7 +167,11 @@ public final class Diagnosis {
     }
     chain.endpoints().forEach(this::describeEndpoint);
     boolean isChainRead =
-        status.health().stream().allMatch(item -> item.ok() || !item.component().equals("chain"));
+        status.health().stream()
+            .filter(check -> !check.ok())
+            .map(OlderNodes::withCode)
+            .noneMatch(check ->
+                check.is(HealthCode.CHAIN, HealthCode.CHAIN_UNSEEN, HealthCode.CHAIN_RESTORED));
     status
         .streams()
         .forEach(stream -> describeStream(stream, status.overdueIn(stream), isChainRead));

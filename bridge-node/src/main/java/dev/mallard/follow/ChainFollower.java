@@ -3,6 +3,7 @@ package dev.mallard.follow;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.FailureKind;
 import dev.mallard.stake.internal.Backoff;
 import java.util.List;
 import java.util.Map;
@@ -120,6 +121,9 @@ public final class ChainFollower {
       failures++;
       // Debug level suffices: the health check logs a lasting failure, and the recovery from it.
       LOG.debug("chain {}: poll failed, attempt {}: {}", chain.rsm(), failures, e.getMessage());
+      FailureKind.HISTORY_LOST
+          .findIn(e)
+          .ifPresent(lost -> listener.onHistoryLost(String.valueOf(lost.getMessage())));
       listener.onUnavailable(String.valueOf(e.getMessage()));
       return (int) Backoff.delay(pollMillis, Math.min(failures, DOUBLINGS_MAX), BACKOFF_MILLIS_MAX);
     } finally {

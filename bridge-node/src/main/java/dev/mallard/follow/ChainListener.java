@@ -19,4 +19,7 @@ public interface ChainListener {
 
   /** Called when a poll has failed because the chain could not be read. */
   default void onUnavailable(String reason) {}
+
+  /** Called before {@link #onUnavailable} if the chain has lost finalized blocks. */
+  default void onHistoryLost(String symptom) {}
 }

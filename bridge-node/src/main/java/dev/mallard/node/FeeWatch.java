@@ -2,6 +2,7 @@ package dev.mallard.node;
 
 import dev.mallard.family.node.NodeFeeds.FeeFeed;
 import dev.mallard.guide.FeeReport;
+import dev.mallard.status.HealthCode;
 import dev.mallard.status.NodeStatus.Health;
 import java.io.IOException;
 import java.time.Duration;
@@ -84,12 +85,9 @@ final class FeeWatch implements AutoCloseable {
       State state = states.get(i);
       boolean isLoss = state.report().isLoss();
       checks.add(
-          new Health(
-              "fees " + feeds.get(i).stream(),
-              true,
-              state.report().text() + state.failure(),
-              isLoss ? REMEDY : "",
-              isLoss));
+          HealthCode.FEES
+              .of(feeds.get(i).stream())
+              .result(true, state.report().text() + state.failure(), isLoss ? REMEDY : "", isLoss));
     }
     return checks;
   }

@@ -6,6 +6,7 @@ import dev.mallard.guide.Governance;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.GovernanceStatus;
+import dev.mallard.status.HealthCode;
 import dev.mallard.status.NodeStatus;
 import java.io.IOException;
 import java.time.Duration;
@@ -109,12 +110,9 @@ final class GovernanceWatch implements AutoCloseable {
       parts.add(status.failure());
     }
     String quiet = status.isCurrent() ? "nothing is pending" : "not read yet";
-    return new NodeStatus.Health(
-        "governance " + status.chain(),
-        true,
-        parts.isEmpty() ? quiet : String.join(" | ", parts),
-        "",
-        !parts.isEmpty());
+    return HealthCode.GOVERNANCE
+        .of(status.chain())
+        .result(true, parts.isEmpty() ? quiet : String.join(" | ", parts), "", !parts.isEmpty());
   }
 
   /**
@@ -134,9 +132,7 @@ final class GovernanceWatch implements AutoCloseable {
         "see `mallard price`, and ask the administrator of chain " + status.chain() + " why";
     List<NodeStatus.Health> checks = new ArrayList<>();
     texts.forEach((remote, text) ->
-        checks.add(
-            new NodeStatus.Health(
-                "price " + new StreamId(status.chain(), remote), true, text, remedy, true)));
+        checks.add(HealthCode.PRICE.of(new StreamId(status.chain(), remote)).notice(text, remedy)));
     return checks;
   }
 

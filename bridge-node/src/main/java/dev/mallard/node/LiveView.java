@@ -49,10 +49,10 @@ final class LiveView implements NodeView {
   private final String version;
   private final long startedMillis;
   private volatile @Nullable RunningNode running;
-  private volatile String waitsFor = NodeHealth.STARTING;
+  private volatile Optional<Throwable> startFailure = Optional.empty();
 
   /** The remote chains that are not served yet, each with the reason. */
-  private final Map<RsmId, String> unconnected = new ConcurrentSkipListMap<>();
+  private final Map<RsmId, Throwable> unconnected = new ConcurrentSkipListMap<>();
 
   LiveView(
       RsmId rsm,
@@ -86,21 +86,21 @@ final class LiveView implements NodeView {
    * ([EPOCH-9]).
    */
   void onRewinding() {
-    waitsFor = NodeHealth.STARTING;
+    startFailure = Optional.empty();
     running = null;
   }
 
   /** Returns whether the node is still starting, and no attempt to start has failed yet. */
   boolean isStarting() {
-    return running == null && NodeHealth.STARTING.equals(waitsFor);
+    return running == null && startFailure.isEmpty();
   }
 
-  void onWaiting(String reason) {
-    waitsFor = reason;
+  void onWaiting(Throwable reason) {
+    startFailure = Optional.of(reason);
   }
 
   /** Records why a remote chain cannot be served yet. */
-  void onWaiting(RsmId remote, String reason) {
+  void onWaiting(RsmId remote, Throwable reason) {
     unconnected.put(remote, reason);
   }
 
@@ -119,7 +119,7 @@ final class LiveView implements NodeView {
         chainStatus.status(chain.health()),
         links.stream().map(link -> link.replica().source().status()).toList(),
         links.stream().map(link -> link.replica().destination().status()).toList(),
-        node == null ? checks.healthBeforeStart(waitsFor) : checks.health(node, unconnected));
+        node == null ? checks.healthBeforeStart(startFailure) : checks.health(node, unconnected));
   }
 
   /** Returns the number of the local chain's finalized block, or 0 if it is not known yet. */
@@ -228,7 +228,9 @@ final class LiveView implements NodeView {
   public String waitsOn(MessageRecord message) {
     RunningNode node = running;
     if (node == null) {
-      return waitsFor;
+      return startFailure
+          .map(failure -> String.valueOf(failure.getMessage()))
+          .orElse(NodeHealth.STARTING);
     }
     Optional<ChainLink> link =
         node.links().stream().filter(served -> served.carries(message.stream())).findFirst();

@@ -1,5 +1,6 @@
 package dev.mallard.node;
 
+import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.guide.BridgeTraits;
 import dev.mallard.net.connection.PeerStatus;
@@ -11,6 +12,8 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StakeTally;
+import dev.mallard.status.HealthCode;
+import dev.mallard.status.HealthId;
 import dev.mallard.status.NodeStatus.Health;
 import dev.mallard.status.StakeText;
 import dev.mallard.store.BridgeStore;
@@ -19,17 +22,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** Collects the health checks of a node, both while it starts and while it runs. */
 final class NodeHealth {
   /** The wait reason that is reported until an attempt to start fails. */
   static final String STARTING = "starting";
-
-  /** Matches the errors that are expected until the chains are connected. */
-  private static final Pattern UNCONNECTED =
-      Pattern.compile(
-          "run `mallard connect`|has no epoch yet|has no validators yet|has no validator set of chain \\d+:");
 
   private final ChainStatus chainStatus;
   private final ServicesView services;
@@ -57,20 +54,30 @@ final class NodeHealth {
     return traits;
   }
 
-  /** Returns the checks of a node that is not running yet, given what it is waiting for. */
-  List<Health> healthBeforeStart(String waitsFor) {
-    return List.of(storeHealth(), startHealth(waitsFor));
+  /** Returns the checks of a node that is not running yet, given its last failure to start. */
+  List<Health> healthBeforeStart(Optional<Throwable> failure) {
+    return List.of(
+        storeHealth(),
+        failure
+            .map(NodeHealth::startHealth)
+            .orElseGet(() -> HealthCode.STARTING.ofNode().failing(STARTING, "wait a moment")));
   }
 
-  private static Health startHealth(String waitsFor) {
-    String remedy = STARTING.equals(waitsFor) ? "wait a moment" : remedy(waitsFor);
-    return Health.failing("start", waitsFor, remedy);
+  private static Health startHealth(Throwable failure) {
+    HealthCode code =
+        switch (FailureKind.of(failure)) {
+          case NOT_DEPLOYED -> HealthCode.START_NOT_DEPLOYED;
+          case NO_EPOCH -> HealthCode.START_NO_EPOCH;
+          default -> HealthCode.START_FAILED;
+        };
+    return code.ofNode().failing(String.valueOf(failure.getMessage()), remedy(failure));
   }
 
   /** Returns the remedy for a failure to start or to serve a chain. */
-  static String remedy(String reason) {
+  private static String remedy(Throwable reason) {
+    FailureKind kind = FailureKind.of(reason);
     // A wrong address or chain id looks the same as a connection that is not made yet.
-    return (UNCONNECTED.matcher(reason).find()
+    return (kind == FailureKind.NO_EPOCH || kind == FailureKind.NOT_CONNECTED
             ? "wait until `mallard connect` has finished and its blocks are final; if this persists, run `mallard check --live`"
             : "fix the reported error")
         + "; the node retries automatically";
@@ -81,15 +88,16 @@ final class NodeHealth {
    *
    * @param unconnected the remote chains that are not served yet, each with the reason
    */
-  List<Health> health(RunningNode node, Map<RsmId, String> unconnected) {
+  List<Health> health(RunningNode node, Map<RsmId, Throwable> unconnected) {
     List<Health> health = new ArrayList<>(List.of(storeHealth()));
     health.addAll(checks(node));
     unconnected.forEach((remote, reason) ->
         health.add(
-            Health.failing(
-                "chain " + remote,
-                "not served yet: " + reason,
-                remedy(reason) + ", and other chains are unaffected")));
+            HealthCode.REMOTE_NOT_SERVED
+                .of(remote)
+                .failing(
+                    "not served yet: " + reason.getMessage(),
+                    remedy(reason) + ", and other chains are unaffected")));
     governance.statuses().forEach(status -> health.add(GovernanceWatch.health(status)));
     governance.statuses().forEach(status -> health.addAll(GovernanceWatch.priceHealth(status)));
     health.addAll(fees.health());
@@ -104,8 +112,9 @@ final class NodeHealth {
             : "restart the node; no message is lost";
     return diskFailure
         .or(store::indexFailure)
-        .map(failure -> Health.failing("store", String.valueOf(failure.getMessage()), remedy))
-        .orElseGet(() -> Health.passing("store", "writes are durable"));
+        .map(failure ->
+            HealthCode.STORE.ofNode().failing(String.valueOf(failure.getMessage()), remedy))
+        .orElseGet(() -> HealthCode.STORE.ofNode().passing("writes are durable"));
   }
 
   /**
@@ -154,12 +163,11 @@ final class NodeHealth {
       }
     }
     Stake needed = isLocal ? quorum.certificate() : quorum.quack();
-    String component = "peers " + table.rsm();
+    HealthId check = HealthCode.PEERS.of(table.rsm());
     String detail = "connected stake " + StakeText.against(tally.stake(), needed, table.total());
     return tally.reaches(needed)
-        ? Health.passing(component, detail)
-        : Health.failing(
-            component,
+        ? check.passing(detail)
+        : check.failing(
             detail + ", unreachable: " + node.network().names(unreachable),
             "/v1/peers shows why: start the nodes that are offline, or correct their endpoints");
   }

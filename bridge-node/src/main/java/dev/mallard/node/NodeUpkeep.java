@@ -231,7 +231,7 @@ final class NodeUpkeep {
         view.onConnected(remote.id());
       } catch (IOException | RuntimeException e) {
         LOG.debug("chain {} is not served yet: {}", remote.id(), e.getMessage());
-        view.onWaiting(remote.id(), String.valueOf(e.getMessage()));
+        view.onWaiting(remote.id(), e);
       }
     }
     performDuties(node.validators());
@@ -258,9 +258,8 @@ final class NodeUpkeep {
       return node;
     } catch (IOException | RuntimeException | Error e) {
       closeRunning();
-      String reason = String.valueOf(e.getMessage());
-      LOG.debug("the node cannot start yet: {}", reason);
-      view.onWaiting(reason);
+      LOG.debug("the node cannot start yet: {}", e.getMessage());
+      view.onWaiting(e);
       return null;
     }
   }

@@ -3,6 +3,7 @@ package dev.mallard.node;
 import dev.mallard.chain.spi.NodeService;
 import dev.mallard.metrics.MetricSource;
 import dev.mallard.metrics.Samples;
+import dev.mallard.status.HealthCode;
 import dev.mallard.status.NodeStatus;
 import java.util.List;
 
@@ -15,7 +16,9 @@ record ServicesView(List<NodeService> services) implements MetricSource {
     return services.stream()
         .flatMap(service -> service.health().stream())
         .map(check ->
-            new NodeStatus.Health(check.component(), check.ok(), check.detail(), check.remedy()))
+            HealthCode.SERVICE
+                .named(check.component())
+                .result(check.ok(), check.detail(), check.remedy(), false))
         .toList();
   }
 

@@ -10,6 +10,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -82,26 +83,23 @@ public record NodeStatus(
    * @param detail the finding, with the relevant values
    * @param remedy what an operator can do; empty for a passing check unless {@code isNotice} is set
    * @param isNotice whether the check passes but still needs an operator's attention
+   * @param code the id of a {@link HealthCode}. In another node's status it may be unknown, or
+   *     empty up to release 0.3.0
+   * @param chain the chain that {@code component} names, if any
+   * @param stream the stream that {@code component} names, if any
    */
   public record Health(
       String component,
       boolean ok,
       String detail,
       String remedy,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isNotice) {
-    /** Creates a check that is not flagged for an operator's attention. */
-    public Health(String component, boolean ok, String detail, String remedy) {
-      this(component, ok, detail, remedy, false);
-    }
-
-    /** Returns a passing check. */
-    public static Health passing(String component, String detail) {
-      return new Health(component, true, detail, "");
-    }
-
-    /** Returns a failing check. */
-    public static Health failing(String component, String detail, String remedy) {
-      return new Health(component, false, detail, remedy);
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isNotice,
+      String code,
+      Optional<Long> chain,
+      Optional<String> stream) {
+    /** Returns whether the check has one of the codes. */
+    public boolean is(HealthCode... codes) {
+      return Arrays.stream(codes).map(HealthCode::id).anyMatch(code::equals);
     }
   }
 }

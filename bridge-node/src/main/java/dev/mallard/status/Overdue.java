@@ -55,7 +55,8 @@ public record Overdue(
    */
   public NodeStatus.Health notice() {
     String text = "a message has waited for " + waitedMillis / 1000 + " s: " + summary();
-    return new NodeStatus.Health(
-        "overdue " + stream, true, detail.isEmpty() ? text : text + ": " + detail, remedy, true);
+    return HealthCode.OVERDUE
+        .of(stream)
+        .notice(detail.isEmpty() ? text : text + ": " + detail, remedy);
   }
 }

@@ -1211,6 +1211,7 @@ components:
           type: integer
           description: "Destination side: the seconds since this node last saw the Inbox accept a message."
         halted: { type: string, description: Why the stream is halted; empty while it runs. A source's halt after a suspected reorg can end without a restart. }
+        haltCode: { type: string, description: "Present while the stream is halted: `reorg` or `error`. More codes may be added. Nodes up to 0.3.0 omit it." }
         sourceSide:
           type: object
           required: [readBlock, entries, built, certified, quacked, intakeOpen, crossings, resends]
@@ -1239,6 +1240,9 @@ components:
       type: object
       required: [component, ok, detail, remedy]
       properties:
+        code: { type: string, description: "The check's stable code, such as `stream-halted`; docs/CODES.md lists them. More codes may be added. Nodes up to 0.3.0 omit it." }
+        chain: { type: integer, description: "The chain that the check concerns, if it is one of several." }
+        stream: { type: string, description: "The stream that the check concerns, such as `1-2`." }
         component: { type: string }
         ok: { type: boolean }
         detail: { type: string }

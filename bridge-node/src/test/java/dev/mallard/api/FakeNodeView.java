@@ -25,6 +25,7 @@ import dev.mallard.stake.Stake;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.CoverageStatus;
 import dev.mallard.status.GovernanceStatus;
+import dev.mallard.status.HealthCode;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.status.NodeView;
 import dev.mallard.status.Overdue;
@@ -49,8 +50,7 @@ public final class FakeNodeView implements NodeView {
   static final StreamId IN = new StreamId(REMOTE, LOCAL);
   static final FakeStream BUNDLES = new FakeStream(100);
   static final NodeStatus.Health FAILED_CHECK =
-      new NodeStatus.Health(
-          "chain", false, "the newest block is 90 s old", "look at the chain's RPC");
+      HealthCode.CHAIN.ofNode().failing("the newest block is 90 s old", "look at the chain's RPC");
 
   private static final String RPC = "http://127.0.0.1:8545";
   private static final Overdue OVERDUE_MESSAGE =
@@ -73,12 +73,20 @@ public final class FakeNodeView implements NodeView {
   private volatile boolean isStatusFailing;
   private volatile String outgoingHalt = "";
   private volatile String incomingHalt = "";
+  private volatile boolean isReorg;
 
   /** Sets the halt reason of each stream. An empty reason means that the stream is running. */
   public void halt(String outgoing, String incoming) {
+    isReorg = false;
     outgoingHalt = outgoing;
     incomingHalt = incoming;
     isUnhealthy = !outgoing.isEmpty() || !incoming.isEmpty();
+  }
+
+  /** Halts the outgoing stream for a suspected reorg. */
+  public void haltForReorg(String reason) {
+    halt(reason, "");
+    isReorg = true;
   }
 
   /** Returns the status of a Sonic chain on which the given stake runs bridge nodes. */
@@ -178,7 +186,7 @@ public final class FakeNodeView implements NodeView {
     if (isStatusFailing) {
       throw new IllegalStateException("secret inside");
     }
-    NodeStatus.Health passedCheck = new NodeStatus.Health("store", true, "all commits durable", "");
+    NodeStatus.Health passedCheck = HealthCode.STORE.ofNode().passing("all commits durable");
     List<NodeStatus.Health> health =
         new ArrayList<>(isUnhealthy ? List.of(passedCheck, FAILED_CHECK) : List.of(passedCheck));
     overdue.forEach(late -> health.add(late.notice()));
@@ -190,7 +198,7 @@ public final class FakeNodeView implements NodeView {
         chain(),
         List.of(
             new SourceStatus(
-                OUT, 90, 31, 12, 11, 9, 2, 64, true, 3, 1, "acks of 2/0", outgoingHalt)),
+                OUT, 90, 31, 12, 11, 9, 2, 64, true, 3, 1, "acks of 2/0", outgoingHalt, isReorg)),
         List.of(new DestinationStatus(IN, 8, 7, 6, 5, 20, 4, 2, 0, "", "", incomingHalt)),
         health);
   }

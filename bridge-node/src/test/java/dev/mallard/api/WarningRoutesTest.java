@@ -9,7 +9,6 @@ import dev.mallard.chain.Outcome;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.guide.StakeCoverage;
 import dev.mallard.guide.StakeSource;
-import dev.mallard.replica.source.SourceStatus;
 import dev.mallard.status.CoverageStatus;
 import dev.mallard.store.index.MessageStage;
 import io.vertx.core.json.JsonArray;
@@ -174,7 +173,7 @@ final class WarningRoutesTest {
   void aReorgHaltIsFatalInItsDirectionAlthoughNothingIsPending() throws Exception {
     recordALatencySample();
     String transfer = "/v1/quote?from=1&to=2" + NATIVE_AMOUNT;
-    rest.view().halt(SourceStatus.REORG + "9 was replaced at http://secret.example", "");
+    rest.view().haltForReorg("block 9 was replaced at http://secret.example");
     for (String target : List.of(transfer, "/v1/quote?from=1&to=2&gas=100000")) {
       JsonObject quote = rest.json(target);
       assertEquals(List.of("limit", "stream-halted"), codes(quote));

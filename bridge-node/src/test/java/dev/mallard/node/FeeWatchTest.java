@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.family.node.NodeFeeds.FeeFeed;
 import dev.mallard.family.node.NodeFeeds.FeeFeedReader;
 import dev.mallard.guide.FeeReport;
+import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.HealthCode;
 import dev.mallard.status.NodeStatus.Health;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -34,7 +36,8 @@ final class FeeWatchTest {
     assertTrue(loss.remedy().contains("mallard price"));
     assertEquals(List.of("stream 1-2: a loss of 1"), logged);
     assertEquals(
-        Health.passing("fees 1-2", "no loss"), poll(() -> new FeeReport(false, "no loss")));
+        HealthCode.FEES.of(new StreamId(new RsmId(1), new RsmId(2))).passing("no loss"),
+        poll(() -> new FeeReport(false, "no loss")));
   }
 
   @Test

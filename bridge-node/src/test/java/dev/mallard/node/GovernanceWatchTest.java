@@ -11,6 +11,7 @@ import dev.mallard.guide.Governance.Kind;
 import dev.mallard.guide.Governance.Notice;
 import dev.mallard.stake.RsmId;
 import dev.mallard.status.GovernanceStatus;
+import dev.mallard.status.HealthCode;
 import dev.mallard.status.NodeStatus;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ final class GovernanceWatchTest {
 
   @Test
   void aNoticeShowsInHealthWithoutFailingItAndIsLoggedOnce() {
-    assertEquals(new NodeStatus.Health("governance 7", true, "nothing is pending", ""), poll());
+    assertEquals(HealthCode.GOVERNANCE.of(new RsmId(7)).passing("nothing is pending"), poll());
     poll(WEAK);
     poll(WEAK);
     NodeStatus.Health health = poll(REPLACEMENT, WEAK);

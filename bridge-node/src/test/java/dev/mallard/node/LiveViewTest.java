@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bundle.Blocks;
 import dev.mallard.certify.Validators;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.FailureKind;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigFolder;
 import dev.mallard.config.ConfigResult;
@@ -27,6 +29,7 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.Validator;
 import dev.mallard.stake.registry.Registry;
 import dev.mallard.stake.registry.RegistryEntry;
+import dev.mallard.status.HealthCode;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.journal.StoreIdentity;
@@ -43,6 +46,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the status that a node shows while it starts and connects to remote chains. */
 class LiveViewTest {
@@ -88,13 +93,19 @@ class LiveViewTest {
         .orElseThrow();
   }
 
-  @Test
-  void aNodeThatStartsBeforeConnectIsToldToWait() {
-    String unknown = "the Inbox 0x12 has no validator set of chain 2";
-    assertTrue(NodeHealth.remedy("chain 1 has no epoch yet").startsWith("wait"));
-    assertTrue(NodeHealth.remedy(unknown + ": check its address").startsWith("wait"));
-    assertTrue(NodeHealth.remedy(unknown + " for epoch 3").startsWith("fix"));
-    assertTrue(NodeHealth.remedy("connection refused").startsWith("fix"));
+  @ParameterizedTest
+  @CsvSource({
+    "NO_EPOCH, start-no-epoch, wait",
+    "NOT_CONNECTED, start-failed, wait",
+    "NOT_DEPLOYED, start-not-deployed, fix",
+    "OTHER, start-failed, fix"
+  })
+  void aNodeThatStartsBeforeConnectIsToldToWait(FailureKind kind, String code, String advice) {
+    view.onWaiting(
+        new ChainUnavailableException(
+            "wrapped", new ChainUnavailableException(kind, "any wording")));
+    assertEquals(code, healthCheck("start").code());
+    assertTrue(healthCheck("start").remedy().startsWith(advice));
   }
 
   @Test
@@ -109,7 +120,7 @@ class LiveViewTest {
   @Test
   void startupHasItsOwnHealthCheckWithTheReasonForWaiting() {
     assertEquals("starting", healthCheck("start").detail());
-    view.onWaiting("the validators file is of another chain");
+    view.onWaiting(new IOException("the validators file is of another chain"));
     assertFalse(healthCheck("start").ok());
     assertEquals("the validators file is of another chain", healthCheck("start").detail());
     assertFalse(healthCheck("start").remedy().isEmpty());
@@ -123,7 +134,9 @@ class LiveViewTest {
     Vertx vertx = Vertx.vertx();
     try (RunningNode node = unstartedNode(folder, vertx)) {
       view.onRunning(node);
-      view.onWaiting(other, "the Inbox does not know it");
+      view.onWaiting(other, new IOException("the Inbox does not know it"));
+      assertTrue(healthCheck(component).is(HealthCode.REMOTE_NOT_SERVED));
+      assertEquals(Optional.of(other.value()), healthCheck(component).chain());
       assertFalse(healthCheck(component).ok());
       assertEquals("not served yet: the Inbox does not know it", healthCheck(component).detail());
 

@@ -25,6 +25,7 @@ import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.HealthCode;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.index.MessageStage;
@@ -383,7 +384,7 @@ class PendingEntriesTest {
   void aWarningOfTheConnectorIsShownAndFailsNoCheck() {
     chain.warnings = List.of(new ChainConnector.Warning("reserve", "it is empty", "fill it"));
     assertEquals(
-        new NodeStatus.Health("reserve", true, "it is empty", "fill it", true), check("reserve"));
+        HealthCode.CONNECTOR.named("reserve").notice("it is empty", "fill it"), check("reserve"));
   }
 
   @Test

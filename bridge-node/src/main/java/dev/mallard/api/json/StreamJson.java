@@ -26,8 +26,11 @@ public record StreamJson(
     long inFlight,
     String waitsOn,
     String halted,
+    Optional<String> haltCode,
     Optional<Source> sourceSide,
     Optional<Destination> destinationSide) {
+  /** The {@code haltCode} of a suspected reorg of finalized blocks. */
+  public static final String REORG = "reorg";
 
   /** The progress of an outgoing stream, as a node of the source chain sees it. */
   public record Source(
@@ -61,6 +64,10 @@ public record StreamJson(
 
   private record Wait(Optional<Long> oldestSeconds, Optional<Long> quietSeconds) {}
 
+  private static Optional<String> haltCode(String halted, boolean isReorg) {
+    return halted.isEmpty() ? Optional.empty() : Optional.of(isReorg ? REORG : "error");
+  }
+
   private static Wait waitOf(StreamId stream, List<NodeView.StreamWait> waits) {
     var wait = waits.stream().filter(any -> any.stream().equals(stream)).findAny();
     var quiet = wait.map(NodeView.StreamWait::quietMillis).filter(OptionalLong::isPresent);
@@ -80,6 +87,7 @@ public record StreamJson(
         s.inFlight(),
         s.waitsOn(),
         s.halted(),
+        haltCode(s.halted(), s.isReorg()),
         Optional.of(
             new Source(
                 s.readBlock(),
@@ -106,6 +114,7 @@ public record StreamJson(
         Math.max(0, d.held() - d.executed()),
         d.waitsOn(),
         d.halted(),
+        haltCode(d.halted(), /* isReorg= */ false),
         Optional.empty(),
         Optional.of(
             new Destination(

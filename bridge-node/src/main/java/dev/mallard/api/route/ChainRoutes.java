@@ -13,7 +13,6 @@ import dev.mallard.guide.BridgeGuide;
 import dev.mallard.guide.EscrowCover;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.QuoteRequest;
-import dev.mallard.replica.source.SourceStatus;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -162,8 +161,7 @@ public final class ChainRoutes {
     NodeStatus status = view.status();
     boolean isHalted =
         status.sources().stream()
-            .anyMatch(source ->
-                source.stream().equals(stream) && source.halted().startsWith(SourceStatus.REORG));
+            .anyMatch(source -> source.stream().equals(stream) && source.isReorg());
     Optional<Quote.Warning> noQuorum = noQuorum(stream, status.identity());
     noQuorum.ifPresent(warnings::add);
     if (isHalted) {

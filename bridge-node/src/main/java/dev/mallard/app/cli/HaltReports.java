@@ -3,11 +3,11 @@ package dev.mallard.app.cli;
 import dev.mallard.app.cli.NodeUrlOptions.Node;
 import dev.mallard.chain.Printable;
 import dev.mallard.client.NodeApi;
+import dev.mallard.client.OlderNodes;
 import dev.mallard.evm.client.IoFuture;
 import dev.mallard.family.audit.StreamFault;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.guide.Quote.Warning;
-import dev.mallard.replica.source.SourceStatus;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -158,7 +158,7 @@ public record HaltReports(List<StreamFault> faults, List<String> failures, List<
     }
     String reason = Printable.cut(row.path("halted").asString(""), REASON_CHARS_MAX);
     if (!reason.isEmpty()) {
-      addHalt(node, stream, reason, isSource && reason.startsWith(SourceStatus.REORG));
+      addHalt(node, stream, reason, isSource && OlderNodes.isReorg(row));
     }
   }
 

@@ -1,16 +1,17 @@
 package dev.mallard.evm.account;
 
 import dev.mallard.chain.evm.ChainProfile;
+import dev.mallard.chain.http.HttpStatusException;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.family.chain.UnrecognizedNodeException;
 import java.io.IOException;
 import java.net.URI;
-import java.util.regex.Pattern;
+import java.util.Set;
 
 /** Tells a URL that serves no JSON-RPC from a failing EVM node. */
 public final class EvmDetection {
   /** A REST API gives one of these responses to a JSON-RPC request. */
-  private static final Pattern NO_JSON_RPC = Pattern.compile("HTTP status 40[45]\\b");
+  private static final Set<Integer> NO_JSON_RPC = Set.of(404, 405);
 
   private EvmDetection() {}
 
@@ -29,7 +30,8 @@ public final class EvmDetection {
    */
   public static IOException classify(IOException failure) {
     return failure.getCause() instanceof IOException cause
-            && NO_JSON_RPC.matcher(String.valueOf(cause.getMessage())).lookingAt()
+            && cause.getCause() instanceof HttpStatusException http
+            && NO_JSON_RPC.contains(http.status())
         ? new UnrecognizedNodeException(String.valueOf(failure.getMessage()), cause)
         : failure;
   }

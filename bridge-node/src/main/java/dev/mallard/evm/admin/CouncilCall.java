@@ -245,10 +245,19 @@ public record CouncilCall(
 
   /** Returns whether no later call by the same administrator can undo this one. */
   boolean isPermanent() {
-    return meaning.contains("irreversibly")
-        || function.startsWith("cancel")
-        || function.equals("registerHome")
-        || function.equals("addSource");
+    return switch (function) {
+      case "addSource",
+          "bindPeer",
+          "cancel",
+          "cancelRange",
+          "open",
+          "registerHome",
+          "registerWrapped",
+          "setAdmin",
+          "setBridge" ->
+          true;
+      default -> false;
+    };
   }
 
   private List<String> userParameters() {

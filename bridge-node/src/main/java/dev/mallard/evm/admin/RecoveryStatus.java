@@ -152,7 +152,7 @@ public final class RecoveryStatus {
         payouts.stream().map(ForgedPayout::of).toList(),
         refunds.waiting().stream().map(ForgedPayout::of).toList(),
         slashable,
-        isHealthy() ? Optional.empty() : Optional.of(nextStep()));
+        isHealthy() ? Optional.empty() : Optional.of(nextStep().text()));
   }
 
   /** Returns the status as lines of text for the operator. */
@@ -209,7 +209,7 @@ public final class RecoveryStatus {
       lines.add("  " + notice.describeLapse() + remedy);
     }
     if (!isHealthy()) {
-      String next = nextStep();
+      NextStep next = nextStep();
       if (awaitsRewindWithTokens()) {
         addPayoutAdvice(lines, next);
       }
@@ -217,22 +217,22 @@ public final class RecoveryStatus {
         reverseStreamAdvice().ifPresent(advice -> lines.add("  " + advice));
       }
       refundHoldAdvice().ifPresent(advice -> lines.add("  " + advice));
-      lines.add("  Next: " + next);
+      lines.add("  Next: " + next.text());
     }
     return lines;
   }
 
   /** Adds the advice on limits and pauses that the next step does not already give. */
-  private void addPayoutAdvice(List<String> lines, String next) throws IOException {
+  private void addPayoutAdvice(List<String> lines, NextStep next) throws IOException {
     if (!paysStoredForgeries()) {
       lines.add(
           ("  Change no rate limit on chain " + destination.id())
               + " before the rewind: that restores its capacity for the forgers");
     }
     boolean mustHold = !trustedSet.isExpired() || !payouts.isEmpty();
-    if (mustHold && isPaused() && !next.equals(holdAdvice())) {
+    if (mustHold && isPaused() && next.kind() != NextStep.Kind.HOLD) {
       lines.add("  Meanwhile: " + holdAdvice());
-    } else if (paysStoredForgeries() && !next.contains(storedForgeryAdvice())) {
+    } else if (paysStoredForgeries() && next.kind() == NextStep.Kind.OTHER) {
       lines.add("  Warning: " + storedForgeryAdvice());
     }
     if (!trustedSet.isExpired() && !isPaused()) {
@@ -416,64 +416,89 @@ public final class RecoveryStatus {
         + (payout.readyAt().signum() == 0 ? "" : ", delayed until " + time(payout.readyAt()));
   }
 
-  private String nextStep() throws IOException {
+  /** The next step. The texts of holding and resuming include any advice on stored forgeries. */
+  private record NextStep(Kind kind, String text) {
+    enum Kind {
+      HOLD,
+      RESUME,
+      OTHER
+    }
+
+    NextStep(String text) {
+      this(Kind.OTHER, text);
+    }
+  }
+
+  private NextStep nextStep() throws IOException {
     if (isFreeOfForgery()) {
-      return renewalStep();
+      return new NextStep(renewalStep());
     }
     if (hasRefunds() && canPause(source, destination)) {
-      return "the source's guardian must pause payouts: " + pauseCommand(source, destination, true);
+      return new NextStep(
+          "the source's guardian must pause payouts: " + pauseCommand(source, destination, true));
     }
     if (rewind.isPresent() || (!needsReanchor() && !payouts.isEmpty())) {
-      return "run `mallard recover unwind` from any account";
+      return new NextStep("run `mallard recover unwind` from any account");
     }
     boolean isPaused = isPaused();
     boolean isAnnounced = isAnnounced();
     boolean mustCancel = !payouts.isEmpty() && !arePayoutsDelayedPastNotice(isAnnounced, isPaused);
     boolean isUrgent = mustCancel || (!slashable.isEmpty() && !isAnnounced);
     if (needsReanchor() && isUrgent && canPause(destination, source)) {
-      return "the guardian must pause payouts: " + pauseCommand(destination, source, true);
+      return new NextStep(
+          "the guardian must pause payouts: " + pauseCommand(destination, source, true));
     }
     if (!slashable.isEmpty()) {
-      return "run `mallard recover report` from any account";
+      return new NextStep("run `mallard recover report` from any account");
     }
     if (mustCancel) {
-      return "cancel the forged payouts: " + adminCommand(destination, cancellation());
+      return new NextStep(
+          "cancel the forged payouts: " + adminCommand(destination, cancellation()));
     }
     if (!refunds.waiting().isEmpty()) {
-      return "cancel the refunds: "
-          + adminCommand(source, "TokenBridge.cancel " + refunds.waiting().getFirst().number());
+      return new NextStep(
+          "cancel the refunds: "
+              + adminCommand(
+                  source, "TokenBridge.cancel " + refunds.waiting().getFirst().number()));
     }
     if (refunds.inFlight() > 0) {
-      return isSourcePaused()
-          ? "new validators on chain " + source.id() + " must deliver the refunds; then cancel them"
-          : cooldownAdvice();
+      return new NextStep(
+          isSourcePaused()
+              ? "new validators on chain "
+                  + source.id()
+                  + " must deliver the refunds; then cancel them"
+              : cooldownAdvice());
     }
     if (!destination.version().has(REWIND)) {
-      return "contracts version 1 cannot re-anchor a stream: keep payouts held, and deploy a"
-          + " successor";
+      return new NextStep(
+          "contracts version 1 cannot re-anchor a stream: keep payouts held, and deploy a"
+              + " successor");
     }
     if (certificates.exceedsFaultBound(callView(source.registry().epoch()))) {
-      return "new validators bond on chain "
-          + source.id()
-          + " (`mallard validator join`) and run their nodes, which start an epoch";
+      return new NextStep(
+          "new validators bond on chain "
+              + source.id()
+              + " (`mallard validator join`) and run their nodes, which start an epoch");
     }
     if (!isAnnounced) {
-      return "start the notice: "
-          + adminCommand(destination, "Outbox.announceReplacement " + source.id());
+      return new NextStep(
+          "start the notice: "
+              + adminCommand(destination, "Outbox.announceReplacement " + source.id()));
     }
     if (isPaused && !trustedSet.isExpired() && awaitsRewindWithTokens()) {
-      return holdAdvice();
+      return new NextStep(NextStep.Kind.HOLD, holdAdvice());
     }
     if (isPaused) {
-      return resumeAdvice();
+      return new NextStep(NextStep.Kind.RESUME, resumeAdvice());
     }
-    return !hasNoticePassed()
-        ? "wait until the notice ends at "
-            + time(readyAt())
-            + "; a pause or cancellation restarts it"
-        : "the notice has passed: "
-            + adminCommand(destination, "Inbox.reanchor " + source.id())
-            + notice.lapsesAt().map(last -> "; it must execute by " + time(last)).orElse("");
+    return new NextStep(
+        !hasNoticePassed()
+            ? "wait until the notice ends at "
+                + time(readyAt())
+                + "; a pause or cancellation restarts it"
+            : "the notice has passed: "
+                + adminCommand(destination, "Inbox.reanchor " + source.id())
+                + notice.lapsesAt().map(last -> "; it must execute by " + time(last)).orElse(""));
   }
 
   /**

@@ -20,6 +20,7 @@ import dev.mallard.replica.destination.DestinationStatus;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.HealthCode;
 import dev.mallard.status.NodeStatus.Health;
 import dev.mallard.status.NodeView;
 import dev.mallard.status.Overdue;
@@ -220,6 +221,11 @@ public final class ChainMonitor implements ChainListener {
   }
 
   @Override
+  public void onHistoryLost(String symptom) {
+    status.restores().onLocalSymptom(symptom);
+  }
+
+  @Override
   public void onUnavailable(String reason) {
     status.onUnavailable(reason, clock.nowMillis());
     afterPoll();
@@ -255,9 +261,13 @@ public final class ChainMonitor implements ChainListener {
     chain
         .sendingProblem()
         .ifPresent(problem ->
-            checks.add(Health.failing("transactions", problem.detail(), problem.remedy())));
+            checks.add(
+                HealthCode.TRANSACTIONS.ofNode().failing(problem.detail(), problem.remedy())));
     for (ChainConnector.Warning warning : chain.warnings()) {
-      checks.add(new Health(warning.component(), true, warning.detail(), warning.remedy(), true));
+      checks.add(
+          HealthCode.CONNECTOR
+              .named(warning.component())
+              .notice(warning.detail(), warning.remedy()));
     }
     links.forEach(link -> checks.addAll(link.healthChecks(clock)));
     overdue().forEach(overdue -> checks.add(overdue.notice()));

@@ -10,6 +10,8 @@ import dev.mallard.guide.ChainTraits;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.HealthCode;
+import dev.mallard.status.HealthId;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.status.NodeStatus.Health;
 import dev.mallard.status.Overdue.Cause;
@@ -243,18 +245,19 @@ public final class ChainStatus {
       return Optional.empty();
     }
     return Optional.of(
-        Health.failing(
-            "clock",
-            "the system time is "
-                + wall.truncatedTo(ChronoUnit.SECONDS)
-                + " and the newest block's timestamp is "
-                + Instant.ofEpochSecond(seconds)
-                + "; the node stops trusting the validators of chain "
-                + remote
-                + " when its clock passes "
-                + trustedUntil.get(remote),
-            "correct the clock, or wait if the chain node is syncing; the bridge node recovers"
-                + " automatically"));
+        HealthCode.CLOCK
+            .ofNode()
+            .failing(
+                "the system time is "
+                    + wall.truncatedTo(ChronoUnit.SECONDS)
+                    + " and the newest block's timestamp is "
+                    + Instant.ofEpochSecond(seconds)
+                    + "; the node stops trusting the validators of chain "
+                    + remote
+                    + " when its clock passes "
+                    + trustedUntil.get(remote),
+                "correct the clock, or wait if the chain node is syncing; the bridge node recovers"
+                    + " automatically"));
   }
 
   /**
@@ -265,19 +268,20 @@ public final class ChainStatus {
     return Optional.ofNullable(trustedUntil.get(remote))
         .filter(end -> end.isBefore(now.plus(trustLeftMin)))
         .map(end ->
-            Health.failing(
-                "validators " + remote,
-                "the Inbox trusts the validators of chain "
-                    + remote
-                    + " until "
-                    + end
-                    + ", and has no newer validator set; the system time is "
-                    + now.truncatedTo(ChronoUnit.SECONDS),
-                end.isAfter(now)
-                    ? "ask operators of that chain why its epoch does not end, and check whether"
-                        + " messages arrive; if it is a test network with a short trusting period,"
-                        + " lower delivery.trust-hours-min"
-                    : traits.expiryRemedy(remote)));
+            HealthCode.TRUSTING_PERIOD
+                .of(remote)
+                .failing(
+                    "the Inbox trusts the validators of chain "
+                        + remote
+                        + " until "
+                        + end
+                        + ", and has no newer validator set; the system time is "
+                        + now.truncatedTo(ChronoUnit.SECONDS),
+                    end.isAfter(now)
+                        ? "ask operators of that chain why its epoch does not end, and check whether"
+                            + " messages arrive; if it is a test network with a short trusting period,"
+                            + " lower delivery.trust-hours-min"
+                        : traits.expiryRemedy(remote)));
   }
 
   /**
@@ -291,11 +295,11 @@ public final class ChainStatus {
     return Optional.ofNullable(funds)
         .map(now -> {
           String payee = payees.apply(now.account());
-          return new Health(
-              "coins",
-              !isBad,
-              now.describe(payee, traits.currency()),
-              isBad ? now.remedy(payee, traits.currency()) : "");
+          HealthId check = HealthCode.BALANCE.ofNode();
+          String detail = now.describe(payee, traits.currency());
+          return isBad
+              ? check.failing(detail, now.remedy(payee, traits.currency()))
+              : check.passing(detail);
         });
   }
 
@@ -310,7 +314,6 @@ public final class ChainStatus {
 
   void onUnavailable(String reason, long nowMillis) {
     unavailable.onFailure(reason, nowMillis);
-    restores.onUnavailable(reason);
   }
 
   public RestoreDiagnosis restores() {
@@ -408,11 +411,13 @@ public final class ChainStatus {
     ChainHeads now = heads;
     Optional<Fault> fault = fault(nowMillis);
     if (now == null || fault.isPresent()) {
-      return Health.failing("chain", fault.orElseThrow().detail(), fault.orElseThrow().remedy());
+      HealthCode code =
+          now == null && unavailable.last().isEmpty() ? HealthCode.CHAIN_UNSEEN : HealthCode.CHAIN;
+      return code.ofNode().failing(fault.orElseThrow().detail(), fault.orElseThrow().remedy());
     }
     String note = isIdle(now) ? "; this chain produces blocks only for transactions" : "";
     long ageSeconds = (nowMillis - seenMillis) / 1000;
-    return Health.passing("chain", "newest block seen " + ageSeconds + " s ago" + note);
+    return HealthCode.CHAIN.ofNode().passing("newest block seen " + ageSeconds + " s ago" + note);
   }
 
   /**

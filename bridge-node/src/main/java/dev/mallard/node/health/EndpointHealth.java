@@ -2,6 +2,7 @@ package dev.mallard.node.health;
 
 import dev.mallard.chain.EndpointStatus;
 import dev.mallard.guide.ChainTraits;
+import dev.mallard.status.HealthCode;
 import dev.mallard.status.NodeStatus.Health;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,7 @@ record EndpointHealth(List<EndpointStatus> endpoints, ChainTraits traits) {
   Optional<Health> notice() {
     return faulty().isEmpty()
         ? Optional.empty()
-        : Optional.of(new Health("rpc", true, detail(), remedy(), true));
+        : Optional.of(HealthCode.RPC.ofNode().notice(detail(), remedy()));
   }
 
   /**

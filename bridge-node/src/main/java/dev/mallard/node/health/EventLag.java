@@ -1,6 +1,7 @@
 package dev.mallard.node.health;
 
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.HealthCode;
 import dev.mallard.status.NodeStatus.Health;
 import java.util.Optional;
 
@@ -45,11 +46,8 @@ final class EventLag {
   }
 
   private static Health notice(StreamId incoming, String detail, String remedy) {
-    return new Health(
-        "events " + incoming,
-        true,
-        detail,
-        "messages still cross, but their status is out of date; " + remedy,
-        true);
+    return HealthCode.EVENTS
+        .of(incoming)
+        .notice(detail, "messages still cross, but their status is out of date; " + remedy);
   }
 }

@@ -7,6 +7,8 @@ import dev.mallard.replica.BridgeReplica;
 import dev.mallard.replica.destination.DestinationStatus;
 import dev.mallard.replica.source.SourceStatus;
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.HealthCode;
+import dev.mallard.status.HealthId;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.journal.PayloadEraser;
 import dev.mallard.store.kv.StoreException;
@@ -97,7 +99,7 @@ public final class LedgerLinkWatch {
    * only if the nodes still store the lost bundles.
    */
   private void checkInbox(DestinationStatus destination) {
-    String check = "stream " + destination.stream();
+    HealthId check = HealthCode.STREAM_RESTORED.of(destination.stream());
     if (executed < destination.executedFinal()) {
       restores.report(
           check,
@@ -122,7 +124,7 @@ public final class LedgerLinkWatch {
       headAfterAck = head;
     } else if (source.readBlock() >= headAfterAck) {
       restores.report(
-          "forgery " + outgoing,
+          HealthCode.FORGERY_RESTORED.of(outgoing),
           outgoing.source(),
           "the other chain's nodes acknowledge bundle "
               + awaitedBundle
@@ -153,7 +155,7 @@ public final class LedgerLinkWatch {
           .map(attested -> attested.count() <= receipted)
           .orElse(next <= replica.source().status().built())) {
         restores.report(
-            "stream " + outgoing,
+            HealthCode.STREAM_RESTORED.of(outgoing),
             outgoing.destination(),
             "its nodes no longer hold bundle " + next + ", which it had executed");
       }
@@ -163,7 +165,7 @@ public final class LedgerLinkWatch {
   }
 
   private void checkDivergence(String divergence) {
-    String check = "forgery " + outgoing.reverse();
+    HealthId check = HealthCode.FORGERY_RESTORED.of(outgoing.reverse());
     if (divergence.isEmpty()) {
       restores.clear(check);
     } else {

@@ -3,6 +3,7 @@ package dev.mallard.node.health;
 import dev.mallard.replica.destination.DestinationStatus;
 import dev.mallard.replica.source.SourceStatus;
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.HealthCode;
 import dev.mallard.status.NodeStatus.Health;
 import dev.mallard.status.NodeView;
 import java.time.Duration;
@@ -72,7 +73,7 @@ final class LinkHealth {
               + stream.stream().destination()
               + ": its nodes' health checks show why deliveries are delayed");
     }
-    return stream(stream.stream().toString(), stream.halted());
+    return stream(stream.stream(), stream.halted(), stream.isReorg());
   }
 
   Health destination(DestinationStatus stream, long nowMillis) {
@@ -87,12 +88,13 @@ final class LinkHealth {
       return waiting(stream.stream(), waited, stream.waitsOn(), pendingRemedy(stream) + remedy);
     }
     if (stream.halted().isEmpty() && !stream.unable().isEmpty()) {
-      return Health.failing(
-          "stream " + stream.stream(),
-          "this node cannot deliver: " + stream.unable(),
-          chainStatus.traits().cannotDeliverRemedy());
+      return HealthCode.STREAM_CANNOT_DELIVER
+          .of(stream.stream())
+          .failing(
+              "this node cannot deliver: " + stream.unable(),
+              chainStatus.traits().cannotDeliverRemedy());
     }
-    return stream(stream.stream().toString(), stream.halted());
+    return stream(stream.stream(), stream.halted(), /* isReorg= */ false);
   }
 
   /**
@@ -113,15 +115,16 @@ final class LinkHealth {
     }
 
     return Optional.of(
-        Health.failing(
-            "forgery " + stream.stream(),
-            "the other chain's Inbox has accepted entries that this chain did not send: its nodes"
-                + " acknowledge bundle "
-                + stream.quacked()
-                + ", and the last one sent is "
-                + stream.built()
-                + " (unless this node's RPC has stalled)",
-            FORGERY_REMEDY));
+        HealthCode.FORGERY
+            .of(stream.stream())
+            .failing(
+                "the other chain's Inbox has accepted entries that this chain did not send: its nodes"
+                    + " acknowledge bundle "
+                    + stream.quacked()
+                    + ", and the last one sent is "
+                    + stream.built()
+                    + " (unless this node's RPC has stalled)",
+                FORGERY_REMEDY));
   }
 
   /** Returns a failing check if the local Inbox contradicts a certified bundle ([EPOCH-9]). */
@@ -129,12 +132,13 @@ final class LinkHealth {
     return divergence.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            Health.failing(
-                "forgery " + stream,
-                "the Inbox has accepted entries that the source did not send, or the source's"
-                    + " validators certify two conflicting streams: "
-                    + divergence,
-                FORGERY_REMEDY));
+            HealthCode.FORGERY
+                .of(stream)
+                .failing(
+                    "the Inbox has accepted entries that the source did not send, or the source's"
+                        + " validators certify two conflicting streams: "
+                        + divergence,
+                    FORGERY_REMEDY));
   }
 
   /** Returns how long the oldest outgoing message has waited for its quack or its receipt. */
@@ -182,18 +186,19 @@ final class LinkHealth {
   private static Health waiting(StreamId stream, long waitedMillis, String reason, String remedy) {
     String waited =
         Duration.ofSeconds(waitedMillis / 1000).toString().substring(2).toLowerCase(Locale.ROOT);
-    return Health.failing(
-        "stream " + stream, "a message has waited for " + waited + ": " + reason, remedy);
+    return HealthCode.STREAM_WAITING
+        .of(stream)
+        .failing("a message has waited for " + waited + ": " + reason, remedy);
   }
 
-  private static Health stream(String stream, String halted) {
+  private static Health stream(StreamId stream, String halted, boolean isReorg) {
     return halted.isEmpty()
-        ? Health.passing("stream " + stream, "running")
-        : Health.failing("stream " + stream, "halted: " + halted, haltRemedy(halted));
+        ? HealthCode.STREAM.of(stream).passing("running")
+        : HealthCode.STREAM_HALTED.of(stream).failing("halted: " + halted, haltRemedy(isReorg));
   }
 
-  static String haltRemedy(String halted) {
-    return halted.startsWith(SourceStatus.REORG)
+  static String haltRemedy(boolean isReorg) {
+    return isReorg
         ? "compare that block with other validators' chain nodes. If the RPC is wrong, correct it;"
             + " on an EVM chain the stream then resumes, elsewhere restart. Keep the data folder"
         : "see the log for the cause and fix it, then restart; keep the data folder";

@@ -113,7 +113,10 @@ final class OverdueWatch {
       long waited = Math.max(Math.max(remote.orElse(0), unacked.orElse(0)), unfinal);
       RsmId local = source.stream().source();
       found.add(
-          overdue(source.stream(), waited, local(local, source.halted(), findings).orElse(stage)));
+          overdue(
+              source.stream(),
+              waited,
+              local(local, source.halted(), source.isReorg(), findings).orElse(stage)));
     }
     blocked.ifPresent(
         reason -> found.add(overdue(destination.stream(), arriving.getAsLong(), reason)));
@@ -130,9 +133,10 @@ final class OverdueWatch {
    * or a wrong clock. It is reported as the cause of a delay in preference to any other, because a
    * faulty node cannot observe other causes reliably.
    */
-  private static Optional<Reason> local(RsmId local, String halted, Findings findings) {
+  private static Optional<Reason> local(
+      RsmId local, String halted, boolean isReorg, Findings findings) {
     if (!halted.isEmpty()) {
-      return Optional.of(new Reason(Cause.HALTED, local, halted, LinkHealth.haltRemedy(halted)));
+      return Optional.of(new Reason(Cause.HALTED, local, halted, LinkHealth.haltRemedy(isReorg)));
     }
     return findings
         .reading()
@@ -145,7 +149,7 @@ final class OverdueWatch {
 
   private static Reason incoming(DestinationStatus stream, Findings findings) {
     RsmId local = stream.stream().destination();
-    Optional<Reason> own = local(local, stream.halted(), findings);
+    Optional<Reason> own = local(local, stream.halted(), /* isReorg= */ false, findings);
     if (own.isPresent()) {
       return own.get();
     }

@@ -3,6 +3,7 @@ package dev.mallard.node.health;
 import dev.mallard.guide.ChainTraits;
 import dev.mallard.replica.CheckpointSync;
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.HealthCode;
 import dev.mallard.status.NodeStatus.Health;
 import java.util.Optional;
 
@@ -77,6 +78,6 @@ public final class PruningHealth {
   }
 
   private Health failing(String detail, String remedy) {
-    return Health.failing("history " + outgoing, detail, remedy);
+    return HealthCode.HISTORY.of(outgoing).failing(detail, remedy);
   }
 }

@@ -9,6 +9,7 @@ import dev.mallard.stake.Quorum;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StakeTally;
+import dev.mallard.status.HealthCode;
 import dev.mallard.status.NodeStatus.Health;
 import java.util.HashMap;
 import java.util.List;
@@ -64,21 +65,23 @@ public final class RemoteInboxCheck {
             .anyMatch(own -> own.handshakeDomain(ledger).equals(configured));
     for (Protection theirs : Protection.values()) {
       if (isLedger && theirs.handshakeDomain(ledger).inbox().equals(other)) {
-        return Health.failing(
-            "net.protection",
-            "validators of chain " + attesters + " have \"" + theirs.configName() + "\"",
-            "set the same net.protection on all nodes, then restart");
+        return HealthCode.NET_PROTECTION
+            .ofNode()
+            .failing(
+                "validators of chain " + attesters + " have \"" + theirs.configName() + "\"",
+                "set the same net.protection on all nodes, then restart");
       }
     }
-    return Health.failing(
-        "remote.inbox of " + configured.chain(),
-        notation.address(configured.inbox())
-            + ", but validators of chain "
-            + attesters
-            + " sign for "
-            + notation.address(other),
-        "write inbox = \""
-            + notation.address(other)
-            + "\" below its [[remote]] if their operators confirm it, then restart");
+    return HealthCode.REMOTE_INBOX
+        .of(configured.chain())
+        .failing(
+            notation.address(configured.inbox())
+                + ", but validators of chain "
+                + attesters
+                + " sign for "
+                + notation.address(other),
+            "write inbox = \""
+                + notation.address(other)
+                + "\" below its [[remote]] if their operators confirm it, then restart");
   }
 }

@@ -1,6 +1,8 @@
 package dev.mallard.node.health;
 
 import dev.mallard.stake.RsmId;
+import dev.mallard.status.HealthCode;
+import dev.mallard.status.HealthId;
 import dev.mallard.status.NodeStatus.Health;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,7 +25,6 @@ public final class RestoreDiagnosis {
    */
   public static final RestoreDiagnosis NONE = new RestoreDiagnosis(Optional.empty());
 
-  private static final String RESTORED = "restored from a backup";
   private static final String REMEDY =
       "`mallard mirror status PRIMARY COPY` confirms it; see docs/ETCD.md#replace-a-cluster";
   private static final Logger LOG = LoggerFactory.getLogger(RestoreDiagnosis.class);
@@ -45,35 +46,25 @@ public final class RestoreDiagnosis {
    * is a ledger, this fails the {@code chain} health check as a probable restore from a backup.
    */
   void onLocalSymptom(String symptom) {
-    ledger.ifPresent(own -> report("chain", own, symptom));
-  }
-
-  /**
-   * Handles a failed read of the local chain. If the connector's error text says that the ledger
-   * may have been restored from a backup, fails the {@code chain} health check.
-   */
-  void onUnavailable(String reason) {
-    if (reason.contains(RESTORED)) {
-      onLocalSymptom(reason.replaceFirst(": was it " + RESTORED + ".*", ""));
-    }
+    ledger.ifPresent(own -> report(HealthCode.CHAIN_RESTORED.ofNode(), own, symptom));
   }
 
   /**
    * Fails the named health check, until {@link #clear} is called, because the ledger of chain
    * {@code restored} was probably restored from a backup. Does nothing if the check already fails.
    */
-  synchronized void report(String check, RsmId restored, String symptom) {
-    if (!findings.containsKey(check)) {
+  synchronized void report(HealthId check, RsmId restored, String symptom) {
+    if (!findings.containsKey(check.component())) {
       String detail =
-          "the ledger of chain " + restored + " was probably " + RESTORED + ": " + symptom;
-      findings.put(check, Health.failing(check, detail, REMEDY));
+          "the ledger of chain " + restored + " was probably restored from a backup: " + symptom;
+      findings.put(check.component(), check.failing(detail, REMEDY));
       LOG.error("{}. To do: {}", detail, REMEDY);
     }
   }
 
   /** Stops failing the named health check, which {@link #report} had failed. */
-  synchronized void clear(String check) {
-    findings.remove(check);
+  synchronized void clear(HealthId check) {
+    findings.remove(check.component());
   }
 
   /**

@@ -7,6 +7,8 @@ import dev.mallard.keys.BridgeSigner;
 import dev.mallard.node.health.ChainMonitor;
 import dev.mallard.node.health.NodeClock;
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.HealthCode;
+import dev.mallard.status.HealthId;
 import dev.mallard.status.NodeStatus.Health;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -25,8 +27,8 @@ public final class Watchdog {
   /** The interval at which {@link #onTick} must be called. */
   public static final int TICK_MILLIS = 1_000;
 
-  private static final String FOLLOWER = "follower";
-  private static final String SIGNER = "signer";
+  private static final HealthId FOLLOWER = HealthCode.FOLLOWER.ofNode();
+  private static final HealthId SIGNER = HealthCode.SIGNER.ofNode();
 
   private final long limitMillis;
   private final CallThreads threads;
@@ -72,8 +74,9 @@ public final class Watchdog {
   }
 
   /** A part keeps its back-off and its abandoned calls when the streams restart after a rewind. */
-  private WatchedPart part(String name) {
-    return parts.computeIfAbsent(name, _ -> new WatchedPart(name, limitMillis, threads));
+  private WatchedPart part(HealthId check) {
+    return parts.computeIfAbsent(
+        check.component(), _ -> new WatchedPart(check, limitMillis, threads));
   }
 
   /** Opens a remote signer, and returns the signer that the node must use. */
@@ -109,7 +112,7 @@ public final class Watchdog {
     if (!isOn()) {
       return chain.submitter(incoming);
     }
-    WatchedPart part = part("submitter " + incoming);
+    WatchedPart part = part(HealthCode.SUBMITTER.of(incoming));
     WatchedSubmitter submitter =
         new WatchedSubmitter(
             part,
@@ -129,7 +132,7 @@ public final class Watchdog {
     Optional<Health> signer = key.failureReason().map(Watchdog::signerHealth);
     List<Health> checks = new ArrayList<>(signer.stream().toList());
     parts.forEach((name, part) -> {
-      if (signer.isEmpty() || !name.equals(SIGNER)) {
+      if (signer.isEmpty() || !name.equals(SIGNER.component())) {
         part.health(clock.nowMillis()).ifPresent(checks::add);
       }
     });
@@ -137,8 +140,7 @@ public final class Watchdog {
   }
 
   private static Health signerHealth(String reason) {
-    return Health.failing(
-        SIGNER,
+    return SIGNER.failing(
         reason,
         "start the signer, or correct identity.signer and restart; until then this node signs"
             + " nothing");

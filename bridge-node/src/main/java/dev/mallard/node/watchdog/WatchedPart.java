@@ -2,6 +2,7 @@ package dev.mallard.node.watchdog;
 
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.Fence;
+import dev.mallard.status.HealthId;
 import dev.mallard.status.NodeStatus.Health;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -29,6 +30,7 @@ final class WatchedPart {
 
   private static final Logger LOG = LoggerFactory.getLogger(WatchedPart.class);
 
+  private final HealthId check;
   private final String name;
   private final CallThreads threads;
   private final StallTimer timer;
@@ -77,8 +79,9 @@ final class WatchedPart {
     }
   }
 
-  WatchedPart(String name, long limitMillis, CallThreads threads) {
-    this.name = name;
+  WatchedPart(HealthId check, long limitMillis, CallThreads threads) {
+    this.check = check;
+    this.name = check.component();
     this.threads = threads;
     this.timer = new StallTimer(limitMillis);
   }
@@ -189,7 +192,7 @@ final class WatchedPart {
             ? "fix any other failing check; the node rebuilds this part automatically. If that does"
                 + " not help, restart the node"
             : "restart the node: " + abandoned.size() + " abandoned calls have not returned";
-    return timer.stall().map(stall -> Health.failing(name, describe(stall, nowMillis), remedy));
+    return timer.stall().map(stall -> check.failing(describe(stall, nowMillis), remedy));
   }
 
   synchronized long rebuilds() {

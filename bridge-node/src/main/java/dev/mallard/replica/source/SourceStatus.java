@@ -21,6 +21,7 @@ import dev.mallard.stake.StreamId;
  * @param resends the number of bundles that this node has retransmitted after a suspected loss
  *     ([LOSS-2])
  * @param halted why the stream has stopped; empty while it runs
+ * @param isReorg whether the halt is for a suspected reorg, the only halt that can end by itself
  */
 public record SourceStatus(
     StreamId stream,
@@ -35,12 +36,8 @@ public record SourceStatus(
     long crossings,
     long resends,
     String waitsOn,
-    String halted) {
-
-  /**
-   * The prefix of {@code halted} during a suspected reorg, the only halt that can end by itself.
-   */
-  public static final String REORG = "finalized block ";
+    String halted,
+    boolean isReorg) {
 
   /**
    * Returns whether the stream waits for attestations rather than for acks. In a backlog it does

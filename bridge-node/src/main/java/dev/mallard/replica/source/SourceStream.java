@@ -290,7 +290,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
    */
   public void onFinalityBroken(BlockRef expected, BlockRef found) {
     peers.setOpen(false);
-    suspended = SourceStatus.REORG + expected + " was replaced by " + found;
+    suspended = "finalized block " + expected + " was replaced by " + found;
   }
 
   /** Resumes sending, because the chain again contains the blocks that this node has read. */
@@ -506,6 +506,8 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
   }
 
   private SourceStatus snapshot() {
+    String error = halted;
+    String reorg = suspended;
     return new SourceStatus(
         stream,
         intake.readBlock(),
@@ -519,7 +521,8 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
         crossings,
         resends,
         waitsOn(),
-        halted.isEmpty() ? suspended : halted);
+        error.isEmpty() ? reorg : error,
+        error.isEmpty() && !reorg.isEmpty());
   }
 
   /**

@@ -9,7 +9,6 @@ import dev.mallard.api.FakeNodeView;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.family.audit.StreamFault;
-import dev.mallard.replica.source.SourceStatus;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -29,7 +28,7 @@ final class HaltReportsTest {
   private static final ChainFile FIRST = FakeGuide.chain(new RsmId(1));
   private static final ChainFile SECOND = FakeGuide.chain(new RsmId(2));
   private static final StreamId OUT = new StreamId(FIRST.id(), SECOND.id());
-  private static final String REORG = SourceStatus.REORG + "9 was replaced";
+  private static final String REORG = "finalized block 9 was replaced";
 
   private final FakeNodeView view = new FakeNodeView();
 
@@ -69,7 +68,7 @@ final class HaltReportsTest {
     assertEquals(List.of(), read(access, "http", FIRST).faults());
     assertEquals(List.of(), read(access, "http", FIRST).warnings());
 
-    view.halt(REORG, "");
+    view.haltForReorg("any wording");
     HaltReports reports = read(access, "http", FIRST);
     assertEquals(List.of(OUT), reports.reorgs().stream().map(StreamFault::stream).toList());
     assertEquals(List.of(OUT), reports.sources());
@@ -98,7 +97,7 @@ final class HaltReportsTest {
     BridgeAddress other = BridgeAddress.fromHex("0x" + "7".repeat(40));
     ChainFile successor =
         new ChainFile(FIRST.id(), FIRST.rpc(), other, other, other, other, 1, List.of());
-    view.halt(REORG, "");
+    view.haltForReorg("any wording");
     assertOnlyFails(read(access, "http", successor), "is ignored");
   }
 }

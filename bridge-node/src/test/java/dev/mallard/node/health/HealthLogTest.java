@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.net.LogLines;
-import dev.mallard.status.NodeStatus;
+import dev.mallard.status.HealthCode;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -22,8 +22,10 @@ class HealthLogTest {
     for (int i = 0; i < times; i++) {
       log.onPoll(
           List.of(
-              new NodeStatus.Health("store", true, "writes are durable", ""),
-              new NodeStatus.Health("coins", isOk, "has " + i, isOk ? "" : "send some")));
+              HealthCode.STORE.ofNode().passing("writes are durable"),
+              HealthCode.BALANCE
+                  .ofNode()
+                  .result(isOk, "has " + i, isOk ? "" : "send some", false)));
     }
   }
 

@@ -41,7 +41,8 @@ class LinkHealthTest {
         0,
         0,
         "who is awaited",
-        "");
+        "",
+        false);
   }
 
   private static DestinationStatus destination(long announced, long held, long executed) {

@@ -19,6 +19,7 @@ import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.replica.destination.DestinationStatus;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
+import dev.mallard.status.HealthCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +48,8 @@ final class WatchedSubmitterTest {
   private static final int REBUILD_SECONDS = 1 + LIMIT_SECONDS + NOTICE_SECONDS;
 
   private final WatchdogRig rig = new WatchdogRig();
-  private final WatchedPart part = new WatchedPart("submitter", 1_000L * LIMIT_SECONDS, rig);
+  private final WatchedPart part =
+      new WatchedPart(HealthCode.SUBMITTER.ofNode(), 1_000L * LIMIT_SECONDS, rig);
   private final AtomicInteger instances = new AtomicInteger();
 
   /** The number of each instance that has sent a transaction. */

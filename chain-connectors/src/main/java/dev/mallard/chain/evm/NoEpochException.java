@@ -1,5 +1,7 @@
 package dev.mallard.chain.evm;
 
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.FailureKind;
 import java.io.IOException;
 
 /**
@@ -13,6 +15,8 @@ public final class NoEpochException extends IOException {
   public static final String REMEDY = "wait until the administrators have run `mallard connect`";
 
   NoEpochException(String description) {
-    super(description + ": " + REMEDY);
+    super(
+        description + ": " + REMEDY,
+        new ChainUnavailableException(FailureKind.NO_EPOCH, description));
   }
 }

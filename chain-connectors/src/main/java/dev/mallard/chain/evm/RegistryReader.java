@@ -5,6 +5,7 @@ import static dev.mallard.chain.evm.internal.abi.BridgeAbi.unsigned;
 
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.chain.evm.internal.abi.RegistryTableResponse;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
@@ -135,7 +136,7 @@ public final class RegistryReader implements ValidatorList {
     return pool.confirmed(
         "the bond of " + key,
         endpoint -> {
-          AbiReader link = sendCall(endpoint, call, "the newest block");
+          AbiReader link = sendCall(endpoint, call, "the newest block", FailureKind.OTHER);
           return !link.address(0).equals(BridgeAddress.ZERO)
               || link.unsigned(1, STAKE_BITS).signum() > 0;
         });
@@ -174,14 +175,21 @@ public final class RegistryReader implements ValidatorList {
   private AbiReader call(RpcEndpoint endpoint, RemoteFunctionCall<?> function, BlockRef at)
       throws EndpointFaultException {
     return sendCall(
-        endpoint, RpcCall.view(contract, function, at), "the finalized block " + at.number());
+        endpoint,
+        RpcCall.view(contract, function, at),
+        "the finalized block " + at.number(),
+        FailureKind.NOT_DEPLOYED);
   }
 
-  private AbiReader sendCall(RpcEndpoint endpoint, RpcCall call, String block)
+  private AbiReader sendCall(
+      RpcEndpoint endpoint, RpcCall call, String block, FailureKind ifMissing)
       throws EndpointFaultException {
     String remedy = "check the StakeRegistry's address, or wait until its deployment is finalized";
     return endpoint
         .send(call)
-        .abi("the StakeRegistry's return data", contract + " in " + block + ": " + remedy);
+        .abi(
+            "the StakeRegistry's return data",
+            contract + " in " + block + ": " + remedy,
+            ifMissing);
   }
 }

@@ -2,6 +2,7 @@ package dev.mallard.chain.ledger;
 
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.Fence;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -70,8 +71,10 @@ final class LedgerBlocks {
     long before = headNumber.get();
     long newest = execute(ledger::newest);
     if (newest < before) {
-      throw unavailable(
-          "it has " + newest + " blocks, and had " + before + ": was it restored from a backup?");
+      String symptom = "it has " + newest + " blocks, and had " + before;
+      ChainUnavailableException failure = unavailable(symptom + ": was it restored from a backup?");
+      failure.initCause(new ChainUnavailableException(FailureKind.HISTORY_LOST, describe(symptom)));
+      throw failure;
     }
     onNewest(newest);
     return block(newest);
@@ -251,6 +254,10 @@ final class LedgerBlocks {
     dropCache();
     failures++;
     lastError = reason;
-    return new ChainUnavailableException("chain " + own + " at " + ledger.name() + ": " + reason);
+    return new ChainUnavailableException(describe(reason));
+  }
+
+  private String describe(String reason) {
+    return "chain " + own + " at " + ledger.name() + ": " + reason;
   }
 }

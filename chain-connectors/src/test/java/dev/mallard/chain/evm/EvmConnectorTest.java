@@ -11,6 +11,7 @@ import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxEntry;
@@ -260,5 +261,6 @@ final class EvmConnectorTest {
         e.getMessage()
             .contains("has no validator set of chain 5: the chains are not connected yet"),
         e.getMessage());
+    assertEquals(FailureKind.NOT_CONNECTED, FailureKind.of(e));
   }
 }

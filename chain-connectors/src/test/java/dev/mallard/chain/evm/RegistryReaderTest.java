@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.FailureKind;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.registry.Registry;
@@ -95,7 +96,11 @@ final class RegistryReaderTest {
     assertTrue(failure().contains("execution reverted"));
     rpc.result(TABLE, "\"0x\"");
     assertTrue(failure().contains("no contract at"));
+    assertEquals(
+        FailureKind.NOT_DEPLOYED, FailureKind.of(assertThrows(IOException.class, reader::read)));
     rpc.result(EPOCH, quoted("0".repeat(64)));
+    assertEquals(
+        FailureKind.NO_EPOCH, FailureKind.of(assertThrows(IOException.class, reader::read)));
     assertInstanceOf(NoEpochException.class, assertThrows(IOException.class, reader::read));
     rpc.result("eth_getBlockByNumber", "null");
     assertTrue(failure().contains("block finalized is not known"));

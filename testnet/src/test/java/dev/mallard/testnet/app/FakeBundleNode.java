@@ -54,7 +54,8 @@ public abstract class FakeBundleNode implements NodeView, AutoCloseable {
         new NodeStatus.Chain(
             Optional.empty(), Optional.empty(), 0, new ChainHealth(List.of(), 1), Optional.empty()),
         Stream.of(forward, forward.reverse())
-            .map(stream -> new SourceStatus(stream, 0, 0, 0, 0, quacked, 0, 64, true, 0, 0, "", ""))
+            .map(stream ->
+                new SourceStatus(stream, 0, 0, 0, 0, quacked, 0, 64, true, 0, 0, "", "", false))
             .toList(),
         List.of(),
         List.of());

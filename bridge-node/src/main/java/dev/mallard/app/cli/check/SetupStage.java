@@ -1,10 +1,15 @@
 package dev.mallard.app.cli.check;
 
+import dev.mallard.api.json.Json;
+import dev.mallard.chain.FailureKind;
+import dev.mallard.client.OlderNodes;
 import dev.mallard.family.connect.Finding.Code;
 import dev.mallard.stake.RsmId;
+import dev.mallard.status.HealthCode;
+import dev.mallard.status.NodeStatus.Health;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -21,40 +26,42 @@ record SetupStage(boolean isSetup, Set<RsmId> withoutEpoch, Set<RsmId> unconnect
   static final String AWAITS_CONNECT = "`mallard connect` has not finished";
 
   /**
-   * Matches the errors of a registry without a final epoch. A running node reports them only as
-   * text.
-   */
-  private static final Pattern NO_EPOCH =
-      Pattern.compile(
-          "has no epoch yet|has no validators yet|no contract at \\S+ in the finalized block");
-
-  /**
    * Returns whether an error in reading a chain's registry only means that its first epoch is
    * outstanding.
    */
   boolean awaitsEpoch(RsmId chain, IOException error) {
-    return awaitsEpoch(chain, error.toString());
-  }
-
-  private boolean awaitsEpoch(RsmId chain, String error) {
-    return withoutEpoch.contains(chain) && NO_EPOCH.matcher(error).find();
+    FailureKind kind = FailureKind.of(error);
+    return withoutEpoch.contains(chain)
+        && (kind == FailureKind.NO_EPOCH || kind == FailureKind.NOT_DEPLOYED);
   }
 
   /** Returns the row for a failing health check of the running node. */
   CheckRow failingHealth(RsmId local, JsonNode health) {
-    String component = health.path("component").asString("");
-    String detail = health.path("detail").asString("");
-    return explains(local, component, detail)
-        ? CheckRow.pending(Code.NODE, "node, " + component, detail)
-        : CheckRow.fail(
-            Code.NODE, "node, " + component, detail, health.path("remedy").asString(""));
+    return Json.read(health, Health.class)
+        .map(OlderNodes::withCode)
+        .map(check -> row(local, check))
+        .orElseGet(() ->
+            CheckRow.fail(
+                Code.NODE, "node", "a failing health check is malformed", "see its /v1/status"));
+  }
+
+  private CheckRow row(RsmId local, Health check) {
+    String code = check.code().isEmpty() ? Code.NODE.id() : "health-" + check.code();
+    String name = "node, " + check.component();
+    return explains(local, check)
+        ? new CheckRow(code, name, CheckRow.Result.PENDING, check.detail(), "")
+        : new CheckRow(code, name, CheckRow.Result.FAILURE, check.detail(), check.remedy());
   }
 
   /** Returns whether a failing health check of the running node only waits for a later step. */
-  boolean explains(RsmId local, String component, String detail) {
-    return (component.equals("start")
-            && (awaitsEpoch(local, detail) || (isSetup && detail.equals("starting"))))
-        || unconnected.stream().anyMatch(remote -> component.equals("chain " + remote))
-        || (isSetup && component.startsWith("peers ") && detail.startsWith("connected stake"));
+  private boolean explains(RsmId local, Health check) {
+    if (check.is(HealthCode.START_NO_EPOCH, HealthCode.START_NOT_DEPLOYED)) {
+      return withoutEpoch.contains(local);
+    }
+    if (check.is(HealthCode.REMOTE_NOT_SERVED)) {
+      return unconnected.stream()
+          .anyMatch(remote -> check.chain().equals(Optional.of(remote.value())));
+    }
+    return isSetup && check.is(HealthCode.STARTING, HealthCode.PEERS);
   }
 }

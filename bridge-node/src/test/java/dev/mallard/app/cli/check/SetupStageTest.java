@@ -1,14 +1,17 @@
 package dev.mallard.app.cli.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.mallard.stake.RsmId;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 final class SetupStageTest {
+  private static final RsmId LOCAL = new RsmId(1);
+
   @ParameterizedTest
   @CsvSource({
     "true, starting",
@@ -18,9 +21,39 @@ final class SetupStageTest {
     "false, connection refused"
   })
   void aNodeThatCannotStartIsPendingOnlyIfItWaits(boolean isPending, String reason) {
-    RsmId chain = new RsmId(1);
+    assertPending(isPending, failing("start", reason));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, starting, 0",
+    "true, start-no-epoch, 0",
+    "true, start-not-deployed, 0",
+    "false, start-failed, 0",
+    "true, peers, 3",
+    "true, remote-not-served, 2",
+    "false, remote-not-served, 3",
+    "false, of-a-later-release, 0"
+  })
+  void theCodeDecidesWhateverTheWording(boolean isPending, String code, long chain) {
+    ObjectNode check = failing("start", "starting").put("code", code).put("chain", chain);
+    assertPending(isPending, check);
+    assertEquals("health-" + code, SetupStage.COMPLETE.failingHealth(LOCAL, check).code());
+  }
+
+  private static ObjectNode failing(String component, String detail) {
+    return JsonNodeFactory.instance
+        .objectNode()
+        .put("component", component)
+        .put("ok", false)
+        .put("detail", detail);
+  }
+
+  private static void assertPending(boolean isPending, ObjectNode check) {
+    SetupStage stage = new SetupStage(true, Set.of(LOCAL), Set.of(new RsmId(2)));
     assertEquals(
-        isPending, new SetupStage(true, Set.of(chain), Set.of()).explains(chain, "start", reason));
-    assertFalse(SetupStage.COMPLETE.explains(chain, "start", reason));
+        isPending ? CheckRow.Result.PENDING : CheckRow.Result.FAILURE,
+        stage.failingHealth(LOCAL, check).result());
+    assertEquals(CheckRow.Result.FAILURE, SetupStage.COMPLETE.failingHealth(LOCAL, check).result());
   }
 }

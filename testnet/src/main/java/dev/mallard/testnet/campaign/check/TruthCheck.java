@@ -4,6 +4,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.replica.BridgeReplica;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.HealthCode;
 import dev.mallard.status.NodeStatus.Health;
 import dev.mallard.status.Overdue;
 import dev.mallard.testnet.campaign.chain.ModelChain;
@@ -137,7 +138,7 @@ public final class TruthCheck implements CampaignWorld.Observer {
         process.startedMillis() < since
             && faults.any(0, fault -> failsSigner(node, fault) && fault.fromMillis() < since);
     verdict.require(
-        !isFailing || checks.stream().anyMatch(it -> !it.ok() && it.component().equals("signer")),
+        !isFailing || checks.stream().anyMatch(it -> !it.ok() && it.is(HealthCode.SIGNER)),
         Property.TRUTH,
         () -> node.name() + " does not name its failing signer");
   }
@@ -338,12 +339,12 @@ public final class TruthCheck implements CampaignWorld.Observer {
   private void requireCause(
       CampaignNode node, NodeProcess process, Observations observed, Health health) {
     boolean isRpcFaulty = isHindered(node) || faults.had(node, LINGER_MILLIS, Part.STUCK_FOLLOWER);
-    boolean isNew =
-        faults.now() - process.startedMillis() < LINGER_MILLIS
-            && health.detail().startsWith("no block seen");
+    boolean isNew = faults.now() - process.startedMillis() < LINGER_MILLIS;
     boolean isJustified =
-        switch (health.component().split(" ", -1)[0]) {
-          case "chain" -> isRpcFaulty || isNew || faults.had(node, LINGER_MILLIS, Part.HALT);
+        switch (health.code()) {
+          case "chain", "remote-not-served" ->
+              isRpcFaulty || faults.had(node, LINGER_MILLIS, Part.HALT);
+          case "chain-unseen" -> isRpcFaulty || isNew || faults.had(node, LINGER_MILLIS, Part.HALT);
           // If the chain makes no empty blocks or the clock is wrong, a node can't tell that its
           // RPC has stalled. Acks for bundles that it has not read then look like a forgery.
           case "forgery" ->
@@ -352,7 +353,7 @@ public final class TruthCheck implements CampaignWorld.Observer {
                       || faults.had(node, LINGER_MILLIS, Part.CLOCK));
           // On a chain without empty blocks, a wrong clock can make the remote validator set's
           // trusting period appear to be ending.
-          case "validators" ->
+          case "trusting-period" ->
               node.chain().spec().cadence() == Schedule.Cadence.NO_EMPTY
                   && faults.had(node, LINGER_MILLIS, Part.CLOCK);
           case "history" -> isRpcFaulty;
@@ -360,12 +361,9 @@ public final class TruthCheck implements CampaignWorld.Observer {
           // A node cannot tell its own stale state from a halted chain or from wrong responses.
           case "follower" -> isRpcFaulty || faults.had(node, LINGER_MILLIS, Part.HALT);
           case "clock" -> faults.had(node, LINGER_MILLIS, Part.CLOCK);
-          case "transactions", "submitter" ->
+          case "transactions", "submitter", "stream-waiting", "stream-cannot-deliver" ->
               isPossible(node, observed, Overdue.Cause.TRANSACTIONS);
-          case "stream" ->
-              health.detail().startsWith("halted")
-                  ? isPossible(node, observed, Overdue.Cause.HALTED)
-                  : isPossible(node, observed, Overdue.Cause.TRANSACTIONS);
+          case "stream-halted" -> isPossible(node, observed, Overdue.Cause.HALTED);
           default -> false;
         };
     verdict.require(

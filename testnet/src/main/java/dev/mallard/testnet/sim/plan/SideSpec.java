@@ -7,6 +7,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -71,34 +72,33 @@ public final class SideSpec {
   }
 
   private static FaultModel checkedModel(String stakes, String model, Stake total) {
+    Function<Stake, FaultModel> parsed = parseModel(model);
     try {
-      FaultModel faults = model(model, total);
+      FaultModel faults = parsed.apply(total);
       faults.requireFor(total);
       return faults;
     } catch (IllegalArgumentException invalid) {
-      String message = String.valueOf(invalid.getMessage());
-      throw message.startsWith("--models")
-          ? invalid
-          : new IllegalArgumentException(
-              "--models '" + model + "' with --stakes '" + stakes + "': " + message, invalid);
+      throw new IllegalArgumentException(
+          "--models '" + model + "' with --stakes '" + stakes + "': " + invalid.getMessage(),
+          invalid);
     }
   }
 
-  private static FaultModel model(String text, Stake total) {
+  private static Function<Stake, FaultModel> parseModel(String text) {
     if (text.equals("bft")) {
-      return FaultModel.bft(total);
+      return FaultModel::bft;
     }
     if (text.equals("cft")) {
-      return FaultModel.cft(total);
+      return FaultModel::cft;
     }
     String[] parts = text.split(":", -1);
     if (parts.length != 2) {
       throw new IllegalArgumentException(
           "--models: '" + text + "' is not a fault model" + MODELS_REMEDY);
     }
-    return new FaultModel(
-        new Stake(number("--models", parts[0], MODELS_REMEDY)),
-        new Stake(number("--models", parts[1], MODELS_REMEDY)));
+    BigInteger u = number("--models", parts[0], MODELS_REMEDY);
+    BigInteger r = number("--models", parts[1], MODELS_REMEDY);
+    return _ -> new FaultModel(new Stake(u), new Stake(r));
   }
 
   private static BigInteger number(String option, String text, String remedy) {

@@ -4,6 +4,7 @@ import dev.mallard.chain.ChainConnector.Warning;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.EndpointStatus;
+import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.Printable;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
@@ -213,7 +214,12 @@ public final class AlgodPool {
 
   /** Returns an exception that names this chain and a problem. */
   public ChainUnavailableException unavailable(String problem) {
-    return new ChainUnavailableException("chain " + chain + ": " + problem);
+    return unavailable(FailureKind.OTHER, problem);
+  }
+
+  /** Returns a failure of the given kind that names the chain. */
+  public ChainUnavailableException unavailable(FailureKind kind, String problem) {
+    return new ChainUnavailableException(kind, "chain " + chain + ": " + problem);
   }
 
   private ChainUnavailableException unavailable(List<String> problems) {

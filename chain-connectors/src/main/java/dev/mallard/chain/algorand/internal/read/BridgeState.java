@@ -1,6 +1,7 @@
 package dev.mallard.chain.algorand.internal.read;
 
 import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.algorand.internal.algod.BoxNames;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
@@ -77,7 +78,9 @@ public record BridgeState(AlgodPool pool, BridgeApps apps) {
   }
 
   ChainUnavailableException notConnected(RsmId remote) {
-    return pool.unavailable("chain " + remote + " is not connected to it: run `mallard connect`");
+    return pool.unavailable(
+        FailureKind.NOT_CONNECTED,
+        "chain " + remote + " is not connected to it: run `mallard connect`");
   }
 
   static Bytes prefix(char kind, RsmId chain) {

@@ -1,6 +1,7 @@
 package dev.mallard.chain.algorand.internal.registry;
 
 import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.chain.algorand.internal.app.Bond;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
@@ -90,6 +91,7 @@ public final class RegistryReader implements ValidatorList {
             state
                 .pool()
                 .unavailable(
+                    FailureKind.NO_EPOCH,
                     "the StakeRegistry has no validators yet: activate its first epoch, or correct chain.registry-app"));
   }
 

@@ -3,12 +3,11 @@ package dev.mallard.chain.evm.internal.probe;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.chain.evm.internal.rpc.RpcRetry;
+import dev.mallard.chain.http.HttpStatusException;
 import java.util.regex.Pattern;
 
 /** Calls a method that an endpoint need not serve, and tells its refusal from a failure. */
 public final class OptionalMethod {
-  /** Matches the fault for an HTTP client error, except a timeout or a rate limit. */
-  private static final Pattern REFUSING_STATUS = Pattern.compile("^HTTP status (?!408|429)4\\d\\d");
 
   /** Matches the error messages with which chain nodes and their proxies refuse a method. */
   private static final Pattern REFUSING_MESSAGE =
@@ -30,7 +29,7 @@ public final class OptionalMethod {
       response = request.run();
     } catch (EndpointFaultException failed) {
       String message = String.valueOf(failed.getMessage());
-      if (REFUSING_STATUS.matcher(message).find()) {
+      if (failed.getCause() instanceof HttpStatusException http && isRefusal(http.status())) {
         return new RpcResponse.Failure(RpcResponse.NO_SUCH_METHOD, message, "");
       }
       throw failed;
@@ -41,5 +40,10 @@ public final class OptionalMethod {
       throw failure.fault();
     }
     return response;
+  }
+
+  /** Returns whether an HTTP status is a client error, except a timeout or a rate limit. */
+  private static boolean isRefusal(int status) {
+    return status / 100 == 4 && status != 408 && status != 429;
   }
 }

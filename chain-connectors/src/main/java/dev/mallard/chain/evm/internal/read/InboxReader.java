@@ -7,6 +7,7 @@ import static dev.mallard.chain.evm.internal.abi.BridgeAbi.unsigned;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.evm.internal.abi.BridgeAbi;
@@ -140,7 +141,8 @@ public final class InboxReader {
     AbiReader words = words(response);
     long epoch = words.number(2);
     if (epoch == 0) {
-      throw new EndpointFaultException(
+      throw new EndpointFaultException.NotSetUp(
+          FailureKind.NOT_CONNECTED,
           "the Inbox "
               + inbox
               + " has no validator set of chain "

@@ -2,6 +2,7 @@ package dev.mallard.chain.evm.internal.read;
 
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.evm.internal.rpc.BlockReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
@@ -63,7 +64,8 @@ public record OutboxStart(RpcPool pool, BridgeAddress outbox, long deploymentBlo
    */
   private long search(RpcEndpoint endpoint, long finalized) throws EndpointFaultException {
     if (!hasCode(code(endpoint, finalized))) {
-      throw new EndpointFaultException(
+      throw new EndpointFaultException.NotSetUp(
+          FailureKind.NOT_DEPLOYED,
           "no contract at "
               + outbox
               + " in the finalized block "

@@ -2,7 +2,9 @@ package dev.mallard.chain.evm.internal.rpc;
 
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.EndpointStatus;
+import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.OutboxRead;
+import dev.mallard.chain.http.HttpStatusException;
 import java.io.IOException;
 
 /**
@@ -70,6 +72,24 @@ public sealed class EndpointFaultException extends IOException {
   public static final class Refused extends EndpointFaultException {
     Refused(String message) {
       super(message);
+    }
+
+    Refused(String message, HttpStatusException status) {
+      super(message, status);
+    }
+  }
+
+  /** The endpoint's state lacks a step of the bridge's set-up. The endpoint may only be lagging. */
+  public static final class NotSetUp extends EndpointFaultException {
+    private final FailureKind kind;
+
+    public NotSetUp(FailureKind kind, String message) {
+      super(message);
+      this.kind = kind;
+    }
+
+    FailureKind kind() {
+      return kind;
     }
   }
 

@@ -210,6 +210,6 @@ public final class RpcExchange {
     if (calls == 1 && error.isPresent() && status.status() < BAD_GATEWAY) {
       return Optional.of(List.of(error.get()));
     }
-    throw new EndpointFaultException.Refused(shown);
+    throw new EndpointFaultException.Refused(shown, status);
   }
 }

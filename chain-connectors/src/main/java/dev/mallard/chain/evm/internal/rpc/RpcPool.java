@@ -3,6 +3,7 @@ package dev.mallard.chain.evm.internal.rpc;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.EndpointStatus;
+import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.RpcEnvironment;
 import dev.mallard.chain.evm.RpcLimits;
@@ -328,7 +329,18 @@ public final class RpcPool {
         }
       }
       message.append(". Check the chain's node, or add another RPC URL");
-      return new ChainUnavailableException(message.toString(), mostSevereFault());
+      return new ChainUnavailableException(kind(), message.toString(), mostSevereFault());
+    }
+
+    /** One endpoint suffices, because an unreachable backup must not hide its response. */
+    private FailureKind kind() {
+      for (EndpointFaultException fault : faults.values()) {
+        if (fault instanceof EndpointFaultException.NotSetUp missing
+            && missing.kind() != FailureKind.OTHER) {
+          return missing.kind();
+        }
+      }
+      return FailureKind.OTHER;
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm.internal.rpc;
 
+import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.http.HttpStatusException;
 import java.util.List;
 import java.util.Locale;
@@ -168,9 +169,15 @@ public sealed interface RpcResponse {
    * @param where completes the error message "no contract at …"
    */
   default AbiReader abi(String description, String where) throws EndpointFaultException {
+    return abi(description, where, FailureKind.OTHER);
+  }
+
+  /** Like {@link #abi(String, String)}, and gives the failure for an empty result a kind. */
+  default AbiReader abi(String description, String where, FailureKind ifEmpty)
+      throws EndpointFaultException {
     byte[] data = object(description).asData();
     if (data.length == 0) {
-      throw new EndpointFaultException("no contract at " + where);
+      throw new EndpointFaultException.NotSetUp(ifEmpty, "no contract at " + where);
     }
     return new AbiReader(data);
   }

@@ -42,9 +42,9 @@ public final class RpcRetry {
           return result;
         }
       } catch (EndpointFaultException fault) {
-        if (fault.getCause() != null) {
-          // A fault with a cause means that the endpoint is unreachable, that a timeout has already
-          // passed, or that the thread was interrupted. None of these is retried.
+        if (fault.getCause() != null && !(fault instanceof EndpointFaultException.Refused)) {
+          // Unless it is an HTTP status, a cause means that the endpoint is unreachable, that a
+          // timeout has passed, or that the thread was interrupted. None of these is retried.
           throw fault;
         }
       }

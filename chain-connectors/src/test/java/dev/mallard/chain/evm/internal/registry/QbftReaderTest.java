@@ -13,6 +13,7 @@ import dev.mallard.chain.evm.internal.abi.BridgeAbi;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.chain.http.HttpStatusException;
 import dev.mallard.contracts.QbftHeaderStake;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
@@ -76,11 +77,17 @@ final class QbftReaderTest {
     return config;
   }
 
+  private static EndpointFaultException httpFault(int status, String body) {
+    return new EndpointFaultException(body, new HttpStatusException(status, "", body));
+  }
+
   @Test
   void aRefusedAdminMethodRevealsNoContract() throws Exception {
-    for (String message : List.of("HTTP status 403", "HTTP status 405: use another method")) {
-      QbftReader refused = failingWith(new EndpointFaultException(message));
-      assertEquals(Optional.empty(), refused.validatorContract(), message);
+    for (int status : List.of(403, 405)) {
+      assertEquals(
+          Optional.empty(),
+          failingWith(httpFault(status, "use another method")).validatorContract(),
+          "status " + status);
     }
     add(CONTRACT.get("block"));
     for (String message :
@@ -102,10 +109,10 @@ final class QbftReaderTest {
     for (EndpointFaultException fault :
         List.of(
             new EndpointFaultException("no response", new TimeoutException()),
-            new EndpointFaultException("HTTP status 408"),
-            new EndpointFaultException("HTTP status 429"),
-            new EndpointFaultException("HTTP status 500"),
-            new EndpointFaultException("HTTP status 503: service not available"))) {
+            httpFault(408, ""),
+            httpFault(429, ""),
+            httpFault(500, ""),
+            httpFault(503, "service not available"))) {
       assertThrows(
           EndpointFaultException.class, failingWith(fault)::validatorContract, fault::getMessage);
     }

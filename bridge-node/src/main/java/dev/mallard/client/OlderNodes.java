@@ -1,0 +1,79 @@
+package dev.mallard.client;
+
+import dev.mallard.api.json.StreamJson;
+import dev.mallard.status.HealthCode;
+import dev.mallard.status.NodeStatus.Health;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Derives codes from the wording of nodes up to release 0.3.0, which send none. The texts here are
+ * those of the releases: do not change them when a message is reworded.
+ */
+public final class OlderNodes {
+  private static final Pattern NO_EPOCH = Pattern.compile("has no epoch yet|has no validators yet");
+  private static final Pattern NOT_DEPLOYED =
+      Pattern.compile("no contract at \\S+ in the finalized block");
+
+  private OlderNodes() {}
+
+  /**
+   * Returns the check unchanged if it has a code. Otherwise adds the code and the subject, if it is
+   * one of the checks on which commands decide.
+   */
+  public static Health withCode(Health check) {
+    if (!check.code().isEmpty()) {
+      return check;
+    }
+    String[] words = check.component().split(" ", 2);
+    String subject = words.length == 2 ? words[1] : "";
+    String code =
+        switch (words[0]) {
+          case "start" -> startCode(check.detail()).id();
+          case "chain" ->
+              (subject.isEmpty() ? HealthCode.CHAIN : HealthCode.REMOTE_NOT_SERVED).id();
+          case "peers" -> check.detail().startsWith("connected stake") ? HealthCode.PEERS.id() : "";
+          case "governance" -> HealthCode.GOVERNANCE.id();
+          case "price" -> HealthCode.PRICE.id();
+          case "fees" -> HealthCode.FEES.id();
+          default -> "";
+        };
+    return new Health(
+        check.component(),
+        check.ok(),
+        check.detail(),
+        check.remedy(),
+        check.isNotice(),
+        code,
+        chain(subject),
+        Optional.of(subject).filter(text -> text.matches("[0-9]+-[0-9]+")));
+  }
+
+  /** Returns whether a stream in the status of a node of any release is halted by a reorg. */
+  public static boolean isReorg(JsonNode stream) {
+    return stream.has("haltCode")
+        ? stream.path("haltCode").asString("").equals(StreamJson.REORG)
+        : stream.path("halted").asString("").startsWith("finalized block ");
+  }
+
+  private static HealthCode startCode(String detail) {
+    if (detail.equals("starting")) {
+      return HealthCode.STARTING;
+    }
+    if (NO_EPOCH.matcher(detail).find()) {
+      return HealthCode.START_NO_EPOCH;
+    }
+    return NOT_DEPLOYED.matcher(detail).find()
+        ? HealthCode.START_NOT_DEPLOYED
+        : HealthCode.START_FAILED;
+  }
+
+  private static Optional<Long> chain(String subject) {
+    try {
+      return Optional.of(Long.parseLong(subject));
+    } catch (NumberFormatException notAChain) {
+      return Optional.empty();
+    }
+  }
+}

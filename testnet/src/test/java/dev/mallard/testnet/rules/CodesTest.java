@@ -1,0 +1,58 @@
+package dev.mallard.testnet.rules;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.mallard.family.connect.Finding;
+import dev.mallard.status.HealthCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Pins the codes on which scripts depend. Add new codes here, and never change a released one. */
+final class CodesTest {
+  @Test
+  void healthCodesAreStableAndDocumented() throws IOException {
+    assertCodes(
+        """
+        starting start-not-deployed start-no-epoch start-failed store chain chain-unseen
+        chain-restored remote-not-served rpc clock balance transactions signer follower
+        submitter peers remote-inbox net-protection trusting-period stream stream-waiting
+        stream-cannot-deliver stream-halted stream-restored forgery forgery-restored history
+        events overdue governance price fees connector service
+        """,
+        Stream.of(HealthCode.values()).map(HealthCode::id),
+        "Health checks");
+  }
+
+  @Test
+  void findingCodesAreStableAndDocumented() throws IOException {
+    assertCodes(
+        """
+        rpc-response rpc-chain-id rpc-probe rpc-head rpc-finality connector contract-address
+        contracts-version deployment deployment-unfinished known-weakness shortened-delay
+        stake-module council connect-unfinished not-compared same-chain remote-address
+        digest-version trusted-set trusting-period accumulator source-rules free-messages
+        chain-setting bridge-key registry membership balance inbox peer node
+        """,
+        Stream.of(Finding.Code.values()).map(Finding.Code::id),
+        "Configuration checks");
+  }
+
+  private static void assertCodes(String pinned, Stream<String> actual, String heading)
+      throws IOException {
+    List<String> expected = Stream.of(pinned.strip().split("\\s+")).sorted().toList();
+    assertEquals(expected, actual.sorted().toList());
+    List<String> documented =
+        Files.readAllLines(SpecMapTest.ROOT.resolve("docs/CODES.md")).stream()
+            .dropWhile(line -> !line.equals("## " + heading))
+            .skip(1)
+            .takeWhile(line -> !line.startsWith("## "))
+            .filter(line -> line.startsWith("| `"))
+            .map(line -> line.split("`", -1)[1])
+            .sorted()
+            .toList();
+    assertEquals(expected, documented, "docs/CODES.md");
+  }
+}
