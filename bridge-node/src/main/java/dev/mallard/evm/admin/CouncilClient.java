@@ -18,6 +18,7 @@ import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
 import dev.mallard.family.deploy.RuleText;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import dev.mallard.text.Percent;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -57,6 +58,7 @@ public final class CouncilClient {
    * The state of a council proposal.
    *
    * @param text the call in the command-line syntax of {@link CouncilCall}
+   * @param invocation the decoded call; empty if it is not a known one
    * @param approved the percentage of the current stake that has approved
    * @param quorum the percentage of the current stake that must approve
    * @param readyAt the time from which the proposal may be executed; empty while it lacks approvals
@@ -67,6 +69,7 @@ public final class CouncilClient {
   public record Proposal(
       long id,
       String text,
+      Optional<CouncilCall.Invocation> invocation,
       CallNotes notes,
       Share approved,
       Share quorum,
@@ -74,6 +77,13 @@ public final class CouncilClient {
       boolean isReady,
       boolean isOver,
       boolean isMade) {
+    /** Returns whether the proposal sets the price of messages to the chain. */
+    public boolean setsPriceTo(RsmId destination) {
+      return invocation
+          .filter(known -> known.call().name().equals("Outbox.setPrice"))
+          .filter(known -> known.arguments().getFirst().equals(destination.toString()))
+          .isPresent();
+    }
 
     /** Returns the call's text, followed by its amounts in tokens. */
     public String description() {
@@ -205,11 +215,12 @@ public final class CouncilClient {
     var support = ContractState.supportOf(council, BigInteger.valueOf(id));
     BigInteger total = totalStake();
     BigInteger now = now();
+    String contract = CouncilCall.nameOf(deployment.file(), stored.target);
     return new Proposal(
         id,
-        CouncilCall.describe(CouncilCall.nameOf(deployment.file(), stored.target), stored.data),
-        CallNotes.read(
-            deployment, CouncilCall.nameOf(deployment.file(), stored.target), stored.data),
+        CouncilCall.describe(contract, stored.data),
+        CouncilCall.read(contract, stored.data),
+        CallNotes.read(deployment, contract, stored.data),
         new Share(support.stake(), total),
         new Share(support.needed(), total),
         stored.readyAt.signum() == 0

@@ -172,9 +172,8 @@ public record EvmPriceView(Deployment chain, PinnedChain pinned) implements Pric
     if (council.isEmpty()) {
       return List.of();
     }
-    String call = "Outbox.setPrice " + destination + " ";
     return council.get().proposals().stream()
-        .filter(proposal -> !proposal.isMade() && proposal.text().startsWith(call))
+        .filter(proposal -> !proposal.isMade() && proposal.setsPriceTo(destination))
         .map(proposal -> new PriceCall.Proposal(proposal.id(), proposal.text()))
         .toList();
   }
