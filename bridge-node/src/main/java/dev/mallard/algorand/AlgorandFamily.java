@@ -18,7 +18,6 @@ import dev.mallard.algorand.port.AlgorandDeployment;
 import dev.mallard.algorand.port.AlgorandNetwork;
 import dev.mallard.algorand.price.AlgorandPriceView;
 import dev.mallard.algorand.replace.AlgorandReplacements;
-import dev.mallard.algorand.token.AlgorandTokenView;
 import dev.mallard.algorand.transfer.AlgorandTransfers;
 import dev.mallard.algorand.validator.AlgorandValidators;
 import dev.mallard.chain.algorand.AlgorandNotation;
@@ -51,7 +50,6 @@ import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.pause.Pauses;
 import dev.mallard.family.price.Prices;
 import dev.mallard.family.replace.Replacements;
-import dev.mallard.family.token.Tokens;
 import dev.mallard.family.transfer.Transfers;
 import dev.mallard.family.validator.Validators;
 import dev.mallard.keys.AccountKey;
@@ -177,11 +175,6 @@ public final class AlgorandFamily implements Family {
   @Override
   public Connections connections() {
     return new AlgorandConnections();
-  }
-
-  @Override
-  public Tokens tokens() {
-    return AlgorandTokenView::open;
   }
 
   @Override

@@ -25,7 +25,6 @@ import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.port.EvmNetwork;
 import dev.mallard.evm.replace.EvmReplacements;
 import dev.mallard.evm.send.EvmTransfers;
-import dev.mallard.evm.token.EvmTokenView;
 import dev.mallard.evm.validator.EvmValidators;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Family;
@@ -49,7 +48,6 @@ import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.pause.Pauses;
 import dev.mallard.family.price.Prices;
 import dev.mallard.family.replace.Replacements;
-import dev.mallard.family.token.Tokens;
 import dev.mallard.family.transfer.Transfers;
 import dev.mallard.family.validator.Validators;
 import dev.mallard.keys.AccountKey;
@@ -218,11 +216,6 @@ public final class EvmFamily implements Family {
   @Override
   public Connections connections() {
     return new EvmConnections();
-  }
-
-  @Override
-  public Tokens tokens() {
-    return EvmTokenView::open;
   }
 
   @Override

@@ -8,19 +8,15 @@ import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainFileReader;
 import dev.mallard.family.claim.ClaimChains;
 import dev.mallard.family.model.AccountAddress;
-import dev.mallard.family.token.TokenCatalog;
-import dev.mallard.family.token.TokenView;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.RekeyedAccount;
 import dev.mallard.keys.StoredKey;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -82,29 +78,6 @@ public final class Families {
   public static Family require(NodeConfig.Chain chain) throws IOException {
     String message = "chain " + chain.id() + " has no contracts, which this command requires";
     return of(chain).orElseThrow(() -> new IOException(message));
-  }
-
-  /** Connects to the token bridges of chains of any family. */
-  public static TokenCatalog tokenCatalog(List<? extends ChainDescriptor> files)
-      throws IOException {
-    return TokenCatalog.open(files, file -> of(file).tokens().open(file));
-  }
-
-  /**
-   * Like {@link #tokenCatalog}, but leaves out each chain that cannot be opened, and passes on its
-   * failure.
-   */
-  public static TokenCatalog reachableTokenCatalog(
-      List<ChainDescriptor> files, BiConsumer<RsmId, IOException> onFailure) {
-    List<TokenView> views = new ArrayList<>();
-    for (ChainDescriptor file : files) {
-      try {
-        views.add(of(file).tokens().open(file));
-      } catch (IOException unreachable) {
-        onFailure.accept(file.id(), unreachable);
-      }
-    }
-    return new TokenCatalog(views);
   }
 
   /** Returns the chains on which a key claims, releases and retries. */

@@ -20,7 +20,6 @@ import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.pause.Pauses;
 import dev.mallard.family.price.Prices;
 import dev.mallard.family.replace.Replacements;
-import dev.mallard.family.token.Tokens;
 import dev.mallard.family.transfer.Transfers;
 import dev.mallard.family.validator.Validators;
 import dev.mallard.keys.AccountKey;
@@ -113,9 +112,6 @@ public interface Family {
 
   /** Returns the operations for connecting a chain to another. */
   Connections connections();
-
-  /** Returns the operations for reading the tokens of a chain. */
-  Tokens tokens();
 
   /** Returns the operations for checking a node's configuration against its chain. */
   Checks checks();

@@ -65,4 +65,10 @@ public interface TokenBridgePort {
   default OptionalLong freeSlots(RsmId from) throws IOException {
     return OptionalLong.empty();
   }
+
+  /**
+   * Returns whether a registered token's limit was ever set or removed, and fails if the chain's
+   * node cannot tell.
+   */
+  boolean wasLimitSet(TokenId token, RsmId from) throws IOException;
 }

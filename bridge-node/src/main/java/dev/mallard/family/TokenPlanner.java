@@ -1,4 +1,55 @@
 package dev.mallard.family;
 
+import dev.mallard.family.chain.Change;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.model.TokenSupply;
+import dev.mallard.family.register.Rate;
+import dev.mallard.family.register.Wrapping;
+import dev.mallard.family.token.LocalToken;
+import dev.mallard.family.token.TokenId;
+import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.util.Optional;
+
 /** Plans one key's calls of the TokenBridge, and sends nothing. */
-public interface TokenPlanner {}
+public interface TokenPlanner {
+
+  /** Plans the binding of a remote token bridge, as the administrator. */
+  Plan bindPeer(RsmId remote, BridgeAddress bridge, String description) throws IOException;
+
+  /** Chooses the form of a new wrapped token, and fails if this chain can have none. */
+  Wrapping wrapping(TokenMetadata original, TokenSupply supply) throws IOException;
+
+  /** Returns the call that creates a wrapped token. */
+  Change registerWrapped(TokenId token, Wrapping wrapping, String description) throws IOException;
+
+  /**
+   * Returns the call that allows deposits of an original token. Its description gains the remote
+   * chain, unless the call serves all chains.
+   */
+  Change allowDeposits(BridgeAddress token, RsmId remote, String description) throws IOException;
+
+  /** Returns the call that sets the limit on a registered token's transfers from a chain. */
+  Change setLimit(LocalToken token, RsmId from, Rate rate, String description) throws IOException;
+
+  /**
+   * Returns the call that sets the first limit of a token, which need not be registered yet. It
+   * counts as done once any limit is set.
+   *
+   * @param form the form that the token has or will have on this chain
+   * @param registration this planner's call that registers the token
+   */
+  Change setFirstLimit(
+      TokenId token, RsmId from, Wrapping form, Change registration, Rate rate, String description)
+      throws IOException;
+
+  /**
+   * Returns the payment that raises the {@link TokenBridgePort#freeSlots} to a number, or empty if
+   * there are none to raise.
+   */
+  default Optional<Change> provideSlots(RsmId from, long free) throws IOException {
+    return Optional.empty();
+  }
+}

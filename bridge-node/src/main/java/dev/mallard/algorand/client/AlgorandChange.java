@@ -1,7 +1,6 @@
 package dev.mallard.algorand.client;
 
 import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Change;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
@@ -22,24 +21,10 @@ public record AlgorandChange(
     Step step,
     boolean needsAdmin)
     implements Change {
-  @Override
-  public ChainDescriptor chain() {
-    return deployment.file();
-  }
 
   @Override
-  public String description() {
-    return step.description();
-  }
-
-  @Override
-  public String data() {
-    return "0x";
-  }
-
-  @Override
-  public boolean isDone() throws IOException {
-    return step.isDone().holds();
+  public Change.Call call() {
+    return new Change.Call(deployment.file(), target, "0x", planOf(List.of(step)));
   }
 
   @Override
@@ -49,17 +34,12 @@ public record AlgorandChange(
 
   @Override
   public Plan plan() throws IOException {
-    return planOf(!isDone() && hasRole() ? List.of(step) : List.of());
-  }
-
-  @Override
-  public Plan planAsAdmin() {
-    return planOf(List.of(step));
+    return planOf(!step.isDone().holds() && hasRole() ? List.of(step) : List.of());
   }
 
   @Override
   public Change.Status status() throws IOException {
-    if (isDone()) {
+    if (step.isDone().holds()) {
       return new Change.Status(Change.State.DONE, OptionalLong.empty(), "");
     }
     return new Change.Status(

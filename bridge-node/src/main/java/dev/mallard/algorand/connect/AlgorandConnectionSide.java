@@ -2,13 +2,13 @@ package dev.mallard.algorand.connect;
 
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.algorand.port.AlgorandDeployment;
-import dev.mallard.algorand.token.AlgorandTokenAdmin;
-import dev.mallard.algorand.token.AlgorandTokenView;
+import dev.mallard.algorand.port.AlgorandPlanner;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.OutboxClient;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.family.Deployment;
+import dev.mallard.family.Planner;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
 import dev.mallard.family.connect.Candidates;
@@ -18,7 +18,6 @@ import dev.mallard.family.connect.MessagePrice;
 import dev.mallard.family.connect.SourceLimits;
 import dev.mallard.family.connect.Stages;
 import dev.mallard.family.register.PermanentEffects;
-import dev.mallard.family.register.TokenAdmin;
 import dev.mallard.guide.StakeCoverage;
 import dev.mallard.guide.StakeSource;
 import dev.mallard.stake.BridgeAddress;
@@ -184,9 +183,8 @@ record AlgorandConnectionSide(AlgorandDeployment view, AlgorandWallet wallet)
   }
 
   @Override
-  public TokenAdmin tokens() throws IOException {
-    return new AlgorandTokenAdmin(
-        new AlgorandTokenView(view.chain(), view.chain().tokens()), wallet);
+  public Planner tokens() throws IOException {
+    return new AlgorandPlanner(view, wallet);
   }
 
   @Override

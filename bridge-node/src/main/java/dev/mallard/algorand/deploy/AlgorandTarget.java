@@ -5,7 +5,7 @@ import static dev.mallard.algorand.account.AlgorandAccounts.algo;
 import dev.mallard.algorand.account.AlgodEndpoint;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
-import dev.mallard.algorand.token.AlgorandTokenAdmin;
+import dev.mallard.algorand.token.WrappedAssets;
 import dev.mallard.chain.algorand.internal.app.Deployer;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
@@ -71,7 +71,7 @@ public record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback
             + algo(
                 Deposits.STREAM
                     + Deposits.source(settings.pagesMin())
-                    + AlgorandTokenAdmin.FIRST_SLOTS_DEPOSIT)
+                    + WrappedAssets.FIRST_SLOTS_DEPOSIT)
             + ".");
     return new DeployDraft(
         settings.chain(),

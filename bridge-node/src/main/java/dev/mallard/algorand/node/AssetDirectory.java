@@ -106,6 +106,7 @@ final class AssetDirectory {
         decimals + token.droppedDecimals(),
         new BridgeDirectory.ChainAddress(token.id().chain(), token.id().address()),
         List.of(),
-        List.of(new BridgeDirectory.Asset(view.id(), view.write(token.address()), decimals)));
+        List.of(
+            new BridgeDirectory.Asset(view.chain().id(), view.write(token.address()), decimals)));
   }
 }

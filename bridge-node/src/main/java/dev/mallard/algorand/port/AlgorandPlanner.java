@@ -9,7 +9,8 @@ import dev.mallard.family.TokenPlanner;
 import java.io.IOException;
 
 /** Plans the transactions of one wallet on an Algorand network. */
-record AlgorandPlanner(AlgorandDeployment deployment, AlgorandWallet wallet) implements Planner {
+public record AlgorandPlanner(AlgorandDeployment deployment, AlgorandWallet wallet)
+    implements Planner {
   @Override
   public String account() {
     return wallet.address().toString();

@@ -147,4 +147,13 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
   private AlgorandTokenView assets() throws IOException {
     return new AlgorandTokenView(deployment.chain(), deployment.tokens());
   }
+
+  @Override
+  public boolean wasLimitSet(TokenId token, RsmId from) throws IOException {
+    return deployment
+        .tokens()
+        .route(origin(token), from)
+        .filter(route -> route.since() != 0 || route.capacity().signum() != 0)
+        .isPresent();
+  }
 }

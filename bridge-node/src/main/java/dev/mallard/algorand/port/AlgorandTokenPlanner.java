@@ -1,8 +1,194 @@
 package dev.mallard.algorand.port;
 
+import static dev.mallard.algorand.token.AlgorandTokenView.assetOf;
+import static dev.mallard.algorand.token.AlgorandTokenView.origin;
+import static dev.mallard.algorand.token.WrappedAssets.FIRST_SLOTS;
+
+import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.client.AlgorandChange;
 import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.algorand.token.WrappedAssets;
+import dev.mallard.chain.algorand.internal.token.TokenClient;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.family.TokenPlanner;
+import dev.mallard.family.chain.Change;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
+import dev.mallard.family.model.TokenSupply;
+import dev.mallard.family.register.PermanentEffects;
+import dev.mallard.family.register.Rate;
+import dev.mallard.family.register.Wrapping;
+import dev.mallard.family.token.LocalToken;
+import dev.mallard.family.token.TokenId;
+import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Plans calls of the TokenBridge of an Algorand network. */
 record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet)
-    implements TokenPlanner {}
+    implements TokenPlanner {
+  /** The EVM TokenBridge's {@code ARRIVAL_GAS}. A sender can add to it. */
+  private static final long ARRIVAL_GAS = 150_000;
+
+  /** An estimate of a group's fees in microALGO. */
+  private static final long GROUP_FEES = 10_000;
+
+  /** One group binds the peer and pays for its slots, so no interruption can separate them. */
+  @Override
+  public Plan bindPeer(RsmId remote, BridgeAddress bridge, String description) throws IOException {
+    List<Transaction> calls =
+        new ArrayList<>(client().bindPeer(wallet.signer(), remote, bridge, ARRIVAL_GAS));
+    calls.addAll(client().addSlots(wallet.signer(), remote, FIRST_SLOTS));
+    return byAdmin(
+            step(
+                    description + ", and " + describeSlots(FIRST_SLOTS),
+                    () -> deployment.tokenBridge().peer(remote).isPresent(),
+                    calls)
+                .permanent(PermanentEffects.PEER)
+                .permanent(PermanentEffects.SLOTS))
+        .call()
+        .asAdmin();
+  }
+
+  @Override
+  public Wrapping wrapping(TokenMetadata original, TokenSupply supply) throws IOException {
+    return WrappedAssets.of(original, supply);
+  }
+
+  @Override
+  public Change registerWrapped(TokenId token, Wrapping wrapping, String description)
+      throws IOException {
+    TokenMetadata metadata = wrapping.metadata();
+    var asset =
+        new TokenClient.Wrapping(
+            metadata.name(),
+            metadata.symbol(),
+            metadata.decimals().orElseThrow(),
+            wrapping.droppedDecimals());
+    return byAdmin(
+        step(
+                description,
+                () -> deployment.tokens().token(origin(token)).isPresent(),
+                client().registerWrapped(wallet.signer(), origin(token), asset))
+            .permanent(PermanentEffects.WRAPPED_TOKEN));
+  }
+
+  @Override
+  public Change allowDeposits(BridgeAddress token, RsmId remote, String description)
+      throws IOException {
+    return byAdmin(
+        step(
+                description + ", towards chain " + remote,
+                () -> deployment.tokenBridge().isRegistered(token, remote),
+                client().registerHome(wallet.signer(), assetOf(token).orElseThrow(), remote))
+            .permanent(PermanentEffects.DEPOSITS));
+  }
+
+  @Override
+  public Change setLimit(LocalToken token, RsmId from, Rate rate, String description)
+      throws IOException {
+    Step step =
+        step(
+            description,
+            () -> rate.matches(deployment.tokenBridge().limit(token.address(), from)),
+            limitCalls(token.id(), from, rate));
+    return byAdmin(rate.isNone() ? step.permanent(PermanentEffects.LIMIT_REMOVAL) : step);
+  }
+
+  @Override
+  public Change setFirstLimit(
+      TokenId token, RsmId from, Wrapping form, Change registration, Rate rate, String description)
+      throws IOException {
+    Step.Task task =
+        () -> {
+          requireUnit(token, form);
+          wallet.execute(deployment.chain().apps(), limitCalls(token, from, rate));
+        };
+    return byAdmin(
+        new Step(
+            description,
+            GROUP_FEES,
+            () -> deployment.tokenBridge().wasLimitSet(token, from),
+            task));
+  }
+
+  /** A limit is planned before its asset exists, and is wrong for an asset with other decimals. */
+  private void requireUnit(TokenId token, Wrapping form) throws IOException {
+    if (deployment
+        .tokens()
+        .token(origin(token))
+        .filter(box -> box.droppedDecimals() != form.droppedDecimals())
+        .isPresent()) {
+      throw new IOException(
+          "another command has wrapped "
+              + form.metadata().symbol()
+              + " with other decimals in the meantime: repeat this command");
+    }
+  }
+
+  @Override
+  public Optional<Change> provideSlots(RsmId from, long free) throws IOException {
+    OptionalLong present = deployment.tokenBridge().freeSlots(from);
+    if (present.isEmpty()) {
+      return Optional.empty();
+    }
+    long missing = Math.max(0, free - present.getAsLong());
+    Step payment =
+        step(
+                describeSlots(missing)
+                    + " from chain "
+                    + from
+                    + ", beside the "
+                    + present.getAsLong()
+                    + " that are free",
+                () -> deployment.tokenBridge().freeSlots(from).orElse(0) >= free,
+                client().addSlots(wallet.signer(), from, missing))
+            .permanent(PermanentEffects.SLOTS);
+    return Optional.of(
+        new AlgorandChange(
+            deployment.chain(),
+            deployment.tokenBridge().address(),
+            wallet,
+            payment,
+            /* needsAdmin= */ false));
+  }
+
+  private static String describeSlots(long slots) {
+    return "permanently pay "
+        + AlgorandChain.ALGO.exact(BigInteger.valueOf(slots * TokenClient.RECORD_DEPOSIT))
+        + (" for " + slots + (slots == 1 ? " slot" : " slots") + " for delayed transfers");
+  }
+
+  private List<Transaction> limitCalls(TokenId token, RsmId from, Rate rate) throws IOException {
+    return List.of(
+        client().setLimit(wallet.signer(), origin(token), from, rate.capacity(), rate.perSecond()));
+  }
+
+  private Step step(String description, Step.Check isDone, List<Transaction> calls) {
+    long deposits = calls.stream().mapToLong(Transaction::balanceNeeded).sum();
+    return new Step(
+        description,
+        deposits + GROUP_FEES,
+        isDone,
+        () -> wallet.execute(deployment.chain().apps(), calls));
+  }
+
+  private Change byAdmin(Step step) throws IOException {
+    return new AlgorandChange(
+        deployment.chain(),
+        deployment.tokenBridge().address(),
+        wallet,
+        step,
+        /* needsAdmin= */ true);
+  }
+
+  private TokenClient client() throws IOException {
+    return deployment.tokens().client();
+  }
+}

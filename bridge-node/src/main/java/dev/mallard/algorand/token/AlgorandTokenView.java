@@ -7,38 +7,28 @@ import dev.mallard.chain.algorand.internal.algod.Asset;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.Origin;
-import dev.mallard.chain.algorand.internal.token.PeerBox;
 import dev.mallard.chain.algorand.internal.token.RouteBox;
 import dev.mallard.chain.algorand.internal.token.TokenBox;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
-import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.quote.LimitBucket;
 import dev.mallard.family.token.LocalToken;
 import dev.mallard.family.token.RateLimit;
 import dev.mallard.family.token.TokenId;
 import dev.mallard.family.token.TokenMetadata;
-import dev.mallard.family.token.TokenView;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
 
 /** Reads Algorand's TokenBridge. An asset's address is its id, padded with zeros. */
-public record AlgorandTokenView(AlgorandChain chain, TokenReader reader) implements TokenView {
+public record AlgorandTokenView(AlgorandChain chain, TokenReader reader) {
   private static final AlgorandNotation NOTATION = new AlgorandNotation();
-
-  public static AlgorandTokenView open(ChainDescriptor file) throws IOException {
-    AlgorandChain chain = AlgorandChain.connect((AlgorandChainFile) file);
-    return new AlgorandTokenView(chain, chain.tokens());
-  }
 
   /** Returns the asset with an address: 0 for ALGO, and empty if no asset can have the address. */
   public static OptionalLong assetOf(BridgeAddress token) {
@@ -52,32 +42,14 @@ public record AlgorandTokenView(AlgorandChain chain, TokenReader reader) impleme
     return new Origin(token.chain(), token.address());
   }
 
-  @Override
   public AlgorandChainFile file() {
     return chain.file();
   }
 
-  @Override
   public BridgeAddress bridge() {
     return ShortAddresses.ofApplication(reader.client().id());
   }
 
-  @Override
-  public Optional<BridgeAddress> peer(RsmId remote) throws IOException {
-    return reader.peer(remote).map(PeerBox::bridge);
-  }
-
-  @Override
-  public List<BridgeAddress> originals() throws IOException {
-    Set<BridgeAddress> tokens = new LinkedHashSet<>(List.of(BridgeAddress.ZERO));
-    tokens.addAll(file().tokens());
-    reader.origins().stream()
-        .filter(origin -> origin.chain().equals(id()))
-        .forEach(origin -> tokens.add(origin.token()));
-    return List.copyOf(tokens);
-  }
-
-  @Override
   public TokenMetadata metadata(BridgeAddress token) throws IOException {
     if (token.equals(BridgeAddress.ZERO)) {
       ChainListing listing = file().listing();
@@ -103,15 +75,6 @@ public record AlgorandTokenView(AlgorandChain chain, TokenReader reader) impleme
     return id == 0 ? Optional.empty() : chain.algod().asset(id);
   }
 
-  @Override
-  public TokenId originOf(BridgeAddress token) throws IOException {
-    return reader
-        .wrappedBy(assetOf(token).orElse(0))
-        .map(origin -> new TokenId(origin.chain(), origin.token()))
-        .orElseGet(() -> new TokenId(id(), token));
-  }
-
-  @Override
   public Optional<LocalToken> find(TokenId token) throws IOException {
     Optional<TokenBox> box = reader.token(origin(token));
     if (box.isEmpty()) {
@@ -122,26 +85,11 @@ public record AlgorandTokenView(AlgorandChain chain, TokenReader reader) impleme
         new LocalToken(token, address, metadata(address), box.get().droppedDecimals()));
   }
 
-  @Override
-  public boolean isRegistered(BridgeAddress token, RsmId remote) throws IOException {
-    return reader.route(new Origin(id(), token), remote).isPresent();
-  }
-
-  @Override
   public BigInteger escrow(BridgeAddress token, RsmId remote) throws IOException {
     return reader
-        .route(new Origin(id(), token), remote)
+        .route(new Origin(chain.id(), token), remote)
         .map(RouteBox::available)
         .orElse(BigInteger.ZERO);
-  }
-
-  @Override
-  public Optional<RateLimit> limit(BridgeAddress token, RsmId from) throws IOException {
-    Optional<RouteBox> route =
-        reader.route(origin(originOf(token)), from).filter(box -> box.capacity().signum() != 0);
-    return route.isEmpty()
-        ? Optional.empty()
-        : Optional.of(limitAt(route.get(), chain.time().getEpochSecond()));
   }
 
   /** Returns a route's limit at a block's time in seconds. */
@@ -149,20 +97,6 @@ public record AlgorandTokenView(AlgorandChain chain, TokenReader reader) impleme
     BigInteger used = LimitBucket.drained(route.used(), route.perSecond(), time - route.since());
     return new RateLimit(
         route.capacity(), route.perSecond(), route.capacity().subtract(used).max(BigInteger.ZERO));
-  }
-
-  @Override
-  public OptionalLong freeSlots(RsmId from) throws IOException {
-    return reader.peer(from).stream().mapToLong(PeerBox::freeSlots).findFirst();
-  }
-
-  @Override
-  public List<String> issuerWarnings(BridgeAddress token) throws IOException {
-    return token.equals(BridgeAddress.ZERO)
-        ? List.of()
-        : asset(token)
-            .map(asset -> issuerWarnings(asset, reader.client().address()))
-            .orElse(List.of("it does not exist, or its manager has destroyed it"));
   }
 
   /** Describes the powers that an asset's issuer has over the escrow account. */
@@ -197,28 +131,7 @@ public record AlgorandTokenView(AlgorandChain chain, TokenReader reader) impleme
     return warnings;
   }
 
-  @Override
-  public TokenMetadata shorten(TokenMetadata original) {
-    return WrappedAssets.RULES.shorten(original);
-  }
-
-  @Override
-  public Optional<BridgeAddress> parse(String text) {
-    return NOTATION.parseContract(text);
-  }
-
-  @Override
   public String write(BridgeAddress token) {
     return token.equals(BridgeAddress.ZERO) ? "0" : NOTATION.address(token);
   }
-
-  @Override
-  public String label(BridgeAddress token) {
-    return (token.equals(BridgeAddress.ZERO) ? "the native token" : "asset " + write(token))
-        + " of "
-        + file().label();
-  }
-
-  @Override
-  public void close() {}
 }

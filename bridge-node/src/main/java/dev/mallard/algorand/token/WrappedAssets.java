@@ -1,8 +1,9 @@
 package dev.mallard.algorand.token;
 
 import dev.mallard.chain.algorand.internal.token.TokenBox;
+import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.family.model.TokenRules;
-import dev.mallard.family.register.TokenAdmin;
+import dev.mallard.family.model.TokenSupply;
 import dev.mallard.family.register.Wrapping;
 import dev.mallard.family.token.TokenMetadata;
 import java.io.IOException;
@@ -12,6 +13,12 @@ import java.util.Optional;
 
 /** Fits a token into an asset, whose amounts have 64 bits and whose texts are short. */
 public final class WrappedAssets {
+  /** The slots for delayed transfers with which a connection begins. */
+  public static final long FIRST_SLOTS = 32;
+
+  /** The microALGO that a new connection locks for its slots. */
+  public static final long FIRST_SLOTS_DEPOSIT = FIRST_SLOTS * TokenClient.RECORD_DEPOSIT;
+
   /** A limit's capacity and its refill during the longest wait must fit 64 bits together. */
   public static final TokenRules RULES =
       new TokenRules(
@@ -28,7 +35,7 @@ public final class WrappedAssets {
    * Keeps as many decimals as the supply allows. If it does not fit even without decimals, only a
    * part of it can cross.
    */
-  static Wrapping of(TokenMetadata original, TokenAdmin.Supply supply) throws IOException {
+  public static Wrapping of(TokenMetadata original, TokenSupply supply) throws IOException {
     int decimals = original.decimals().orElseThrow();
     BigInteger needed = supply.cap().orElseGet(() -> supply.circulating().multiply(HEADROOM));
     int dropped = Math.max(0, decimals - DECIMALS_MAX);

@@ -1,8 +1,9 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.token.TokenCatalog;
-import dev.mallard.family.token.TokenView;
+import dev.mallard.family.token.TokenText;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -35,8 +36,8 @@ public record TokenChoice(CommandSupport command) {
   }
 
   /** Also accepts the notation of the given chain, such as an asset's id. */
-  public Optional<BridgeAddress> address(String option, String text, TokenView chain) {
-    return chain.parse(text.strip()).or(() -> address(option, text));
+  public Optional<BridgeAddress> address(String option, String text, Deployment chain) {
+    return chain.family().notation().parseContract(text.strip()).or(() -> address(option, text));
   }
 
   /**
@@ -49,7 +50,7 @@ public record TokenChoice(CommandSupport command) {
       String option, String text, TokenCatalog catalog, Optional<RsmId> preferred)
       throws IOException {
     if (preferred.isPresent()) {
-      Optional<BridgeAddress> address = address(option, text, catalog.view(preferred.get()));
+      Optional<BridgeAddress> address = address(option, text, catalog.chain(preferred.get()));
       if (address.isPresent()) {
         Optional<TokenCatalog.Entry> local = catalog.at(preferred.get(), address.get());
         if (local.isPresent() || address.get().equals(BridgeAddress.ZERO)) {
@@ -63,7 +64,7 @@ public record TokenChoice(CommandSupport command) {
   /** Returns all registered tokens that a text may name. */
   public List<TokenCatalog.Entry> matches(String option, String text, TokenCatalog catalog)
       throws IOException {
-    for (TokenView chain : catalog.views()) {
+    for (Deployment chain : catalog.chains()) {
       Optional<BridgeAddress> address = address(option, text, chain);
       if (address.isPresent()) {
         return catalog.withAddress(address.get());
@@ -82,7 +83,7 @@ public record TokenChoice(CommandSupport command) {
         subject
             + "may be "
             + found.stream()
-                .map(entry -> entry.origin().label(entry.address()))
+                .map(entry -> TokenText.label(entry.origin(), entry.address()))
                 .collect(Collectors.joining(" or "))
             + ": name it by an address that `mallard token list` shows");
     return found.getFirst();

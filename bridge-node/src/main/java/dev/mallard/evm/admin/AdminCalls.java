@@ -26,12 +26,12 @@ import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
 import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.SetVerdict;
+import dev.mallard.family.model.Access;
 import dev.mallard.family.model.Opening;
 import dev.mallard.family.register.OriginToken;
 import dev.mallard.family.replace.ReplacementCheck;
 import dev.mallard.family.replace.Replacements;
 import dev.mallard.family.token.TokenMetadata;
-import dev.mallard.family.token.TokenView;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -230,7 +230,7 @@ public final class AdminCalls {
     }
     Family family = Families.of(descriptor);
     if (invocation.call().name().equals(REGISTER_WRAPPED)) {
-      try (TokenView remote = family.tokens().open(descriptor)) {
+      try (Deployment remote = family.open(descriptor, Access.COMMAND)) {
         requireOriginal(invocation, remote, subject);
       }
       return;
@@ -250,7 +250,7 @@ public final class AdminCalls {
     }
   }
 
-  private void requireOriginal(Invocation invocation, TokenView remote, String subject)
+  private void requireOriginal(Invocation invocation, Deployment remote, String subject)
       throws IOException {
     List<String> arguments = invocation.arguments();
     OriginToken token = OriginToken.read(remote, BridgeAddress.fromHex(arguments.get(1)));

@@ -5,12 +5,12 @@ import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.admin.CouncilClient.Proposal;
-import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.family.chain.Change;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
+import dev.mallard.family.transfer.PayoutStatus.State;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.rocksdb.Status;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.utils.Numeric;
 
@@ -33,14 +34,14 @@ public final class AdminChange implements Change {
   private final CouncilCall call;
   private final String data;
   private final Step step;
-  private final Optional<AdminChange> prerequisite;
+  private final Optional<Change> prerequisite;
 
   /**
    * Creates a change that calls the TokenBridge.
    *
    * @param description a description of the call, with all its values
    */
-  AdminChange(
+  public AdminChange(
       WritableChain deployment,
       RemoteFunctionCall<?> encoded,
       String description,
@@ -54,7 +55,7 @@ public final class AdminChange implements Change {
    *
    * @param contract the contract's name in {@link DeployedChain#guarded}
    */
-  AdminChange(
+  public AdminChange(
       WritableChain deployment,
       String contract,
       RemoteFunctionCall<?> encoded,
@@ -69,7 +70,7 @@ public final class AdminChange implements Change {
     this.prerequisite = Optional.empty();
   }
 
-  private AdminChange(AdminChange change, Step step, Optional<AdminChange> prerequisite) {
+  private AdminChange(AdminChange change, Step step, Optional<Change> prerequisite) {
     this.deployment = change.deployment;
     this.target = change.target;
     this.data = change.data;
@@ -83,48 +84,22 @@ public final class AdminChange implements Change {
    * this call only after that one, so the caller must plan {@code earlier} first. A council can
    * vote on both at once, and executes them in order.
    */
-  AdminChange after(AdminChange earlier) {
+  AdminChange after(Change earlier) {
     return new AdminChange(this, step, Optional.of(earlier));
   }
 
   /** Returns this change with an effect that its plans show as permanent. */
-  AdminChange permanent(String effect) {
+  public AdminChange permanent(String effect) {
     return new AdminChange(this, step.permanent(effect), prerequisite);
   }
 
   @Override
-  public boolean isDone() throws IOException {
-    return step.isDone().holds();
-  }
-
-  IOException refusal(String reason) {
-    return new IOException(
-        "chain " + deployment.id() + " would refuse to " + description() + ": " + reason);
-  }
-
-  @Override
-  public ChainFile chain() {
-    return deployment.file();
-  }
-
-  @Override
-  public String description() {
-    return step.description();
-  }
-
-  @Override
-  public String data() {
-    return data;
-  }
-
-  @Override
-  public BridgeAddress target() {
-    return BridgeAddress.fromHex(target.getContractAddress());
-  }
-
-  @Override
-  public Plan planAsAdmin() {
-    return deployment.plan(List.of(step));
+  public Change.Call call() {
+    return new Change.Call(
+        deployment.file(),
+        BridgeAddress.fromHex(target.getContractAddress()),
+        data,
+        deployment.plan(List.of(step)));
   }
 
   private String admin() throws IOException {
@@ -160,7 +135,7 @@ public final class AdminChange implements Change {
       Optional<String> refusal =
           deployment.chain().revertReason(admin(), call.target(deployment.file()), data);
       if (refusal.isPresent()) {
-        throw refusal(refusal.get());
+        throw call().refusal(refusal.get());
       }
     }
     Optional<CouncilClient> found = CouncilClient.at(deployment, admin());
@@ -199,7 +174,7 @@ public final class AdminChange implements Change {
     Step last = steps.removeLast();
     steps.add(
         new Step(
-            prefix + description(),
+            prefix + step.description(),
             last.cost(),
             last.isDone(),
             last.task(),

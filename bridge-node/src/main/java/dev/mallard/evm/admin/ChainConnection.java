@@ -15,8 +15,10 @@ import dev.mallard.evm.deploy.ChainCapacity;
 import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.evm.port.EvmDeployment;
+import dev.mallard.evm.port.EvmPlanner;
 import dev.mallard.evm.price.MessageGas;
 import dev.mallard.family.Deployment;
+import dev.mallard.family.Planner;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
 import dev.mallard.family.connect.MessagePrice;
@@ -189,12 +191,13 @@ public final class ChainConnection {
    * must be finalized.
    */
   private Plan planBinding(WritableChain remote, BigInteger weiPerGas) throws IOException {
-    EvmTokenAdmin tokens = new EvmTokenAdmin(local);
+    Planner tokens = new EvmPlanner(new EvmDeployment(local), local);
     List<Plan> plans = new ArrayList<>();
     plans.add(local.plan(List.of(planPrice(remote.finalRegistry().table(), weiPerGas))));
     plans.addAll(
-        new TokenLink(tokens, new EvmTokenAdmin(remote), _ -> Map.of()).planBinding(local.id()));
-    return tokens.join(plans).remaining();
+        new TokenLink(tokens, new EvmPlanner(new EvmDeployment(remote), remote), _ -> Map.of())
+            .planBinding(local.id()));
+    return plans.stream().reduce(Plan::and).orElseThrow().remaining();
   }
 
   /**

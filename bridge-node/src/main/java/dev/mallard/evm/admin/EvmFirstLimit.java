@@ -3,12 +3,12 @@ package dev.mallard.evm.admin;
 import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.EventQuery;
 import dev.mallard.evm.client.RefusedException;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.family.chain.Change;
 import dev.mallard.family.register.Rate;
-import dev.mallard.family.register.TokenAdmin;
 import dev.mallard.family.token.TokenId;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -21,34 +21,24 @@ import org.web3j.utils.Numeric;
  * The first rate limit of a token on an EVM chain. Only the logs tell a removed limit from one that
  * was never set.
  */
-final class EvmFirstLimit implements TokenAdmin.FirstLimit {
-  private final WritableChain to;
-  private final TokenId id;
-  private final BigInteger from;
-  private final AdminChange registration;
-  private final long planningBlock;
-  private final BridgeAddress token;
+public record EvmFirstLimit(DeployedChain to, TokenId id, BigInteger from) {
+  private static final long GAS = 100_000;
 
-  EvmFirstLimit(WritableChain to, TokenId id, BigInteger from, AdminChange registration)
+  /** Returns the call, which the contract accepts only after the token's registration. */
+  public Change set(WritableChain sender, Change registration, Rate rate, String description)
       throws IOException {
-    this.to = to;
-    this.id = id;
-    this.from = from;
-    this.registration = registration;
-    this.planningBlock = to.chain().latestBlock();
-    this.token = address();
-  }
-
-  @Override
-  public Change set(Rate rate, String description) {
+    long planningBlock = to.chain().latestBlock();
+    Optional<BridgeAddress> existing = address();
+    BridgeAddress token =
+        existing.isPresent() ? existing.get() : predictAddress(registration.call());
     return new AdminChange(
-            to,
+            sender,
             to.bridge().setLimit(token.toHex(), from, rate.capacity(), rate.perSecond()),
             description,
-            EvmTokenAdmin.CALL_GAS,
+            GAS,
             () ->
                 to.limit(token, from).isPresent()
-                    || (rate.isNone() && !calls().since(planningBlock).all().isEmpty()))
+                    || (rate.isNone() && !calls(token).since(planningBlock).all().isEmpty()))
         .after(registration);
   }
 
@@ -56,8 +46,9 @@ final class EvmFirstLimit implements TokenAdmin.FirstLimit {
    * Returns whether {@code setLimit} was ever called. Throws if the RPC no longer has the log of
    * the token's registration, because it may then have pruned {@code setLimit} logs as well.
    */
-  @Override
   public boolean wasEverSet() throws IOException {
+    BridgeAddress token =
+        address().orElseThrow(() -> new IOException("the token is not registered"));
 
     BigInteger original = Numeric.toBigInt(id.address().toHex());
     EventQuery registrations =
@@ -69,30 +60,24 @@ final class EvmFirstLimit implements TokenAdmin.FirstLimit {
             .newest()
             .orElseThrow(() -> new IOException("the RPC lacks the log of the token's registration"))
             .getBlockNumber();
-    return calls().since(block.longValueExact()).newest().isPresent();
+    return calls(token).since(block.longValueExact()).newest().isPresent();
   }
 
-  private EventQuery calls() {
+  private EventQuery calls(BridgeAddress token) {
 
     return to.events(
         to.bridge(), TokenBridge.LIMITSET_EVENT, Numeric.toBigInt(token.toHex()), from);
   }
 
-  /**
-   * Returns the token's address on the destination. If the wrapped token does not exist yet, its
-   * address is predicted by simulating the registration, so that a council can vote on the
-   * registration and the rate limit at once.
-   */
-  private BridgeAddress address() throws IOException {
-    BridgeAddress original = id.address();
-    if (isReturn()) {
-      return original;
-    }
+  private Optional<BridgeAddress> address() throws IOException {
+    return isReturn() ? Optional.of(id.address()) : to.wrapped(from, id.address());
+  }
 
-    Optional<BridgeAddress> wrapped = to.wrapped(from, original);
-    if (wrapped.isPresent()) {
-      return wrapped.get();
-    }
+  /**
+   * Simulates a wrapped token's registration, so that a council can vote on the registration and
+   * the rate limit at once.
+   */
+  private BridgeAddress predictAddress(Change.Call registration) throws IOException {
     try {
       String admin = callView(to.bridge().admin());
       String word = to.chain().call(admin, to.file().bridge().toHex(), registration.data());
@@ -100,7 +85,7 @@ final class EvmFirstLimit implements TokenAdmin.FirstLimit {
     } catch (RefusedException refused) {
       throw registration.refusal(String.valueOf(refused.getMessage()));
     } catch (IllegalArgumentException malformed) {
-      throw new IOException("the RPC of chain " + to.id() + " returned no address", malformed);
+      throw new IOException("the RPC of " + to.file().label() + " returned no address", malformed);
     }
   }
 

@@ -5,15 +5,16 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.evm.admin.ChainConnection;
 import dev.mallard.evm.admin.CouncilClient;
-import dev.mallard.evm.admin.EvmTokenAdmin;
 import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ChainCapacity;
 import dev.mallard.evm.deploy.ChainPreflight;
 import dev.mallard.evm.port.EvmDeployment;
+import dev.mallard.evm.port.EvmPlanner;
 import dev.mallard.evm.price.MessageGas;
 import dev.mallard.family.Deployment;
+import dev.mallard.family.Planner;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.connect.Candidates;
@@ -23,7 +24,6 @@ import dev.mallard.family.connect.Dialog;
 import dev.mallard.family.connect.Gateways;
 import dev.mallard.family.connect.Stages;
 import dev.mallard.family.price.Price;
-import dev.mallard.family.register.TokenAdmin;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -124,9 +124,9 @@ public record EvmSide(WritableChain chain) implements ConnectionSide {
   }
 
   @Override
-  public TokenAdmin tokens() throws IOException {
+  public Planner tokens() throws IOException {
     chain.chain().requireChainOf(chain.file());
-    return new EvmTokenAdmin(chain);
+    return new EvmPlanner(new EvmDeployment(chain), chain);
   }
 
   @Override

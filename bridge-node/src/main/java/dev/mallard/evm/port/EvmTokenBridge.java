@@ -4,6 +4,7 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.port.EvmDeployment.number;
 
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.admin.EvmFirstLimit;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
@@ -140,5 +141,10 @@ record EvmTokenBridge(DeployedChain chain) implements TokenBridgePort {
   @Override
   public Optional<RateLimit> limit(BridgeAddress token, RsmId from) throws IOException {
     return chain.limit(token, number(from));
+  }
+
+  @Override
+  public boolean wasLimitSet(TokenId token, RsmId from) throws IOException {
+    return new EvmFirstLimit(chain, token, number(from)).wasEverSet();
   }
 }

@@ -1,7 +1,98 @@
 package dev.mallard.evm.port;
 
+import static dev.mallard.evm.port.EvmDeployment.number;
+
+import dev.mallard.evm.admin.AdminChange;
+import dev.mallard.evm.admin.EvmFirstLimit;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.family.TokenPlanner;
+import dev.mallard.family.chain.Change;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
+import dev.mallard.family.model.TokenSupply;
+import dev.mallard.family.register.PermanentEffects;
+import dev.mallard.family.register.Rate;
+import dev.mallard.family.register.Wrapping;
+import dev.mallard.family.token.LocalToken;
+import dev.mallard.family.token.TokenId;
+import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
 
 /** Plans calls of the TokenBridge of an EVM chain. */
-record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {}
+record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
+  private static final long CALL_GAS = 100_000;
+  private static final long WRAP_GAS = 900_000;
+  private static final long BIND_GAS = 60_000;
+
+  @Override
+  public Plan bindPeer(RsmId remote, BridgeAddress bridge, String description) {
+    var call = chain.bridge().bindPeer(number(remote), bridge.toHex());
+    return chain.plan(
+        List.of(
+            new Step(
+                    description,
+                    BIND_GAS,
+                    () -> new EvmTokenBridge(chain).peer(remote).isPresent(),
+                    chain.transaction(chain.bridge(), call))
+                .permanent(PermanentEffects.PEER)));
+  }
+
+  @Override
+  public Wrapping wrapping(TokenMetadata original, TokenSupply supply) {
+    return Wrapping.exact(original);
+  }
+
+  @Override
+  public Change registerWrapped(TokenId token, Wrapping wrapping, String description) {
+    TokenMetadata metadata = wrapping.metadata();
+    BigInteger origin = number(token.chain());
+    BigInteger decimals = BigInteger.valueOf(metadata.decimals().orElseThrow());
+    return new AdminChange(
+            chain,
+            chain
+                .bridge()
+                .registerWrapped(
+                    origin, token.address().toHex(), metadata.name(), metadata.symbol(), decimals),
+            description,
+            WRAP_GAS,
+            () -> chain.wrapped(origin, token.address()).isPresent())
+        .permanent(PermanentEffects.WRAPPED_TOKEN);
+  }
+
+  @Override
+  public Change allowDeposits(BridgeAddress token, RsmId remote, String description) {
+    return new AdminChange(
+            chain,
+            chain.bridge().registerHome(token.toHex()),
+            description,
+            CALL_GAS,
+            () -> new EvmTokenBridge(chain).isRegistered(token, remote))
+        .permanent(PermanentEffects.DEPOSITS);
+  }
+
+  @Override
+  public Change setLimit(LocalToken token, RsmId from, Rate rate, String description) {
+    AdminChange change =
+        new AdminChange(
+            chain,
+            chain
+                .bridge()
+                .setLimit(token.address().toHex(), number(from), rate.capacity(), rate.perSecond()),
+            description,
+            CALL_GAS,
+            () -> rate.matches(new EvmTokenBridge(chain).limit(token.address(), from)));
+    return rate.isNone() ? change.permanent(PermanentEffects.LIMIT_REMOVAL) : change;
+  }
+
+  @Override
+  public Change setFirstLimit(
+      TokenId token, RsmId from, Wrapping form, Change registration, Rate rate, String description)
+      throws IOException {
+    return new EvmFirstLimit(chain, token, number(from))
+        .set(chain, registration, rate, description);
+  }
+}

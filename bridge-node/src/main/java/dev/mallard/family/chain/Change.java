@@ -35,20 +35,31 @@ public interface Change {
    */
   record Status(State state, OptionalLong proposal, String next) {}
 
-  /** Returns the file of the chain on which the call is made. */
-  ChainDescriptor chain();
+  /**
+   * The call that makes a change.
+   *
+   * @param target the called contract
+   * @param data the call data in hex, or "0x" on a chain whose calls are not a single byte string
+   * @param asAdmin the call as one step, for an account that is known to be the administrator
+   */
+  record Call(ChainDescriptor chain, BridgeAddress target, String data, Plan asAdmin) {
+    /** Describes the call with all its values. */
+    public String description() {
+      return asAdmin.steps().getFirst().description();
+    }
 
-  /** Returns the address of the called contract. */
-  BridgeAddress target();
+    /** Returns whether the change has taken effect on chain. */
+    public boolean isDone() throws IOException {
+      return asAdmin.steps().getFirst().isDone().holds();
+    }
 
-  /** Returns a description of the call, with all its values. */
-  String description();
+    /** Returns the error for a call that failed in a simulation. */
+    public IOException refusal(String reason) {
+      return new IOException(chain.label() + " would refuse to " + description() + ": " + reason);
+    }
+  }
 
-  /** Returns the call data in hex, or "0x" on a chain whose calls are not a single byte string. */
-  String data();
-
-  /** Returns whether the change has taken effect on chain. */
-  boolean isDone() throws IOException;
+  Call call();
 
   /** Returns whether the user's account may make the call, or vote on it. */
   boolean hasRole() throws IOException;
@@ -58,9 +69,6 @@ public interface Change {
    * none.
    */
   Plan plan() throws IOException;
-
-  /** Returns the call itself, for an account that is known to be the administrator. */
-  Plan planAsAdmin();
 
   /** Reads the progress of the change from the chain. */
   Status status() throws IOException;

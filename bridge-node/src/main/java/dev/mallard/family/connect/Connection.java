@@ -348,7 +348,7 @@ public final class Connection {
     List<Plan> plans = new ArrayList<>();
     plans.add(side.planPrice(remoteOf(side), pricing.on(side, price)));
     plans.addAll(tokens.planBinding(side.id()));
-    return side.tokens().join(plans).remaining();
+    return plans.stream().reduce(Plan::and).orElseThrow().remaining();
   }
 
   /**
@@ -358,7 +358,8 @@ public final class Connection {
    */
   private Result finish(TokenLink tokens) throws IOException {
     for (Change limit : tokens.missingLimits()) {
-      dialog.println("Still to do on " + limit.chain().label() + ": " + limit.description());
+      dialog.println(
+          "Still to do on " + limit.call().chain().label() + ": " + limit.call().description());
       dialog.println("  Next: its administrator or council runs `mallard token add` for it.");
     }
     Deployment here = administered.getFirst().view();

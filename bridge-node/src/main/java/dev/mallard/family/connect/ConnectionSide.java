@@ -2,9 +2,9 @@ package dev.mallard.family.connect;
 
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.family.Deployment;
+import dev.mallard.family.Planner;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.chain.Plan;
-import dev.mallard.family.register.TokenAdmin;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -83,8 +83,8 @@ public interface ConnectionSide extends AutoCloseable {
   /** Plans the price of messages, unless opening the stream sets it. */
   Plan planPrice(Deployment remote, BigInteger weiPerGas) throws IOException;
 
-  /** Returns the token bridge, with this side's account. */
-  TokenAdmin tokens() throws IOException;
+  /** Returns the planner of this side's account. */
+  Planner tokens() throws IOException;
 
   /** Returns the gateways, beginning with this side's, or empty if this pair can have none. */
   default Optional<Gateways> gatewaysWith(ConnectionSide other, Dialog dialog) {

@@ -1,6 +1,8 @@
 package dev.mallard.family.register;
 
+import dev.mallard.family.Planner;
 import dev.mallard.family.chain.Change;
+import dev.mallard.family.model.TokenSupply;
 import dev.mallard.family.token.LocalToken;
 import dev.mallard.family.token.TokenId;
 import dev.mallard.family.token.TokenMetadata;
@@ -16,14 +18,20 @@ import java.util.Optional;
  * @param supply the supply when planning began, so that all steps assume the same decimals
  */
 public record BridgedAsset(
-    TokenAdmin origin, OriginToken token, TokenMetadata metadata, TokenAdmin.Supply supply) {
-  static BridgedAsset read(TokenAdmin origin, OriginToken token, TokenMetadata metadata)
+    Planner origin, OriginToken token, TokenMetadata metadata, TokenSupply supply) {
+  static BridgedAsset read(Planner origin, OriginToken token, TokenMetadata metadata)
       throws IOException {
     return new BridgedAsset(
         origin,
         token,
         metadata,
-        token.id().isNative() ? TokenAdmin.Supply.UNKNOWN : origin.supply(token.address()));
+        token.id().isNative()
+            ? TokenSupply.UNKNOWN
+            : origin
+                .deployment()
+                .tokenBridge()
+                .supply(token.address())
+                .orElse(TokenSupply.UNKNOWN));
   }
 
   public TokenId id() {
@@ -43,23 +51,29 @@ public record BridgedAsset(
   }
 
   /** Returns the form of the wrapped token on a chain. An existing one keeps its unit. */
-  Wrapping formOn(TokenAdmin destination) throws IOException {
-    Optional<LocalToken> existing = destination.view().find(id());
+  Wrapping formOn(Planner destination) throws IOException {
+    Optional<LocalToken> existing = destination.deployment().tokenBridge().find(id());
     if (existing.isEmpty()) {
-      return destination.wrapping(metadata, supply);
+      return destination.tokenBridge().wrapping(metadata, supply);
     }
     int dropped = existing.get().droppedDecimals();
     return new Wrapping(
-        destination.view().shorten(metadata.dropDecimals(dropped)), dropped, Optional.empty());
+        destination.deployment().tokenBridge().rules().shorten(metadata.dropDecimals(dropped)),
+        dropped,
+        Optional.empty());
   }
 
-  Change registerWrapped(TokenAdmin destination) throws IOException {
+  Change registerWrapped(Planner destination) throws IOException {
     Wrapping form = formOn(destination);
-    return destination.registerWrapped(id(), form, token.describeWrapping(form.describe(metadata)));
+    return destination
+        .tokenBridge()
+        .registerWrapped(id(), form, token.describeWrapping(form.describe(metadata)));
   }
 
-  Change allowDeposits(RsmId remote) {
-    return origin.allowDeposits(
-        address(), remote, "permanently allow deposits of " + token.label() + ", " + symbol());
+  Change allowDeposits(RsmId remote) throws IOException {
+    return origin
+        .tokenBridge()
+        .allowDeposits(
+            address(), remote, "permanently allow deposits of " + token.label() + ", " + symbol());
   }
 }

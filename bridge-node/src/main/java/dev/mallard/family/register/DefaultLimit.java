@@ -1,5 +1,7 @@
 package dev.mallard.family.register;
 
+import dev.mallard.family.RegistryPort;
+import dev.mallard.family.model.TokenSupply;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -33,11 +35,19 @@ record DefaultLimit(BigInteger capacity, String basis) {
   /** Computes a token's default capacity from the state of its origin chain. */
   static DefaultLimit read(BridgedAsset asset) throws IOException {
     return asset.id().isNative()
-        ? ofStake(asset.origin().stake(), asset.decimals())
+        ? ofStake(stake(asset.origin().deployment().registry()), asset.decimals())
         : ofSupply(asset.supply(), asset.decimals());
   }
 
-  static DefaultLimit ofSupply(TokenAdmin.Supply supply, int decimals) {
+  /** Returns the stake of the current validator set, or zero before the first epoch. */
+  private static BigInteger stake(RegistryPort registry) throws IOException {
+    return registry
+        .validatorSet(registry.epoch())
+        .map(set -> set.table().total().units())
+        .orElse(BigInteger.ZERO);
+  }
+
+  static DefaultLimit ofSupply(TokenSupply supply, int decimals) {
     if (supply.circulating().compareTo(SUPPLY_PARTS) >= 0) {
       return new DefaultLimit(
           round(supply.circulating().divide(SUPPLY_PARTS)), "the default: about 1 % of its supply");

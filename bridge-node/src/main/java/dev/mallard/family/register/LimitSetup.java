@@ -1,10 +1,11 @@
 package dev.mallard.family.register;
 
+import dev.mallard.family.Planner;
+import dev.mallard.family.TokenBridgePort;
 import dev.mallard.family.chain.Change;
 import dev.mallard.family.token.LocalToken;
 import dev.mallard.family.token.RateLimit;
 import dev.mallard.family.token.TokenId;
-import dev.mallard.family.token.TokenView;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -36,8 +37,8 @@ public final class LimitSetup {
    *
    * @param form the token's form on that chain
    */
-  private record Direction(BridgedAsset asset, TokenAdmin from, TokenAdmin to, Wrapping form) {
-    static List<Direction> both(BridgedAsset asset, TokenAdmin other) throws IOException {
+  private record Direction(BridgedAsset asset, Planner from, Planner to, Wrapping form) {
+    static List<Direction> both(BridgedAsset asset, Planner other) throws IOException {
       return List.of(
           new Direction(asset, asset.origin(), other, asset.formOn(other)),
           new Direction(asset, other, asset.origin(), Wrapping.exact(asset.metadata())));
@@ -52,21 +53,35 @@ public final class LimitSetup {
     }
 
     boolean isInUse() throws IOException {
-      return asset.origin().view().escrow(asset.address(), (isReturn() ? from : to).id()).signum()
+      return asset
+              .origin()
+              .deployment()
+              .tokenBridge()
+              .escrow(asset.address(), (isReturn() ? from : to).id())
+              .signum()
           > 0;
     }
 
     String label() {
       return (isReturn() ? "returns of " : "arrivals of ")
-          + (asset.symbol() + " from " + from.view().file().label());
+          + (asset.symbol() + " from " + from.deployment().label());
     }
 
     String enforcer() {
-      return to.view().file().label();
+      return to.deployment().label();
     }
 
     Change registration() throws IOException {
       return isReturn() ? asset.allowDeposits(from.id()) : asset.registerWrapped(to);
+    }
+
+    Change set(Rate rate, String description) throws IOException {
+      return to.tokenBridge()
+          .setFirstLimit(asset.id(), from.id(), form, registration(), rate, description);
+    }
+
+    boolean canStore(Rate rate) {
+      return to.deployment().tokenBridge().rules().canStore(rate);
     }
 
     /** Converts the user's capacity, if any. It must not round to zero, which means no limit. */
@@ -81,7 +96,7 @@ public final class LimitSetup {
                 + ", its smallest amount on "
                 + enforcer());
       }
-      if (rate.isPresent() && !to.canStore(rate.get())) {
+      if (rate.isPresent() && !canStore(rate.get())) {
         throw new IOException(
             subject
                 + " exceeds the maximum rate limit on "
@@ -94,7 +109,7 @@ public final class LimitSetup {
     /** Converts a default capacity, and moves it into the range that the chain accepts. */
     Rate fitted(BigInteger capacity, LimitChoice choice) {
       BigInteger units = form.fromOrigin(capacity).max(BigInteger.ONE);
-      while (!to.canStore(choice.rate(units))) {
+      while (!canStore(choice.rate(units))) {
         units = units.divide(BigInteger.TEN);
       }
       return choice.rate(units);
@@ -108,7 +123,7 @@ public final class LimitSetup {
   }
 
   /** Fails if either chain cannot set the user's limit. It needs no epoch. */
-  static void check(BridgedAsset asset, TokenAdmin other, LimitChoice choice) throws IOException {
+  static void check(BridgedAsset asset, Planner other, LimitChoice choice) throws IOException {
     for (Direction direction : Direction.both(asset, other)) {
       Optional<Rate> _ = direction.chosen(choice);
     }
@@ -124,7 +139,7 @@ public final class LimitSetup {
 
   /** Returns the {@code setLimit} calls that are still to be made on the given chain. */
   public List<Change> changesOn(RsmId chain) {
-    return changes.stream().filter(change -> change.chain().id().equals(chain)).toList();
+    return changes.stream().filter(change -> change.call().chain().id().equals(chain)).toList();
   }
 
   /**
@@ -149,7 +164,7 @@ public final class LimitSetup {
   }
 
   /** Plans a token's rate limits in both directions between its origin chain and another chain. */
-  public void add(BridgedAsset asset, TokenAdmin other, LimitChoice choice) throws IOException {
+  public void add(BridgedAsset asset, Planner other, LimitChoice choice) throws IOException {
     for (Direction direction : Direction.both(asset, other)) {
       int before = changes.size();
       add(direction, choice);
@@ -160,19 +175,14 @@ public final class LimitSetup {
   }
 
   private void add(Direction direction, LimitChoice choice) throws IOException {
-    Change registration = direction.registration();
-    TokenAdmin.FirstLimit first =
-        direction
-            .to()
-            .firstLimit(
-                direction.asset().id(), direction.from().id(), direction.form(), registration);
-    boolean isRegistered = registration.isDone();
+
+    boolean isRegistered = direction.registration().call().isDone();
     Optional<Rate> chosen = direction.chosen(choice);
-    if (isRegistered && isAlreadyDecided(direction, first, chosen)) {
+    if (isRegistered && isAlreadyDecided(direction, chosen)) {
       return;
     }
     if (chosen.isPresent()) {
-      changes.add(first.set(chosen.get(), direction.describe(chosen.get(), choice)));
+      changes.add(direction.set(chosen.get(), direction.describe(chosen.get(), choice)));
       return;
     }
     DefaultLimit proposed = DefaultLimit.read(direction.asset());
@@ -184,7 +194,7 @@ public final class LimitSetup {
               ? proposed.basis()
               : "the default, moved into this chain's range";
       Change change =
-          first.set(rate, direction.describe(rate, choice) + " (" + basis + "; see --limit)");
+          direction.set(rate, direction.describe(rate, choice) + " (" + basis + "; see --limit)");
       if (change.status().proposal().isPresent()) {
         changes.add(change);
         return;
@@ -206,14 +216,13 @@ public final class LimitSetup {
    * setLimit} was called before or the logs needed to tell are unavailable. In that case it also
    * adds a note for the user if the token has no limit, or a different one than the user chose.
    */
-  private boolean isAlreadyDecided(
-      Direction direction, TokenAdmin.FirstLimit first, Optional<Rate> chosen) throws IOException {
-    TokenView view = direction.to().view();
-    Optional<LocalToken> token = view.find(direction.asset().id());
+  private boolean isAlreadyDecided(Direction direction, Optional<Rate> chosen) throws IOException {
+    TokenBridgePort bridge = direction.to().deployment().tokenBridge();
+    Optional<LocalToken> token = bridge.find(direction.asset().id());
     Optional<RateLimit> limit =
         token.isEmpty()
             ? Optional.empty()
-            : view.limit(token.get().address(), direction.from().id());
+            : bridge.limit(token.get().address(), direction.from().id());
     if (limit.isPresent()) {
       if (chosen.isPresent() && !chosen.get().matches(limit)) {
         notes.add(
@@ -226,7 +235,7 @@ public final class LimitSetup {
     }
     String none = noLimit(direction);
     try {
-      if (first.wasEverSet()) {
+      if (bridge.wasLimitSet(direction.asset().id(), direction.from().id())) {
         notes.add(none + ", as its administrator chose; only " + REMEDY + " sets one.");
       } else {
         return false;

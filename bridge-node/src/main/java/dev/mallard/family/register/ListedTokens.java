@@ -1,9 +1,10 @@
 package dev.mallard.family.register;
 
+import dev.mallard.family.Deployment;
+import dev.mallard.family.Planner;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.token.LocalToken;
 import dev.mallard.family.token.TokenMetadata;
-import dev.mallard.family.token.TokenView;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,22 +18,22 @@ import java.util.Set;
  * file.
  */
 final class ListedTokens {
-  private final TokenAdmin origin;
-  private final TokenAdmin destination;
+  private final Planner origin;
+  private final Planner destination;
   private final List<OriginToken> tokens = new ArrayList<>();
   private final List<BridgedAsset> assets = new ArrayList<>();
 
-  ListedTokens(TokenAdmin origin, TokenAdmin destination) throws IOException {
+  ListedTokens(Planner origin, Planner destination) throws IOException {
     this.origin = origin;
     this.destination = destination;
-    TokenView view = origin.view();
+    Deployment chain = origin.deployment();
     Set<BridgeAddress> addresses = new LinkedHashSet<>(List.of(BridgeAddress.ZERO));
-    addresses.addAll(view.file().tokens());
+    addresses.addAll(chain.file().tokens());
     for (BridgeAddress address : addresses) {
-      OriginToken token = new OriginToken(view, address, view.metadata(address));
+      OriginToken token = new OriginToken(chain, address, chain.tokenBridge().metadata(address));
       tokens.add(token);
       TokenMetadata metadata =
-          token.id().isNative() ? token.reported().orPlaceholder(view.id()) : token.reported();
+          token.id().isNative() ? token.reported().orPlaceholder(chain.id()) : token.reported();
       if (!metadata.missing().isEmpty()) {
         metadata = metadata.or(wrapped(token).map(LocalToken::unscaled).orElse(metadata));
       }
@@ -62,9 +63,11 @@ final class ListedTokens {
       return Optional.empty();
     }
     return Optional.of(
-        ("the file of chain " + origin.id() + " has no native-symbol, so its native token will")
+        ("the file of "
+                + origin.deployment().label()
+                + " has no native-symbol, so its native token will")
             + (" permanently be called " + coin.formOn(destination).metadata().symbol())
-            + (" on chain " + destination.id())
+            + (" on " + destination.deployment().label())
             + ". To name it, stop here and add native-symbol and native-name to that file");
   }
 
@@ -73,10 +76,11 @@ final class ListedTokens {
    * unit.
    */
   List<Plan> planDeposits() throws IOException {
-    boolean isBound = origin.view().peer(destination.id()).isPresent();
+    boolean isBound = origin.deployment().tokenBridge().peer(destination.id()).isPresent();
     List<Plan> plans = new ArrayList<>();
     for (OriginToken token : tokens) {
-      boolean isRegistered = origin.view().isRegistered(token.address(), destination.id());
+      boolean isRegistered =
+          origin.deployment().tokenBridge().isRegistered(token.address(), destination.id());
       if (!isBound || !isRegistered) {
         requireSameDecimals(token);
       }
@@ -84,9 +88,11 @@ final class ListedTokens {
         token.requireOriginal();
         plans.add(
             origin
+                .tokenBridge()
                 .allowDeposits(
                     token.address(), destination.id(), "allow deposits of " + token.label())
-                .planAsAdmin());
+                .call()
+                .asAdmin());
       }
     }
     return plans;
@@ -98,7 +104,7 @@ final class ListedTokens {
       throw new IOException(
           ("the wrapped token for " + token.label() + " permanently has " + mismatch.get())
               + (token.id().isNative()
-                  ? ": deploy again on chain " + destination.id()
+                  ? ": deploy again on " + destination.deployment().label()
                   : ": remove it from the chain file's tokens"));
     }
   }
@@ -112,7 +118,7 @@ final class ListedTokens {
     for (OriginToken token : tokens) {
       if (wrapped(token).isEmpty()) {
         token.requireOriginal();
-        plans.add(assetOf(token).registerWrapped(destination).planAsAdmin());
+        plans.add(assetOf(token).registerWrapped(destination).call().asAdmin());
       }
     }
     return plans;
@@ -130,6 +136,6 @@ final class ListedTokens {
   }
 
   private Optional<LocalToken> wrapped(OriginToken token) throws IOException {
-    return destination.view().find(token.id());
+    return destination.deployment().tokenBridge().find(token.id());
   }
 }

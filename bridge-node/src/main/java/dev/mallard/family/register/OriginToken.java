@@ -1,9 +1,10 @@
 package dev.mallard.family.register;
 
+import dev.mallard.family.Deployment;
 import dev.mallard.family.token.LocalToken;
 import dev.mallard.family.token.TokenId;
 import dev.mallard.family.token.TokenMetadata;
-import dev.mallard.family.token.TokenView;
+import dev.mallard.family.token.TokenText;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.List;
@@ -18,14 +19,14 @@ import java.util.stream.Collectors;
  * @param reported the metadata that the token itself reports; for the native token, the metadata in
  *     the chain file
  */
-public record OriginToken(TokenView chain, BridgeAddress address, TokenMetadata reported) {
+public record OriginToken(Deployment chain, BridgeAddress address, TokenMetadata reported) {
   /**
    * Reads a token from its origin chain.
    *
    * @throws IOException if the address holds no token, or a wrapped token
    */
-  public static OriginToken read(TokenView origin, BridgeAddress address) throws IOException {
-    OriginToken token = new OriginToken(origin, address, origin.metadata(address));
+  public static OriginToken read(Deployment origin, BridgeAddress address) throws IOException {
+    OriginToken token = new OriginToken(origin, address, origin.tokenBridge().metadata(address));
     token.requireOriginal();
     return token;
   }
@@ -38,8 +39,8 @@ public record OriginToken(TokenView chain, BridgeAddress address, TokenMetadata 
     if (id().isNative()) {
       return;
     }
-    chain.requireToken(address);
-    TokenId home = chain.originOf(address);
+    chain.tokenBridge().requireToken(address);
+    TokenId home = chain.tokenBridge().originOf(address);
     if (!home.equals(id())) {
       throw new IOException(
           label()
@@ -52,7 +53,9 @@ public record OriginToken(TokenView chain, BridgeAddress address, TokenMetadata 
 
   /** Describes the powers of the token's issuer over the escrow. */
   public List<String> warnings() throws IOException {
-    return chain.issuerWarnings(address).stream().map(warning -> label() + ": " + warning).toList();
+    return chain.tokenBridge().issuerWarnings(address).stream()
+        .map(warning -> label() + ": " + warning)
+        .toList();
   }
 
   /**
@@ -143,6 +146,6 @@ public record OriginToken(TokenView chain, BridgeAddress address, TokenMetadata 
   }
 
   String label() {
-    return chain.label(address);
+    return TokenText.label(chain, address);
   }
 }

@@ -1,8 +1,11 @@
 package dev.mallard.family.register;
 
+import dev.mallard.family.Deployment;
+import dev.mallard.family.Planner;
 import dev.mallard.family.chain.Change;
 import dev.mallard.family.chain.Plan;
-import dev.mallard.family.token.TokenView;
+import dev.mallard.family.token.TokenText;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,13 +22,13 @@ public final class TokenLink {
   private final Map<BridgedAsset, LimitChoice> choices;
   private final LimitSetup setup = new LimitSetup();
 
-  private record End(TokenAdmin admin, ListedTokens originals) {}
+  private record End(Planner admin, ListedTokens originals) {}
 
   /**
    * Matches the rate limit options to both chains' tokens, so that an invalid option fails the
    * command before any transaction is sent.
    */
-  public TokenLink(TokenAdmin one, TokenAdmin other, LimitChoices options) throws IOException {
+  public TokenLink(Planner one, Planner other, LimitChoices options) throws IOException {
     left = new End(one, new ListedTokens(one, other));
     right = new End(other, new ListedTokens(other, one));
     List<BridgedAsset> assets = new ArrayList<>(left.originals().assets());
@@ -69,17 +72,20 @@ public final class TokenLink {
    * #chooseLimits} has chosen.
    */
   public List<Plan> planBinding(RsmId chain) throws IOException {
-    TokenView remote = remote(chain).admin().view();
+    Deployment remote = remote(chain).admin().deployment();
+    BridgeAddress bridge = remote.tokenBridge().address();
     List<Plan> plans = new ArrayList<>();
     plans.add(
         local(chain)
             .admin()
-            .planPeer(
-                remote,
+            .tokenBridge()
+            .bindPeer(
+                remote.id(),
+                bridge,
                 "bind the TokenBridge "
-                    + remote.write(remote.bridge())
+                    + TokenText.write(remote, bridge)
                     + " of "
-                    + remote.file().label()));
+                    + remote.label()));
     plans.addAll(local(chain).originals().planDeposits());
     plans.addAll(remote(chain).originals().planWrapping());
     for (Change limit : setup.changesOn(chain)) {
@@ -96,10 +102,11 @@ public final class TokenLink {
   /** Returns the chosen limits that are not set yet, on the chains that have bound their peer. */
   public List<Change> missingLimits() throws IOException {
     List<Change> missing = new ArrayList<>();
-    for (TokenAdmin chain : List.of(left.admin(), right.admin())) {
-      boolean isBound = chain.view().peer(remote(chain.id()).admin().id()).isPresent();
+    for (Planner chain : List.of(left.admin(), right.admin())) {
+      boolean isBound =
+          chain.deployment().tokenBridge().peer(remote(chain.id()).admin().id()).isPresent();
       for (Change change : setup.changesOn(chain.id())) {
-        if (isBound && !change.isDone()) {
+        if (isBound && !change.call().isDone()) {
           missing.add(change);
         }
       }

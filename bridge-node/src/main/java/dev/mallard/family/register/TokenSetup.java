@@ -1,13 +1,13 @@
 package dev.mallard.family.register;
 
+import dev.mallard.family.Deployment;
+import dev.mallard.family.Planner;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Change;
 import dev.mallard.family.token.LocalToken;
 import dev.mallard.family.token.TokenCatalog;
 import dev.mallard.family.token.TokenMetadata;
-import dev.mallard.family.token.TokenView;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -52,35 +52,35 @@ public final class TokenSetup {
    *     connected
    */
   public static Addition planAddition(
-      TokenAdmin origin, BridgeAddress address, List<TokenAdmin> destinations, TokenMetadata given)
+      Planner origin, BridgeAddress address, List<Planner> destinations, TokenMetadata given)
       throws IOException {
-    OriginToken token = OriginToken.read(origin.view(), address);
+    OriginToken token = OriginToken.read(origin.deployment(), address);
     TokenMetadata known = given;
-    for (TokenAdmin destination : destinations) {
-      requirePeer(origin, destination.id());
-      requirePeer(destination, origin.id());
-      known = known.or(existing(token, given, destination.view()).orElse(known));
+    for (Planner destination : destinations) {
+      requirePeer(origin.deployment(), destination.deployment());
+      requirePeer(destination.deployment(), origin.deployment());
+      known = known.or(existing(token, given, destination.deployment()).orElse(known));
     }
     BridgedAsset asset =
         BridgedAsset.read(origin, token, token.complete(given.or(token.reported()).or(known)));
     List<Change> changes = new ArrayList<>();
     Map<String, Change> deposits = new LinkedHashMap<>();
-    for (TokenAdmin destination : destinations) {
+    for (Planner destination : destinations) {
       changes.add(asset.registerWrapped(destination));
       Change allowance = asset.allowDeposits(destination.id());
-      deposits.putIfAbsent(allowance.description(), allowance);
+      deposits.putIfAbsent(allowance.call().description(), allowance);
     }
     changes.addAll(deposits.values());
     return new Addition(asset, changes);
   }
 
-  private static void requirePeer(TokenAdmin local, RsmId remote) throws IOException {
-    if (local.needsPeer() && local.view().peer(remote).isEmpty()) {
+  private static void requirePeer(Deployment local, Deployment remote) throws IOException {
+    if (local.family().capabilities().needsPeer()
+        && local.tokenBridge().peer(remote.id()).isEmpty()) {
       throw new IOException(
-          "chain "
-              + local.id()
-              + " has not bound the TokenBridge of chain "
-              + remote
+          local.label()
+              + " has not bound the TokenBridge of "
+              + remote.label()
               + ": run `mallard connect` first");
     }
   }
@@ -91,8 +91,8 @@ public final class TokenSetup {
    * {@code given}.
    */
   private static Optional<TokenMetadata> existing(
-      OriginToken token, TokenMetadata given, TokenView destination) throws IOException {
-    Optional<LocalToken> wrapped = destination.find(token.id());
+      OriginToken token, TokenMetadata given, Deployment destination) throws IOException {
+    Optional<LocalToken> wrapped = destination.tokenBridge().find(token.id());
     if (wrapped.isEmpty()) {
       return Optional.empty();
     }
@@ -100,11 +100,11 @@ public final class TokenSetup {
     Optional<String> mismatch =
         token
             .decimalsMismatch(wrapped.get())
-            .or(() -> destination.shorten(given).mismatch(found, "this command"));
+            .or(() ->
+                destination.tokenBridge().rules().shorten(given).mismatch(found, "this command"));
     if (mismatch.isPresent()) {
       throw new IOException(
-          ("the wrapped token on " + destination.file().label() + " permanently has ")
-              + mismatch.get());
+          ("the wrapped token on " + destination.label() + " permanently has ") + mismatch.get());
     }
     return Optional.of(found);
   }
@@ -114,21 +114,22 @@ public final class TokenSetup {
    * {@code from}. The token must exist on both.
    */
   public static Change setLimit(
-      TokenCatalog.Entry token, ChainDescriptor from, TokenAdmin to, Rate rate) {
+      TokenCatalog.Entry token, ChainDescriptor from, Planner to, Rate rate) throws IOException {
     TokenMetadata unit = token.unitOn(to.id());
     String arrivals = "arrivals of " + unit.symbol() + " from " + from.label();
-    return to.setLimit(
-        token.at(to.id()).orElseThrow(),
-        from.id(),
-        rate,
-        rate.isNone()
-            ? "remove the limit on " + arrivals
-            : "limit "
-                + arrivals
-                + " to "
-                + describe(unit, rate.capacity(), rate.perSecond())
-                + "; "
-                + FULL_CAPACITY);
+    return to.tokenBridge()
+        .setLimit(
+            token.at(to.id()).orElseThrow(),
+            from.id(),
+            rate,
+            rate.isNone()
+                ? "remove the limit on " + arrivals
+                : "limit "
+                    + arrivals
+                    + " to "
+                    + describe(unit, rate.capacity(), rate.perSecond())
+                    + "; "
+                    + FULL_CAPACITY);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.mallard.family.token;
 
+import dev.mallard.family.Deployment;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -13,9 +14,11 @@ public record Slots(RsmId from, RsmId to, long free) {
   /** Returns the directions between a catalog's chains that have such a bound. */
   public static List<Slots> read(TokenCatalog catalog) throws IOException {
     List<Slots> slots = new ArrayList<>();
-    for (TokenView to : catalog.views()) {
-      for (TokenView from : catalog.views()) {
-        to.freeSlots(from.id()).ifPresent(free -> slots.add(new Slots(from.id(), to.id(), free)));
+    for (Deployment to : catalog.chains()) {
+      for (Deployment from : catalog.chains()) {
+        to.tokenBridge()
+            .freeSlots(from.id())
+            .ifPresent(free -> slots.add(new Slots(from.id(), to.id(), free)));
       }
     }
     return slots;

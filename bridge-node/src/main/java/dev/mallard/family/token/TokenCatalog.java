@@ -1,5 +1,7 @@
 package dev.mallard.family.token;
 
+import dev.mallard.family.Chains;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -9,10 +11,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
-/** Lists a bridge's tokens as its chains have registered them. Closing it closes their views. */
-public final class TokenCatalog implements AutoCloseable {
-  private final List<TokenView> chains;
+/** Lists a bridge's tokens as its chains have registered them. */
+public final class TokenCatalog {
+  private final List<Deployment> chains;
 
   /**
    * An original token with its wrapped tokens.
@@ -23,7 +26,7 @@ public final class TokenCatalog implements AutoCloseable {
    *     can be sent
    */
   public record Entry(
-      TokenView origin,
+      Deployment origin,
       BridgeAddress address,
       TokenMetadata reported,
       boolean isRegistered,
@@ -43,7 +46,13 @@ public final class TokenCatalog implements AutoCloseable {
     private boolean hasSymbol(String symbol) {
       return metadata().symbol().equalsIgnoreCase(symbol)
           || wrapped.stream()
-              .anyMatch(form -> form.chain().shorten(metadata()).symbol().equalsIgnoreCase(symbol));
+              .anyMatch(form ->
+                  form.chain()
+                      .tokenBridge()
+                      .rules()
+                      .shorten(metadata())
+                      .symbol()
+                      .equalsIgnoreCase(symbol));
     }
 
     public TokenId id() {
@@ -77,9 +86,11 @@ public final class TokenCatalog implements AutoCloseable {
                 + " yet: see `mallard token add`");
       }
       for (Wrapped form : wrapped) {
-        String subject = "the wrapped token on chain " + form.chain().id() + " has ";
+        String subject = "the wrapped token on " + form.chain().label() + " has ";
         TokenMetadata shown = form.token().unscaled();
         form.chain()
+            .tokenBridge()
+            .rules()
             .shorten(reported)
             .mismatch(shown, "the original")
             .or(() -> shown.missing().stream().findFirst().map(value -> "no " + value))
@@ -97,44 +108,54 @@ public final class TokenCatalog implements AutoCloseable {
    *     origin chain's unit
    */
   public record Wrapped(
-      TokenView chain,
+      Deployment chain,
       LocalToken token,
       Optional<RateLimit> limit,
       Optional<RateLimit> returnLimit) {}
 
-  public TokenCatalog(List<? extends TokenView> chains) {
+  public TokenCatalog(List<? extends Deployment> chains) {
     this.chains = List.copyOf(chains);
   }
 
-  /** Connects to each chain. */
-  public static TokenCatalog open(List<? extends ChainDescriptor> files, Tokens tokens)
+  /** Opens each chain. */
+  public static TokenCatalog open(Chains chains, List<? extends ChainDescriptor> files)
       throws IOException {
-    List<TokenView> views = new ArrayList<>();
-    try {
-      for (ChainDescriptor file : files) {
-        views.add(tokens.open(file));
-      }
-      return new TokenCatalog(views);
-    } catch (IOException unreachable) {
-      views.forEach(TokenView::close);
-      throw unreachable;
+    List<Deployment> opened = new ArrayList<>();
+    for (ChainDescriptor file : files) {
+      opened.add(chains.open(file));
     }
+    return new TokenCatalog(opened);
   }
 
-  public List<TokenView> views() {
+  /**
+   * Like {@link #open}, but leaves out each chain that cannot be opened, and passes on its failure.
+   */
+  public static TokenCatalog reachable(
+      Chains chains, List<ChainDescriptor> files, BiConsumer<RsmId, IOException> onFailure) {
+    List<Deployment> opened = new ArrayList<>();
+    for (ChainDescriptor file : files) {
+      try {
+        opened.add(chains.open(file));
+      } catch (IOException unreachable) {
+        onFailure.accept(file.id(), unreachable);
+      }
+    }
+    return new TokenCatalog(opened);
+  }
+
+  public List<Deployment> chains() {
     return chains;
   }
 
-  /** Returns the view of one of the catalog's chains. */
-  public TokenView view(RsmId chain) {
-    return chains.stream().filter(view -> view.id().equals(chain)).findFirst().orElseThrow();
+  public Deployment chain(RsmId id) {
+    return chains.stream().filter(chain -> chain.id().equals(id)).findFirst().orElseThrow();
   }
 
-  /** Returns the {@link TokenView#originals} of each chain. */
+  /** Returns the {@link TokenBridgePort#originals} of each chain. */
   public List<Entry> all() throws IOException {
     List<Entry> entries = new ArrayList<>();
-    for (TokenView origin : chains) {
-      for (BridgeAddress token : origin.originals()) {
+    for (Deployment origin : chains) {
+      for (BridgeAddress token : origin.tokenBridge().originals()) {
         entries.add(entry(new TokenId(origin.id(), token)));
       }
     }
@@ -155,7 +176,7 @@ public final class TokenCatalog implements AutoCloseable {
    */
   public List<Entry> withAddress(BridgeAddress address) throws IOException {
     Map<TokenId, Entry> entries = new LinkedHashMap<>();
-    for (TokenView chain : chains) {
+    for (Deployment chain : chains) {
       at(chain.id(), address).ifPresent(entry -> entries.putIfAbsent(entry.id(), entry));
     }
     return List.copyOf(entries.values());
@@ -163,9 +184,9 @@ public final class TokenCatalog implements AutoCloseable {
 
   /** Returns the registered token that has the given address on one chain. */
   public Optional<Entry> at(RsmId chain, BridgeAddress address) throws IOException {
-    TokenId id = view(chain).originOf(address);
-    for (TokenView origin : chains) {
-      if (origin.id().equals(id.chain()) && origin.find(id).isPresent()) {
+    TokenId id = chain(chain).tokenBridge().originOf(address);
+    for (Deployment origin : chains) {
+      if (origin.id().equals(id.chain()) && origin.tokenBridge().find(id).isPresent()) {
         return Optional.of(entry(id));
       }
     }
@@ -174,28 +195,25 @@ public final class TokenCatalog implements AutoCloseable {
 
   /** Reads a token whose origin is one of the catalog's chains. */
   public Entry entry(TokenId id) throws IOException {
-    TokenView origin = view(id.chain());
+    Deployment origin = chain(id.chain());
     List<Wrapped> wrapped = new ArrayList<>();
-    for (TokenView other : chains) {
+    for (Deployment other : chains) {
       Optional<LocalToken> token =
-          other.id().equals(id.chain()) ? Optional.empty() : other.find(id);
+          other.id().equals(id.chain()) ? Optional.empty() : other.tokenBridge().find(id);
       if (token.isPresent()) {
         wrapped.add(
             new Wrapped(
                 other,
                 token.get(),
-                other.limit(token.get().address(), id.chain()),
-                origin.limit(id.address(), other.id())));
+                other.tokenBridge().limit(token.get().address(), id.chain()),
+                origin.tokenBridge().limit(id.address(), other.id())));
       }
     }
-    Optional<LocalToken> registered = origin.find(id);
+    Optional<LocalToken> registered = origin.tokenBridge().find(id);
     TokenMetadata reported =
-        registered.isPresent() ? registered.get().metadata() : origin.metadata(id.address());
+        registered.isPresent()
+            ? registered.get().metadata()
+            : origin.tokenBridge().metadata(id.address());
     return new Entry(origin, id.address(), reported, registered.isPresent(), wrapped);
-  }
-
-  @Override
-  public void close() {
-    chains.forEach(TokenView::close);
   }
 }

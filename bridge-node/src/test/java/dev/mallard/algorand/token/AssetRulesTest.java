@@ -13,7 +13,7 @@ import dev.mallard.chain.algorand.internal.token.RouteBox;
 import dev.mallard.chain.algorand.internal.token.TokenBox;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainListing;
-import dev.mallard.family.register.TokenAdmin;
+import dev.mallard.family.model.TokenSupply;
 import dev.mallard.family.register.Wrapping;
 import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.stake.RsmId;
@@ -52,21 +52,20 @@ final class AssetRulesTest {
   void aHundredTimesTheSupplyFitsIfAnyDecimalsAllowIt(int decimals, BigDecimal supply, int kept)
       throws IOException {
     Wrapping form =
-        WrappedAssets.of(
-            token(decimals), new TokenAdmin.Supply(supply.toBigInteger(), Optional.empty()));
+        WrappedAssets.of(token(decimals), new TokenSupply(supply.toBigInteger(), Optional.empty()));
     assertEquals(token(kept), form.metadata());
     assertEquals(decimals - kept, form.droppedDecimals());
   }
 
   @Test
   void aCappedSupplyNeedsNoHeadroom() throws IOException {
-    var supply = new TokenAdmin.Supply(TokenBox.WRAPPED_TOTAL, Optional.of(TokenBox.WRAPPED_TOTAL));
+    var supply = new TokenSupply(TokenBox.WRAPPED_TOTAL, Optional.of(TokenBox.WRAPPED_TOTAL));
     assertEquals(0, WrappedAssets.of(token(6), supply).droppedDecimals());
   }
 
   @Test
   void tooManyDecimalsAreRefused() {
-    assertThrows(IOException.class, () -> WrappedAssets.of(token(47), TokenAdmin.Supply.UNKNOWN));
+    assertThrows(IOException.class, () -> WrappedAssets.of(token(47), TokenSupply.UNKNOWN));
   }
 
   @Test

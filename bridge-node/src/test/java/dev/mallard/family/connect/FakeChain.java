@@ -6,6 +6,7 @@ import dev.mallard.chain.spi.Notation;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.FakePorts;
+import dev.mallard.family.Planner;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.chain.Plan;
@@ -17,7 +18,6 @@ import dev.mallard.family.model.TrustedSet;
 import dev.mallard.family.price.Price;
 import dev.mallard.family.register.FakePlan;
 import dev.mallard.family.register.FakeTokens;
-import dev.mallard.family.register.TokenAdmin;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.FaultModel;
@@ -299,8 +299,8 @@ public final class FakeChain implements ConnectionSide {
   }
 
   @Override
-  public TokenAdmin tokens() {
-    return tokens;
+  public Planner tokens() {
+    return tokens.planner();
   }
 
   public Administrator administrator() {

@@ -225,7 +225,7 @@ final class WaitingConnectionTest {
       alternate(1, 1);
     }
     // This is the state after a batch that failed between a token's registration and its limit.
-    a.tokens.allowDeposits(BridgeAddress.ZERO, b.id(), "allow").planAsAdmin().run(_ -> {});
+    a.tokens.allowDeposits(BridgeAddress.ZERO, b.id(), "allow").call().asAdmin().run(_ -> {});
     a.tokens.hasLogs = false;
     int next = adminA.requests + 1;
     adminA.onRequest =

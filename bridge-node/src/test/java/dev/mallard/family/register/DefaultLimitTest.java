@@ -2,6 +2,7 @@ package dev.mallard.family.register;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.mallard.family.model.TokenSupply;
 import dev.mallard.family.token.TokenMetadata;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -34,14 +35,14 @@ final class DefaultLimitTest {
       String supply, int decimals, String capacity) {
     assertEquals(
         units(capacity),
-        DefaultLimit.ofSupply(new TokenAdmin.Supply(units(supply), Optional.empty()), decimals)
+        DefaultLimit.ofSupply(new TokenSupply(units(supply), Optional.empty()), decimals)
             .capacity());
   }
 
   @ParameterizedTest
   @CsvSource({"0, 500e6, 5e6", "0, 1e19, 1e9", "50, 50, 1", "3e8, 1e19, 3e6"})
   void anAssetGetsAtMostAShareOfItsTotal(String issued, String total, String capacity) {
-    var supply = new TokenAdmin.Supply(units(issued), Optional.of(units(total)));
+    var supply = new TokenSupply(units(issued), Optional.of(units(total)));
     assertEquals(units(capacity), DefaultLimit.ofSupply(supply, 6).capacity());
   }
 

@@ -1,19 +1,27 @@
 package dev.mallard.family.register;
 
+import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.chain.spi.Notation;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.family.FakePorts;
+import dev.mallard.family.Families;
+import dev.mallard.family.Planner;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Change;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.model.Capabilities;
+import dev.mallard.family.model.TokenRules;
+import dev.mallard.family.model.TokenSupply;
 import dev.mallard.family.token.LocalToken;
 import dev.mallard.family.token.RateLimit;
 import dev.mallard.family.token.TokenId;
 import dev.mallard.family.token.TokenMetadata;
-import dev.mallard.family.token.TokenView;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +31,7 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 
 /** A token bridge in memory with at most one peer. Its only original token is the native one. */
-public final class FakeTokens implements TokenAdmin, TokenView {
+public final class FakeTokens {
   public final Map<TokenId, LocalToken> registered = new HashMap<>();
   public final Map<BridgeAddress, Rate> limits = new HashMap<>();
   public Optional<BridgeAddress> peer = Optional.empty();
@@ -37,50 +45,42 @@ public final class FakeTokens implements TokenAdmin, TokenView {
     this.id = new RsmId(id);
   }
 
-  @Override
   public RsmId id() {
     return id;
   }
 
-  @Override
-  public TokenView view() {
-    return this;
+  public Planner planner() {
+    return FakePorts.of(Planner.class, () -> {}, this);
   }
 
-  @Override
   public ChainDescriptor file() {
     return new ChainFile(
         id,
         URI.create("http://unused.invalid"),
-        bridge(),
-        bridge(),
-        bridge(),
-        bridge(),
+        address(),
+        address(),
+        address(),
+        address(),
         1,
         List.of());
   }
 
-  @Override
-  public BridgeAddress bridge() {
+  public BridgeAddress address() {
     return id.asAddress();
   }
 
-  @Override
   public Optional<BridgeAddress> peer(RsmId remote) {
     return peer;
   }
 
-  @Override
   public List<BridgeAddress> originals() {
     return List.of(BridgeAddress.ZERO);
   }
 
-  @Override
   public TokenMetadata metadata(BridgeAddress token) {
     return new TokenMetadata("Coin", "N" + id, OptionalInt.of(18));
   }
 
-  @Override
   public TokenId originOf(BridgeAddress token) {
     return registered.values().stream()
         .filter(local -> local.address().equals(token))
@@ -89,93 +89,53 @@ public final class FakeTokens implements TokenAdmin, TokenView {
         .orElse(new TokenId(id, token));
   }
 
-  @Override
   public Optional<LocalToken> find(TokenId token) {
     return Optional.ofNullable(registered.get(token));
   }
 
-  @Override
   public boolean isRegistered(BridgeAddress token, RsmId remote) {
     return registered.containsKey(new TokenId(id, token));
   }
 
-  @Override
   public BigInteger escrow(BridgeAddress token, RsmId remote) {
     return BigInteger.ZERO;
   }
 
-  @Override
   public Optional<RateLimit> limit(BridgeAddress token, RsmId from) {
     return Optional.ofNullable(limits.get(token))
         .filter(rate -> !rate.isNone())
         .map(rate -> new RateLimit(rate.capacity(), rate.perSecond(), rate.capacity()));
   }
 
-  @Override
   public List<String> issuerWarnings(BridgeAddress token) {
     return issuerWarnings;
   }
 
-  @Override
-  public TokenMetadata shorten(TokenMetadata original) {
-    return original;
-  }
-
-  @Override
-  public Optional<BridgeAddress> parse(String text) {
-    return Optional.empty();
-  }
-
-  @Override
-  public String write(BridgeAddress token) {
-    return token.toHex();
-  }
-
-  @Override
-  public String label(BridgeAddress token) {
-    return metadata(token).symbol();
-  }
-
-  @Override
-  public void close() {}
-
-  @Override
-  public boolean exists(BridgeAddress token) {
-    return false;
-  }
-
-  @Override
-  public TokenAdmin.Supply supply(BridgeAddress token) {
-    return TokenAdmin.Supply.UNKNOWN;
-  }
-
-  @Override
-  public BigInteger stake() {
+  public BigInteger epoch() {
     return BigInteger.ZERO;
   }
 
-  @Override
-  public Plan planPeer(TokenView remote, String description) {
-    return FakePlan.of(
-        description, () -> peer.isPresent(), () -> peer = Optional.of(remote.bridge()));
+  public Optional<NamedTable> validatorSet(BigInteger epoch) {
+    return Optional.empty();
   }
 
-  @Override
-  public Plan join(List<Plan> plans) {
-    return FakePlan.of(plans.stream().flatMap(plan -> plan.steps().stream()).toList());
+  public Notation notation() {
+    return Notation.HEX;
   }
 
-  @Override
-  public boolean needsPeer() {
-    return true;
+  /** Like Algorand, this chain registers tokens only for a bound peer. */
+  public Capabilities capabilities() {
+    return Families.named("algorand").orElseThrow().capabilities();
   }
 
-  @Override
-  public Wrapping wrapping(TokenMetadata original, TokenAdmin.Supply supply) {
+  public Plan bindPeer(RsmId remote, BridgeAddress bridge, String description) {
+    return FakePlan.of(description, () -> peer.isPresent(), () -> peer = Optional.of(bridge));
+  }
+
+  public Wrapping wrapping(TokenMetadata original, TokenSupply supply) {
     return new Wrapping(original.dropDecimals(droppedDecimals), droppedDecimals, Optional.empty());
   }
 
-  @Override
   public Change registerWrapped(TokenId token, Wrapping form, String description) {
     return call(
         description,
@@ -186,17 +146,14 @@ public final class FakeTokens implements TokenAdmin, TokenView {
                 new LocalToken(token, addressOf(token), form.metadata(), form.droppedDecimals())));
   }
 
-  @Override
   public Change allowDeposits(BridgeAddress token, RsmId remote, String description) {
     return registerWrapped(new TokenId(id, token), Wrapping.exact(metadata(token)), description);
   }
 
-  @Override
-  public boolean canStore(Rate rate) {
-    return rate.capacity().bitLength() <= limitBits;
+  public TokenRules rules() {
+    return new TokenRules("token", 64, 64, limitBits, Duration.ZERO);
   }
 
-  @Override
   public Change setLimit(LocalToken token, RsmId from, Rate rate, String description) {
     return call(
         description,
@@ -204,31 +161,24 @@ public final class FakeTokens implements TokenAdmin, TokenView {
         () -> limits.put(token.address(), rate));
   }
 
-  @Override
-  public TokenAdmin.FirstLimit firstLimit(
-      TokenId token, RsmId from, Wrapping form, Change registration) {
-    return new TokenAdmin.FirstLimit() {
-      @Override
-      public boolean wasEverSet() throws IOException {
-        if (!hasLogs) {
-          throw new IOException("no logs");
-        }
-        return limits.containsKey(addressOf(token));
-      }
-
-      @Override
-      public Change set(Rate rate, String description) {
-        return call(
-            description,
-            () -> limits.containsKey(addressOf(token)),
-            () -> limits.put(addressOf(token), rate));
-      }
-    };
+  public boolean wasLimitSet(TokenId token, RsmId from) throws IOException {
+    if (!hasLogs) {
+      throw new IOException("no logs");
+    }
+    return limits.containsKey(addressOf(token));
   }
 
-  @Override
-  public Optional<Change> provideSlots(RsmId from, long free) {
-    return Optional.empty();
+  public Change setFirstLimit(
+      TokenId token,
+      RsmId from,
+      Wrapping form,
+      Change registration,
+      Rate rate,
+      String description) {
+    return call(
+        description,
+        () -> limits.containsKey(addressOf(token)),
+        () -> limits.put(addressOf(token), rate));
   }
 
   BridgeAddress addressOf(TokenId token) {
@@ -236,32 +186,25 @@ public final class FakeTokens implements TokenAdmin, TokenView {
   }
 
   private Change call(String description, BooleanSupplier isDone, Runnable effect) {
-    return new Call(
-        file(), bridge(), description, "0x", true, FakePlan.of(description, isDone, effect));
+    return new FakeChange(
+        new Change.Call(file(), address(), "0x", FakePlan.of(description, isDone, effect)));
   }
 
-  private record Call(
-      ChainDescriptor chain,
-      BridgeAddress target,
-      String description,
-      String data,
-      boolean hasRole,
-      Plan plan)
-      implements Change {
+  private record FakeChange(Change.Call call) implements Change {
     @Override
-    public boolean isDone() {
-      return plan.descriptions().isEmpty();
+    public boolean hasRole() {
+      return true;
     }
 
     @Override
-    public Plan planAsAdmin() {
-      return plan;
+    public Plan plan() {
+      return call.asAdmin();
     }
 
     @Override
-    public Change.Status status() {
+    public Change.Status status() throws IOException {
       return new Change.Status(
-          isDone() ? Change.State.DONE : Change.State.OPEN, OptionalLong.empty(), "");
+          call.isDone() ? Change.State.DONE : Change.State.OPEN, OptionalLong.empty(), "");
     }
   }
 }

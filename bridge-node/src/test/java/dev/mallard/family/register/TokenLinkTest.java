@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.family.chain.Plan;
 import dev.mallard.family.token.LocalToken;
 import dev.mallard.family.token.TokenCatalog;
 import dev.mallard.family.token.TokenId;
@@ -82,9 +83,11 @@ final class TokenLinkTest {
   @Test
   void bothAdministratorsAreWarnedOfAnIssuer() throws IOException {
     narrow.issuerWarnings = List.of("it can be frozen");
-    TokenLink link = new TokenLink(wide, narrow, LimitChoices.DEFAULT);
-    assertEquals(List.of("N2: it can be frozen"), link.check(List.of(wide.id())));
-    assertEquals(List.of("N2: it can be frozen"), link.check(List.of(narrow.id())));
+    TokenLink link = new TokenLink(wide.planner(), narrow.planner(), LimitChoices.DEFAULT);
+    assertEquals(
+        List.of("the native token of chain 2: it can be frozen"), link.check(List.of(wide.id())));
+    assertEquals(
+        List.of("the native token of chain 2: it can be frozen"), link.check(List.of(narrow.id())));
   }
 
   @Test
@@ -94,14 +97,18 @@ final class TokenLinkTest {
             IOException.class,
             () ->
                 TokenSetup.planAddition(
-                    wide, BridgeAddress.ZERO, List.of(narrow), wide.metadata(BridgeAddress.ZERO)));
+                    wide.planner(),
+                    BridgeAddress.ZERO,
+                    List.of(narrow.planner()),
+                    wide.metadata(BridgeAddress.ZERO)));
     assertTrue(refusal.toString().contains("run `mallard connect` first"));
   }
 
   @Test
   void theCatalogCountsDroppedDecimals() throws IOException {
     run(LimitChoices.DEFAULT);
-    TokenCatalog catalog = new TokenCatalog(List.of(wide, narrow));
+    TokenCatalog catalog =
+        new TokenCatalog(List.of(wide.planner().deployment(), narrow.planner().deployment()));
     assertEquals(List.of(catalog.entry(coin)), catalog.withAddress(narrow.addressOf(coin)));
     assertEquals(List.of(), catalog.entry(coin).warnings());
     wrap(8, 4);
@@ -137,16 +144,18 @@ final class TokenLinkTest {
     String error =
         assertThrows(
                 IOException.class,
-                () -> new TokenLink(wide, narrow, limits).check(List.of(wide.id())))
+                () ->
+                    new TokenLink(wide.planner(), narrow.planner(), limits)
+                        .check(List.of(wide.id())))
             .toString();
     assertTrue(error.contains(reason), error);
   }
 
   private String run(LimitChoices limits) throws IOException {
-    TokenLink link = new TokenLink(wide, narrow, limits);
+    TokenLink link = new TokenLink(wide.planner(), narrow.planner(), limits);
     List<String> lines = new ArrayList<>(link.chooseLimits());
     for (FakeTokens chain : List.of(wide, narrow)) {
-      chain.join(link.planBinding(chain.id())).run(lines::add);
+      link.planBinding(chain.id()).stream().reduce(Plan::and).orElseThrow().run(lines::add);
     }
     return String.join("\n", lines);
   }

@@ -114,7 +114,13 @@ final class LimitOptions extends CommandSupport implements LimitChoices {
         ? asset.address().equals(BridgeAddress.ZERO)
         : name.equalsIgnoreCase(asset.address().toHex())
             || name.equalsIgnoreCase(asset.symbol())
-            || asset.origin().view().parse(name).equals(Optional.of(asset.address()));
+            || asset
+                .origin()
+                .deployment()
+                .family()
+                .notation()
+                .parseContract(name)
+                .equals(Optional.of(asset.address()));
   }
 
   private BigInteger capacity(String option, BridgedAsset asset) {

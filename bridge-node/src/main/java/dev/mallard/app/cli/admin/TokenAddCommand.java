@@ -6,13 +6,15 @@ import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.family.Families;
+import dev.mallard.family.Planner;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.register.BridgedAsset;
 import dev.mallard.family.register.LimitChoice;
 import dev.mallard.family.register.LimitSetup;
-import dev.mallard.family.register.TokenAdmin;
 import dev.mallard.family.register.TokenSetup;
 import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -111,46 +113,47 @@ final class TokenAddCommand extends BaseCommand {
         "TOKEN '"
             + token
             + "' is not a valid address, and an asset ID needs an Algorand origin chain");
-    try (OpenSides chains = changes.open()) {
-      List<TokenAdmin> ends = new ArrayList<>();
-      for (ChainDescriptor file : files) {
-        if (named.isEmpty() || named.contains(file) || origins.contains(file)) {
-          ends.add(chains.tokens(file));
-        }
+    AccountKey key = changes.openAccount();
+    List<Planner> ends = new ArrayList<>();
+    for (ChainDescriptor file : files) {
+      if (named.isEmpty() || named.contains(file) || origins.contains(file)) {
+        ends.add(openChains().open(file).as(key));
       }
-      TokenAdmin origin =
-          origin(
-              ends.stream().filter(end -> origins.contains(end.view().file())).toList(), address);
-      require(
-          !named.contains(origin.view().file()),
-          "--to " + origin.id() + " is the token's origin chain: name another one");
-      List<TokenAdmin> destinations = destinations(origin, ends, named);
-      for (TokenAdmin destination : destinations) {
-        chains.requireRightBindings(origin.view().file(), destination.view().file());
-      }
-      return register(TokenSetup.planAddition(origin, address, destinations, given), destinations);
     }
+    Planner origin =
+        origin(
+            ends.stream().filter(end -> origins.contains(end.deployment().file())).toList(),
+            address);
+    require(
+        !named.contains(origin.deployment().file()),
+        "--to " + origin.id() + " is the token's origin chain: name another one");
+    List<Planner> destinations = destinations(origin, ends, named);
+    for (Planner destination : destinations) {
+      Comparison.requireNoError(
+          Comparison.compareBindings(origin.deployment(), destination.deployment()));
+    }
+    return register(TokenSetup.planAddition(origin, address, destinations, given), destinations);
   }
 
-  private int register(TokenSetup.Addition addition, List<TokenAdmin> destinations)
+  private int register(TokenSetup.Addition addition, List<Planner> destinations)
       throws IOException {
     BridgedAsset asset = addition.asset();
     LimitChoice limit = limitOptions.choose(List.of(asset)).values().iterator().next();
     LimitSetup limits = new LimitSetup();
-    for (TokenAdmin destination : destinations) {
+    for (Planner destination : destinations) {
       limits.add(asset, destination, limit);
     }
     return changes.execute(
         addition.changes(), limits, asset.token().warnings(), "The token is registered.");
   }
 
-  private TokenAdmin origin(List<TokenAdmin> candidates, BridgeAddress address) throws IOException {
+  private Planner origin(List<Planner> candidates, BridgeAddress address) throws IOException {
     if (candidates.size() == 1) {
       return candidates.getFirst();
     }
-    List<TokenAdmin> found = new ArrayList<>();
-    for (TokenAdmin end : candidates) {
-      if (end.exists(address)) {
+    List<Planner> found = new ArrayList<>();
+    for (Planner end : candidates) {
+      if (end.deployment().tokenBridge().supply(address).isPresent()) {
         found.add(end);
       }
     }
@@ -167,19 +170,19 @@ final class TokenAddCommand extends BaseCommand {
     return found.getFirst();
   }
 
-  private static List<TokenAdmin> destinations(
-      TokenAdmin origin, List<TokenAdmin> ends, List<ChainDescriptor> named) throws IOException {
-    List<TokenAdmin> destinations = new ArrayList<>();
-    for (TokenAdmin end : ends) {
+  private static List<Planner> destinations(
+      Planner origin, List<Planner> ends, List<ChainDescriptor> named) throws IOException {
+    List<Planner> destinations = new ArrayList<>();
+    for (Planner end : ends) {
       if (named.isEmpty()
-          ? origin.view().peer(end.id()).isPresent()
-          : named.contains(end.view().file())) {
+          ? origin.deployment().tokenBridge().peer(end.id()).isPresent()
+          : named.contains(end.deployment().file())) {
         destinations.add(end);
       }
     }
     if (destinations.isEmpty()) {
       throw new IOException(
-          ("chain " + origin.id() + " is connected to none of the others:")
+          (origin.deployment().label() + " is connected to none of the others:")
               + " run `mallard connect` first, or name one with --to");
     }
     return destinations;

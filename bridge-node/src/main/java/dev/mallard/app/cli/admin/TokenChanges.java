@@ -7,6 +7,7 @@ import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.family.chain.Change;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.register.LimitSetup;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -47,9 +48,8 @@ final class TokenChanges {
       OptionalLong proposal,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) String next) {}
 
-  /** Opens the signing account, with which the caller then connects to chains. */
-  OpenSides open() throws IOException {
-    return new OpenSides(options.openAccount());
+  AccountKey openAccount() throws IOException {
+    return options.openAccount();
   }
 
   /**
@@ -90,10 +90,10 @@ final class TokenChanges {
       Change.Status status = change.status();
       steps.add(
           new Step(
-              change.chain().id(),
-              change.description(),
-              change.target(),
-              change.data(),
+              change.call().chain().id(),
+              change.call().description(),
+              change.call().target(),
+              change.call().data(),
               status.state(),
               status.proposal(),
               status.next()));
@@ -102,7 +102,11 @@ final class TokenChanges {
         isComplete = false;
         hasRequired &= i >= required.size();
         if (!isOnlyPlanned) {
-          out.println("Still to do on " + change.chain().label() + ": " + change.description());
+          out.println(
+              "Still to do on "
+                  + change.call().chain().label()
+                  + ": "
+                  + change.call().description());
           out.println("  Next: " + status.next() + ".");
         }
       }

@@ -6,15 +6,16 @@ import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.config.input.Amounts;
-import dev.mallard.family.Families;
+import dev.mallard.family.Planner;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.register.LimitChoice;
 import dev.mallard.family.register.Rate;
-import dev.mallard.family.register.TokenAdmin;
 import dev.mallard.family.register.TokenSetup;
 import dev.mallard.family.token.TokenCatalog;
 import dev.mallard.family.token.TokenCatalog.Entry;
 import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.family.token.TokenText;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -108,16 +109,16 @@ final class TokenLimitCommand extends BaseCommand {
               + metadata.format(TokenSetup.DAY_SECONDS)
               + ", one smallest unit a second");
     }
-    try (OpenSides chains = changes.open()) {
-      TokenAdmin end = chains.tokens(direction.destination());
-      Rate rate = new Rate(atOnce, perSecond);
-      require(
-          end.canStore(rate),
-          "--capacity and --per-day together exceed the maximum rate limit on chain " + end.id());
-      return changes.execute(
-          List.of(TokenSetup.setLimit(entry, direction.source(), end, rate)),
-          isRemoved ? "There is no limit." : "The limit is set.");
-    }
+    AccountKey key = changes.openAccount();
+    Planner end = openChains().open(direction.destination()).as(key);
+    Rate rate = new Rate(atOnce, perSecond);
+    require(
+        end.deployment().tokenBridge().rules().canStore(rate),
+        "--capacity and --per-day together exceed the maximum rate limit on "
+            + direction.destination().label());
+    return changes.execute(
+        List.of(TokenSetup.setLimit(entry, direction.source(), end, rate)),
+        isRemoved ? "There is no limit." : "The limit is set.");
   }
 
   private Entry entry(List<ChainDescriptor> files) throws IOException {
@@ -132,14 +133,13 @@ final class TokenLimitCommand extends BaseCommand {
         source.isPresent() || !address.equals(Optional.of(BridgeAddress.ZERO)),
         "each chain has a native token: name its chain with --from");
     Map<RsmId, IOException> failures = new LinkedHashMap<>();
-    try (TokenCatalog catalog = Families.reachableTokenCatalog(files, failures::put)) {
-      for (var failure : failures.entrySet()) {
-        if (mayInvolve(failure.getKey())) {
-          throw failure.getValue();
-        }
+    TokenCatalog catalog = TokenCatalog.reachable(openChains(), files, failures::put);
+    for (var failure : failures.entrySet()) {
+      if (mayInvolve(failure.getKey())) {
+        throw failure.getValue();
       }
-      return choice.resolve("TOKEN", token, catalog, source.map(ChainDescriptor::id));
     }
+    return choice.resolve("TOKEN", token, catalog, source.map(ChainDescriptor::id));
   }
 
   /**
@@ -161,7 +161,7 @@ final class TokenLimitCommand extends BaseCommand {
         found.add(one);
       }
     }
-    String name = entry.origin().label(entry.address());
+    String name = TokenText.label(entry.origin(), entry.address());
     require(!found.isEmpty(), name + " is not bridged in that direction: see `mallard token list`");
     require(found.size() == 1, name + " is wrapped on several chains: give both --from and --to");
     return found.getFirst();

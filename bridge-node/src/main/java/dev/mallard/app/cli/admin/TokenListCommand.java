@@ -8,7 +8,7 @@ import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TokenChoice;
-import dev.mallard.family.Families;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.register.TokenSetup;
 import dev.mallard.family.token.RateLimit;
 import dev.mallard.family.token.Slots;
@@ -16,7 +16,7 @@ import dev.mallard.family.token.TokenCatalog;
 import dev.mallard.family.token.TokenCatalog.Entry;
 import dev.mallard.family.token.TokenCatalog.Wrapped;
 import dev.mallard.family.token.TokenMetadata;
-import dev.mallard.family.token.TokenView;
+import dev.mallard.family.token.TokenText;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -66,8 +66,8 @@ final class TokenListCommand extends BaseCommand {
       String symbol,
       String name,
       OptionalInt decimals) {
-    static Contract of(TokenView chain, BridgeAddress address, TokenMetadata token) {
-      String written = chain.write(address);
+    static Contract of(Deployment chain, BridgeAddress address, TokenMetadata token) {
+      String written = TokenText.write(chain, address);
       return new Contract(
           chain.id(),
           address,
@@ -87,11 +87,10 @@ final class TokenListCommand extends BaseCommand {
   @Override
   public Integer call() throws IOException {
     Map<RsmId, IOException> failures = new LinkedHashMap<>();
-    try (TokenCatalog catalog =
-        Families.reachableTokenCatalog(bridge.descriptors(), failures::put)) {
-      if (!catalog.views().isEmpty()) {
-        list(catalog, List.copyOf(failures.keySet()));
-      }
+    TokenCatalog catalog =
+        TokenCatalog.reachable(openChains(), bridge.descriptors(), failures::put);
+    if (!catalog.chains().isEmpty()) {
+      list(catalog, List.copyOf(failures.keySet()));
     }
     if (!failures.isEmpty()) {
       throw new IOException(
@@ -129,14 +128,15 @@ final class TokenListCommand extends BaseCommand {
     List<String> warnings = new ArrayList<>(mayBeWrappedUnseen ? List.of() : entry.warnings());
     for (Wrapped wrapped : entry.wrapped()) {
       RsmId remote = wrapped.chain().id();
-      if (entry.isRegistered() && !entry.origin().isRegistered(entry.address(), remote)) {
+      if (entry.isRegistered()
+          && !entry.origin().tokenBridge().isRegistered(entry.address(), remote)) {
         warnings.add(
-            "its origin chain has not registered it for chain "
-                + remote
+            "its origin chain has not registered it for "
+                + wrapped.chain().label()
                 + " yet: see `mallard token add`");
       }
     }
-    warnings.addAll(entry.origin().issuerWarnings(entry.address()));
+    warnings.addAll(entry.origin().tokenBridge().issuerWarnings(entry.address()));
     return warnings;
   }
 
@@ -150,7 +150,7 @@ final class TokenListCommand extends BaseCommand {
           "  wrapped  "
               + location(wrapped.chain(), wrapped.token().address())
               + (wrapped.token().droppedDecimals() == 0
-                      && wrapped.chain().shorten(token).equals(token)
+                      && wrapped.chain().tokenBridge().rules().shorten(token).equals(token)
                   ? ""
                   : ", with " + wrapped.token().metadata().describe()));
       json.printText(
@@ -164,14 +164,16 @@ final class TokenListCommand extends BaseCommand {
     warnings.forEach(warning -> json.printText("  Warning: " + warning + "."));
   }
 
-  private static String location(TokenView chain, BridgeAddress address) {
-    return (address.equals(BridgeAddress.ZERO) ? TokenChoice.NATIVE : chain.write(address))
+  private static String location(Deployment chain, BridgeAddress address) {
+    return (address.equals(BridgeAddress.ZERO)
+            ? TokenChoice.NATIVE
+            : TokenText.write(chain, address))
         + " on "
-        + chain.file().label();
+        + chain.label();
   }
 
   private static String limit(
-      TokenView from, TokenView to, Optional<RateLimit> limit, TokenMetadata token) {
+      Deployment from, Deployment to, Optional<RateLimit> limit, TokenMetadata token) {
     return ("    limit from " + from.id() + " to " + to.id() + ": ")
         + limit
             .map(set ->

@@ -5,12 +5,13 @@ import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.token.LocalToken;
 import dev.mallard.family.token.TokenCatalog;
-import dev.mallard.family.token.TokenView;
+import dev.mallard.family.token.TokenText;
 import dev.mallard.family.transfer.TransferClient;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
@@ -54,12 +55,13 @@ final class TokenOptInCommand extends BaseCommand {
     List<ChainDescriptor> chains = bridge.findDescriptors();
     ChainDescriptor chain = chain(chains);
     Family family = Families.of(chain);
-    try (TokenView view = family.tokens().open(chain);
-        TransferClient client = family.transfers().open(chain)) {
-      BridgeAddress asset = asset(view, chains);
+    Deployment deployment = openChains().open(chain);
+    try (TransferClient client = family.transfers().open(chain)) {
+      BridgeAddress asset = asset(deployment, chains);
       require(
           !asset.equals(BridgeAddress.ZERO),
-          view.label(asset) + " needs no opt-in; name another chain's native token by its symbol");
+          TokenText.label(deployment, asset)
+              + " needs no opt-in; name another chain's native token by its symbol");
       AccountKey key = options.openAccount(bridge.testUserKeystore());
       TransactionOptions.Result result = options.execute(client.optIn(key, asset));
       return result.isDone()
@@ -67,7 +69,7 @@ final class TokenOptInCommand extends BaseCommand {
               "Account "
                   + family.requireAccountOf(key).text()
                   + " has opted in to "
-                  + view.label(asset)
+                  + TokenText.label(deployment, asset)
                   + ".")
           : result.exitCode();
     }
@@ -93,20 +95,21 @@ final class TokenOptInCommand extends BaseCommand {
   }
 
   /** An id is looked up on its own chain alone, so that it needs no other chain's file or RPC. */
-  private BridgeAddress asset(TokenView view, List<ChainDescriptor> chains) throws IOException {
-    Optional<BridgeAddress> id = view.parse(token.strip());
+  private BridgeAddress asset(Deployment deployment, List<ChainDescriptor> chains)
+      throws IOException {
+    Optional<BridgeAddress> id = deployment.family().notation().parseContract(token.strip());
     Optional<LocalToken> found;
     if (id.isPresent()) {
-      found = view.find(view.originOf(id.get()));
+      found = deployment.tokenBridge().find(deployment.tokenBridge().originOf(id.get()));
     } else {
-      try (TokenCatalog catalog = Families.tokenCatalog(chains)) {
-        found = choice.resolve(TOKEN, token, catalog, Optional.of(view.id())).at(view.id());
-      }
+      TokenCatalog catalog = TokenCatalog.open(openChains(), chains);
+      found =
+          choice.resolve(TOKEN, token, catalog, Optional.of(deployment.id())).at(deployment.id());
     }
     return found
         .orElseThrow(() ->
             usageError(
-                ("'" + token + "' is not a token of this bridge on " + view.file().label())
+                ("'" + token + "' is not a token of this bridge on " + deployment.label())
                     + ": see `mallard token list`"))
         .address();
   }

@@ -4,9 +4,10 @@ import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.TokenChoice;
+import dev.mallard.family.TokenPlanner;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Change;
-import dev.mallard.family.register.TokenAdmin;
+import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,17 +63,16 @@ final class TokenSlotsCommand extends BaseCommand {
         from == null ? files : List.of(choice.chain("--from", from, files));
     List<ChainDescriptor> destinations =
         to == null ? files : List.of(choice.chain("--to", to, files));
-    try (OpenSides chains = changes.open()) {
-      List<Change> payments = new ArrayList<>();
-      for (ChainDescriptor destination : destinations) {
-        TokenAdmin tokens = chains.tokens(destination);
-        for (ChainDescriptor source : sources) {
-          tokens.provideSlots(source.id(), free).ifPresent(payments::add);
-        }
+    AccountKey key = changes.openAccount();
+    List<Change> payments = new ArrayList<>();
+    for (ChainDescriptor destination : destinations) {
+      TokenPlanner tokens = openChains().open(destination).as(key).tokenBridge();
+      for (ChainDescriptor source : sources) {
+        tokens.provideSlots(source.id(), free).ifPresent(payments::add);
       }
-      require(!payments.isEmpty(), "only transfers to a connected Algorand chain need slots");
-      require(payments.size() == 1, "several directions have slots: give both --from and --to");
-      return changes.execute(payments, "Free slots: at least " + free + ".");
     }
+    require(!payments.isEmpty(), "only transfers to a connected Algorand chain need slots");
+    require(payments.size() == 1, "several directions have slots: give both --from and --to");
+    return changes.execute(payments, "Free slots: at least " + free + ".");
   }
 }

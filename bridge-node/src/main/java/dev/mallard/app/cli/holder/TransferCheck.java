@@ -1,10 +1,11 @@
 package dev.mallard.app.cli.holder;
 
 import dev.mallard.app.cli.HaltReports;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.model.Access;
 import dev.mallard.family.node.FamilyGuide;
-import dev.mallard.family.token.TokenView;
 import dev.mallard.family.transfer.TransferClient;
 import dev.mallard.family.transfer.TransferDraft;
 import dev.mallard.family.transfer.TransferOrder;
@@ -106,8 +107,8 @@ record TransferCheck(TransferClient source, TransferReport report, HaltReports h
   }
 
   private static boolean isDeposit(TransferOrder order) throws IOException {
-    try (TokenView tokens = Families.of(order.source()).tokens().open(order.source())) {
-      return !tokens.originOf(order.token()).chain().equals(order.destination().id());
+    try (Deployment tokens = Families.of(order.source()).open(order.source(), Access.COMMAND)) {
+      return !tokens.tokenBridge().originOf(order.token()).chain().equals(order.destination().id());
     }
   }
 }

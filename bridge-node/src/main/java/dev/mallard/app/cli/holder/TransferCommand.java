@@ -11,13 +11,14 @@ import dev.mallard.app.cli.NodeUrlOptions;
 import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.config.input.PastedText;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.model.AccountAddress;
 import dev.mallard.family.token.TokenCatalog;
-import dev.mallard.family.token.TokenView;
+import dev.mallard.family.token.TokenText;
 import dev.mallard.family.transfer.Party;
 import dev.mallard.family.transfer.SentTransfer;
 import dev.mallard.family.transfer.TransferClient;
@@ -377,39 +378,37 @@ public final class TransferCommand extends BaseCommand {
   }
 
   /** Returns the address of the selected token on the source chain. */
-  private BridgeAddress token(List<ChainDescriptor> chains, TokenView source) throws IOException {
+  private BridgeAddress token(List<ChainDescriptor> chains, Deployment source) throws IOException {
     Optional<BridgeAddress> address = choice.address("--token", token, source);
     if (address.isPresent()) {
       return address.get();
     }
-    try (TokenCatalog catalog = Families.tokenCatalog(chains)) {
-      List<TokenCatalog.Entry> crossing =
-          choice.matches("--token", token, catalog).stream()
-              .filter(entry -> !entry.wrapped().isEmpty())
-              .toList();
-      return choice.single("--token", token, crossing).at(source.id()).orElseThrow().address();
-    }
+    TokenCatalog catalog = TokenCatalog.open(openChains(), chains);
+    List<TokenCatalog.Entry> crossing =
+        choice.matches("--token", token, catalog).stream()
+            .filter(entry -> !entry.wrapped().isEmpty())
+            .toList();
+    return choice.single("--token", token, crossing).at(source.id()).orElseThrow().address();
   }
 
   /**
    * Returns a token's number of decimals. If the token's contract does not report it, returns the
    * number with which the bridge created the corresponding wrapped token.
    */
-  private static int decimals(List<ChainDescriptor> chains, TokenView source, BridgeAddress token)
+  private int decimals(List<ChainDescriptor> chains, Deployment source, BridgeAddress token)
       throws IOException {
-    OptionalInt reported = source.metadata(token).decimals();
+    OptionalInt reported = source.tokenBridge().metadata(token).decimals();
     if (reported.isPresent()) {
       return reported.getAsInt();
     }
-    try (TokenCatalog catalog = Families.tokenCatalog(chains)) {
-      return catalog.at(source.id(), token).flatMap(entry -> entry.at(source.id())).stream()
-          .flatMapToInt(local -> local.metadata().decimals().stream())
-          .findFirst()
-          .orElseThrow(() ->
-              new IOException(
-                  source.label(token)
-                      + " is not a token of this bridge: see `mallard token list`"));
-    }
+    TokenCatalog catalog = TokenCatalog.open(openChains(), chains);
+    return catalog.at(source.id(), token).flatMap(entry -> entry.at(source.id())).stream()
+        .flatMapToInt(local -> local.metadata().decimals().stream())
+        .findFirst()
+        .orElseThrow(() ->
+            new IOException(
+                TokenText.label(source, token)
+                    + " is not a token of this bridge: see `mallard token list`"));
   }
 
   private TransferOrder order(List<ChainDescriptor> chains, Party account, Party receiver)
@@ -417,13 +416,12 @@ public final class TransferCommand extends BaseCommand {
     Bytes call = callData();
     BridgeAddress sent;
     BigInteger units;
-    try (TokenView source = Families.of(chains.getFirst()).tokens().open(chains.getFirst())) {
-      sent = token(chains, source);
-      units = units(amount, decimals(chains, source, sent));
-      if (!sent.equals(BridgeAddress.ZERO)) {
-        // The plan shows only the symbol, which any token can copy.
-        options.progressWriter().println("The transfer uses " + source.label(sent) + ".");
-      }
+    Deployment source = openChains().open(chains.getFirst());
+    sent = token(chains, source);
+    units = units(amount, decimals(chains, source, sent));
+    if (!sent.equals(BridgeAddress.ZERO)) {
+      // The plan shows only the symbol, which any token can copy.
+      options.progressWriter().println("The transfer uses " + TokenText.label(source, sent) + ".");
     }
     require(
         gas == null || (gas >= 0 && gas <= Integer.MAX_VALUE),

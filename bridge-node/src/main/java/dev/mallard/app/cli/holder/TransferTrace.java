@@ -9,6 +9,7 @@ import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TokenTransfer;
 import dev.mallard.client.MessageLifecycle;
 import dev.mallard.client.TransferText;
+import dev.mallard.family.Chains;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.claim.ClaimChain;
@@ -18,6 +19,7 @@ import dev.mallard.family.claim.SentTransfer;
 import dev.mallard.family.message.Arrival;
 import dev.mallard.family.message.Lookup;
 import dev.mallard.family.message.MessageTrace;
+import dev.mallard.family.model.Access;
 import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.node.TransferFeed;
 import dev.mallard.family.token.TokenCatalog;
@@ -138,7 +140,8 @@ record TransferTrace(
 
   private TokenMetadata metadata(TokenTransfer transfer) {
     ChainDescriptor origin = transfer.homeChain() == source.id().value() ? source : destination;
-    try (TokenCatalog catalog = Families.tokenCatalog(List.of(source, destination))) {
+    try (Chains chains = new Chains(Access.COMMAND)) {
+      TokenCatalog catalog = TokenCatalog.open(chains, List.of(source, destination));
       return catalog.entry(new TokenId(origin.id(), transfer.homeToken())).metadata();
     } catch (IOException unreadable) {
       return TokenMetadata.UNKNOWN; // The amount is then shown in its smallest unit.

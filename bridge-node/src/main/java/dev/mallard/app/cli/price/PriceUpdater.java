@@ -163,7 +163,7 @@ final class PriceUpdater {
   private void report(DueStep due, boolean isOnlyPlanned) throws IOException {
     Change call = due.call();
     Change.Status status = call.status();
-    String chain = call.chain().label();
+    String chain = call.call().chain().label();
     String next = "";
     if (status.state() != Change.State.DONE) {
       next = status.next() + ". The options for this step: " + optionsFor(due, due.step().price());
@@ -174,10 +174,10 @@ final class PriceUpdater {
     }
     calls.add(
         new PriceJson.Call(
-            call.chain().id(),
-            call.description(),
-            call.chain().outbox(),
-            call.data(),
+            call.call().chain().id(),
+            call.call().description(),
+            call.call().chain().outbox(),
+            call.call().data(),
             status.state(),
             status.proposal(),
             next));
@@ -187,7 +187,7 @@ final class PriceUpdater {
     out.println(
         status.state() == Change.State.DONE
             ? "The price on " + chain + " is now " + due.step().price().text() + "."
-            : "Still to do on " + chain + ": " + call.description());
+            : "Still to do on " + chain + ": " + call.call().description());
     if (!next.isEmpty()) {
       out.println("  Next: " + next);
     }
