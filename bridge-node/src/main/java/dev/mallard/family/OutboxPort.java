@@ -6,6 +6,8 @@ import dev.mallard.family.model.PriceState;
 import dev.mallard.family.model.StreamPosition;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads the Outbox of a {@link Deployment}. */
@@ -32,4 +34,13 @@ public interface OutboxPort {
   SourceLimits limitsTo(RsmId destination) throws IOException;
 
   PriceState priceState(RsmId destination) throws IOException;
+
+  /** Returns the chains to which the Outbox sends. */
+  List<BigInteger> destinations() throws IOException;
+
+  /**
+   * Returns the centre of the allowed message prices, in 10^-18 native tokens per gas; zero if it
+   * is not set.
+   */
+  BigInteger priceCentre(RsmId remote) throws IOException;
 }

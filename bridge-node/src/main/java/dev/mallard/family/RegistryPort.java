@@ -1,6 +1,7 @@
 package dev.mallard.family;
 
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.family.model.TrustedSet;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -16,4 +17,10 @@ public interface RegistryPort {
 
   /** Returns an epoch's validator set, unless it has not begun, or has expired and was deleted. */
   Optional<NamedTable> validatorSet(BigInteger epoch) throws IOException;
+
+  /** Returns whether a staking module holds the stake, so that the bridge cannot slash it. */
+  boolean hasStakingModule() throws IOException;
+
+  /** Returns the stake in one of this chain's sets that is already slashed. */
+  BigInteger slashed(TrustedSet set) throws IOException;
 }

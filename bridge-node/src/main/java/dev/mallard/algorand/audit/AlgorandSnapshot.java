@@ -1,7 +1,6 @@
 package dev.mallard.algorand.audit;
 
 import dev.mallard.algorand.client.AlgorandChain;
-import dev.mallard.algorand.node.AlgorandStakeView;
 import dev.mallard.algorand.node.GovernanceNotices;
 import dev.mallard.algorand.port.AlgorandDeployment;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
@@ -11,10 +10,10 @@ import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.PeerBox;
 import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.config.input.Amounts;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.audit.AuditReport;
 import dev.mallard.family.audit.AuditedChain;
 import dev.mallard.family.audit.TokenAccounts;
-import dev.mallard.family.escrow.StakeView;
 import dev.mallard.guide.StakeCoverage;
 import dev.mallard.guide.StakeSource;
 import dev.mallard.stake.BridgeAddress;
@@ -60,8 +59,8 @@ record AlgorandSnapshot(
   }
 
   @Override
-  public StakeView stakes() {
-    return new AlgorandStakeView(chain);
+  public Deployment stakes() {
+    return new AlgorandDeployment(chain);
   }
 
   @Override

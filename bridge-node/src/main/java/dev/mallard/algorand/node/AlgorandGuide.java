@@ -3,13 +3,15 @@ package dev.mallard.algorand.node;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.algorand.node.MessageTerms.Recipient;
+import dev.mallard.algorand.port.AlgorandDeployment;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Printable;
 import dev.mallard.chain.algorand.AlgorandNotation;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.family.escrow.EscrowView;
+import dev.mallard.family.Deployment;
+import dev.mallard.family.model.Access;
 import dev.mallard.family.node.FamilyGuide;
 import dev.mallard.family.node.ReadLimit;
 import dev.mallard.family.quote.TransferTerms;
@@ -22,6 +24,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -68,8 +71,12 @@ final class AlgorandGuide implements FamilyGuide {
   }
 
   @Override
-  public EscrowView escrowView(RsmId chain) throws IOException {
-    return new AlgorandStakeView(access(chain).chain());
+  public Deployment escrowView(RsmId chain) {
+    try {
+      return AlgorandDeployment.open(access(chain).file(), Access.THIRD_PARTIES);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Override

@@ -99,4 +99,8 @@ final class ChainAccess {
     }
     return head.time();
   }
+
+  AlgorandChainFile file() throws IOException {
+    return locator.run();
+  }
 }

@@ -14,10 +14,15 @@ import dev.mallard.family.model.PriceState;
 import dev.mallard.family.model.StreamPosition;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads the Outbox of an Algorand network. */
 record AlgorandOutbox(AlgorandDeployment deployment) implements OutboxPort {
+  /** An Outbox's price is in microALGO for a million gas. */
+  private static final BigInteger WEI_PER_PRICE_UNIT = BigInteger.TEN.pow(6);
+
   private static final int DESTINATIONS_MAX = 14;
 
   /** Eight segments of 500 messages, and as many again for exits under a notice ([AVM-6]). */
@@ -79,6 +84,19 @@ record AlgorandOutbox(AlgorandDeployment deployment) implements OutboxPort {
     return box(destination)
         .map(box -> box.price() == 0 ? PriceState.FREE : PriceState.CHARGED)
         .orElse(PriceState.UNSET);
+  }
+
+  @Override
+  public List<BigInteger> destinations() throws IOException {
+    return deployment.chain().reader().globals().destinations().stream()
+        .map(remote -> BigInteger.valueOf(remote.value()))
+        .toList();
+  }
+
+  @Override
+  public BigInteger priceCentre(RsmId remote) throws IOException {
+    long centre = box(remote).map(StreamBox::priceCentre).orElse(0L);
+    return BigInteger.valueOf(centre).multiply(WEI_PER_PRICE_UNIT);
   }
 
   private Optional<StreamBox> box(RsmId destination) throws IOException {

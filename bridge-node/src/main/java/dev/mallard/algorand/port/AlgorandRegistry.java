@@ -2,8 +2,11 @@ package dev.mallard.algorand.port;
 
 import static dev.mallard.algorand.port.AlgorandDeployment.unsigned;
 
+import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
+import dev.mallard.chain.algorand.internal.app.RegistryState;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.family.RegistryPort;
+import dev.mallard.family.model.TrustedSet;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
@@ -35,5 +38,37 @@ record AlgorandRegistry(AlgorandDeployment deployment) implements RegistryPort {
         .reader()
         .localTable(deployment.id(), new Epoch(epoch.longValueExact()))
         .map(stored -> new NamedTable(stored.value().table(), stored.value().end()));
+  }
+
+  @Override
+  public boolean hasStakingModule() {
+    return false;
+  }
+
+  @Override
+  public BigInteger slashed(TrustedSet set) throws IOException {
+    Optional<RegistryState> current =
+        deployment
+            .chain()
+            .reader()
+            .registryState()
+            .map(At::value)
+            .filter(state -> state.epoch() == set.epoch().longValue());
+    if (current.isPresent()) {
+      return BigInteger.valueOf(current.get().slashedStake());
+    }
+    BigInteger slashed = BigInteger.ZERO;
+    for (TrustedSet.Member member : set.members()) {
+      // A withdrawn bond cannot be slashed either.
+      if (deployment
+          .chain()
+          .reader()
+          .bond(member.key())
+          .map(bond -> bond.value().isSlashed())
+          .orElse(true)) {
+        slashed = slashed.add(member.stake());
+      }
+    }
+    return slashed;
   }
 }

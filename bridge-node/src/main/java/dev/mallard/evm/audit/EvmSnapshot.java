@@ -7,16 +7,16 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.ContractState;
-import dev.mallard.evm.client.EvmStakeView;
 import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.stake.CoverageReader;
 import dev.mallard.evm.stake.StakeModule;
 import dev.mallard.evm.stake.StakeTrust;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.audit.AuditReport;
 import dev.mallard.family.audit.AuditedChain;
 import dev.mallard.family.audit.StreamState;
 import dev.mallard.family.audit.TokenAccounts;
-import dev.mallard.family.escrow.StakeView;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -31,8 +31,8 @@ record EvmSnapshot(PinnedChain pinned, RsmId remote, StreamState streams, TokenA
   private static final int PROPOSALS_MAX = 1_000;
 
   @Override
-  public StakeView stakes() {
-    return new EvmStakeView(pinned);
+  public Deployment stakes() {
+    return new EvmDeployment(pinned);
   }
 
   @Override

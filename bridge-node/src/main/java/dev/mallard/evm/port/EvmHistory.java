@@ -2,12 +2,22 @@ package dev.mallard.evm.port;
 
 import static dev.mallard.evm.port.EvmDeployment.number;
 
+import dev.mallard.chain.MessageId;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.SentSearch;
+import dev.mallard.evm.gateway.GatewayContract;
+import dev.mallard.evm.gateway.GatewayMessages;
+import dev.mallard.evm.message.CancelledMessage;
+import dev.mallard.evm.message.EvmMessageReader;
 import dev.mallard.family.History;
+import dev.mallard.family.message.Arrival;
+import dev.mallard.family.message.ChainLocation;
+import dev.mallard.family.message.ClaimState;
+import dev.mallard.family.message.Lookup;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Optional;
 
 /** Reads the logs and past blocks of an EVM chain. */
@@ -21,5 +31,25 @@ record EvmHistory(DeployedChain chain) implements History {
       long _ = chain.chain().latestBlock();
       return Optional.empty();
     }
+  }
+
+  @Override
+  public Lookup<ChainLocation> departure(MessageId id, Optional<Instant> near) throws IOException {
+    return new EvmMessageReader(chain).departure(id, near);
+  }
+
+  @Override
+  public Lookup<Arrival> arrival(MessageId id, Optional<Instant> near) throws IOException {
+    return new EvmMessageReader(chain).arrival(id, near);
+  }
+
+  @Override
+  public Optional<ClaimState> claim(MessageId id, int answeredBytesMax) throws IOException {
+    return CancelledMessage.read(id, chain).state(answeredBytesMax);
+  }
+
+  @Override
+  public Optional<String> gatewayFailure(MessageId id, long fromBlock) throws IOException {
+    return new GatewayMessages(GatewayContract.open(chain)).failure(id, fromBlock);
   }
 }

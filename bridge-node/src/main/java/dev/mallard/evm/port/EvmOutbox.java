@@ -7,6 +7,7 @@ import static dev.mallard.evm.port.EvmDeployment.number;
 
 import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.evm.client.ContractState;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.deploy.ChainCapacity;
 import dev.mallard.family.OutboxPort;
@@ -17,6 +18,7 @@ import dev.mallard.family.model.StreamPosition;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads the Outbox of an EVM chain. */
@@ -76,5 +78,15 @@ record EvmOutbox(DeployedChain chain) implements OutboxPort {
     Optional<BigInteger> fee =
         callViewIfImplemented(chain.outbox().quote(number(destination), zero, zero, zero));
     return fee.equals(Optional.of(zero)) ? PriceState.FREE : PriceState.CHARGED;
+  }
+
+  @Override
+  public List<BigInteger> destinations() throws IOException {
+    return ContractViews.destinations(chain.outbox());
+  }
+
+  @Override
+  public BigInteger priceCentre(RsmId remote) throws IOException {
+    return ContractState.priceBounds(chain.outbox(), number(remote)).weiPerGas();
   }
 }

@@ -1,11 +1,16 @@
 package dev.mallard.evm.port;
 
+import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
 import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.evm.client.ContractViews.isNonZero;
+import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.RemoteSet;
 import dev.mallard.family.RegistryPort;
+import dev.mallard.family.model.TrustedSet;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -13,6 +18,9 @@ import java.util.Optional;
 
 /** Reads the StakeRegistry of an EVM chain. */
 record EvmRegistry(DeployedChain chain) implements RegistryPort {
+  /** The owner that version 1 registries report for a slashed key. */
+  private static final String TOMBSTONE = "0x" + "f".repeat(40);
+
   @Override
   public BigInteger epoch() throws IOException {
     return callView(chain.registry().epoch());
@@ -26,5 +34,29 @@ record EvmRegistry(DeployedChain chain) implements RegistryPort {
   @Override
   public Optional<NamedTable> validatorSet(BigInteger epoch) throws IOException {
     return RemoteSet.of(chain, epoch);
+  }
+
+  @Override
+  public boolean hasStakingModule() throws IOException {
+    return isNonZero(callView(chain.registry().stakeModule()));
+  }
+
+  @Override
+  public BigInteger slashed(TrustedSet set) throws IOException {
+    StakeRegistry registry = chain.registry();
+    boolean hasViews = chain.version().has(STAKE_LIMITS);
+    if (hasViews && set.epoch().equals(callView(registry.epoch()))) {
+      return callView(registry.slashed());
+    }
+    BigInteger slashed = BigInteger.ZERO;
+    for (TrustedSet.Member member : set.members()) {
+      String key = member.key().toHex();
+      if (hasViews
+          ? callView(registry.isSlashed(key))
+          : isSame(callView(registry.ownerOf(key)), TOMBSTONE)) {
+        slashed = slashed.add(member.stake());
+      }
+    }
+    return slashed;
   }
 }

@@ -8,11 +8,11 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.EvmStakeView;
 import dev.mallard.evm.client.ExpiringCache;
 import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.message.MessageReceipts;
-import dev.mallard.family.escrow.EscrowView;
+import dev.mallard.evm.port.EvmDeployment;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.node.FamilyGuide;
 import dev.mallard.family.quote.TransferTerms;
 import dev.mallard.family.token.TokenMetadata;
@@ -134,8 +134,8 @@ public final class QuoteService implements FamilyGuide {
   }
 
   @Override
-  public EscrowView escrowView(RsmId id) {
-    return new EvmStakeView(chain(id));
+  public Deployment escrowView(RsmId id) {
+    return new EvmDeployment(chain(id));
   }
 
   /**

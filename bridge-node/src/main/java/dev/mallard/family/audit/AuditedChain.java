@@ -1,7 +1,6 @@
 package dev.mallard.family.audit;
 
 import dev.mallard.family.Deployment;
-import dev.mallard.family.escrow.StakeView;
 import java.io.IOException;
 
 /** One chain's side of an audited connection. */
@@ -44,6 +43,6 @@ public interface AuditedChain extends AutoCloseable {
     AuditReport.Chain summary() throws IOException;
 
     /** Returns the stakes, which may be those of a later block. */
-    StakeView stakes();
+    Deployment stakes();
   }
 }

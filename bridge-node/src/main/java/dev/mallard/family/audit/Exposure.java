@@ -1,8 +1,8 @@
 package dev.mallard.family.audit;
 
+import dev.mallard.family.Deployment;
 import dev.mallard.family.audit.AuditReport.Token;
 import dev.mallard.family.escrow.EscrowCovers;
-import dev.mallard.family.escrow.StakeView;
 import dev.mallard.guide.EscrowCover;
 import dev.mallard.guide.EscrowCover.Holding;
 import dev.mallard.stake.BridgeAddress;
@@ -63,7 +63,7 @@ public final class Exposure {
    * remote validators would lose by forging a payout from that escrow.
    */
   static EscrowCover cover(
-      StakeView local, StakeView remote, List<Token> tokens, Optional<BigDecimal> rate)
+      Deployment local, Deployment remote, List<Token> tokens, Optional<BigDecimal> rate)
       throws IOException {
     List<Holding> escrow =
         tokens.stream()

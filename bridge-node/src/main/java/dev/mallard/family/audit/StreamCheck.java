@@ -1,5 +1,7 @@
 package dev.mallard.family.audit;
 
+import dev.mallard.family.Deployment;
+import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
 import java.io.IOException;
 import java.util.Optional;
@@ -32,5 +34,11 @@ public final class StreamCheck {
           ? sending.findReorg(executing).found()
           : Optional.of(StreamFault.ofEntries(progress));
     }
+  }
+
+  /** Checks the stream between two opened chains. */
+  public static Optional<StreamFault> run(Deployment source, Deployment destination)
+      throws IOException {
+    return run(Families::audited, source.file(), destination.file());
   }
 }

@@ -1,6 +1,11 @@
 package dev.mallard.family.escrow;
 
+import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.config.input.Amounts;
+import dev.mallard.family.Deployment;
+import dev.mallard.family.RegistryPort;
+import dev.mallard.family.model.Opening;
+import dev.mallard.family.model.TrustedSet;
 import dev.mallard.guide.EscrowCover;
 import dev.mallard.guide.EscrowCover.Basis;
 import dev.mallard.guide.EscrowCover.Comparison;
@@ -21,7 +26,7 @@ import java.util.Optional;
  *
  * @param local the chain that holds the escrow
  */
-public record EscrowCovers(StakeView local, StakeView remote) {
+public record EscrowCovers(Deployment local, Deployment remote) {
   private static final MathContext RATE_DIGITS = new MathContext(6);
 
   private record Slashable(Basis basis, Optional<BigInteger> stake) {
@@ -73,8 +78,8 @@ public record EscrowCovers(StakeView local, StakeView remote) {
    * empty if a price is not set.
    */
   private Optional<BigDecimal> rateOfPrices() throws IOException {
-    BigInteger localPrice = local.priceCentre(remote.id());
-    BigInteger remotePrice = remote.priceCentre(local.id());
+    BigInteger localPrice = local.outbox().priceCentre(remote.id());
+    BigInteger remotePrice = remote.outbox().priceCentre(local.id());
     return localPrice.signum() == 0 || remotePrice.signum() == 0
         ? Optional.empty()
         : Optional.of(new BigDecimal(remotePrice).divide(new BigDecimal(localPrice), RATE_DIGITS));
@@ -85,29 +90,40 @@ public record EscrowCovers(StakeView local, StakeView remote) {
    * validator set that the Inbox trusts, which may be of an earlier epoch.
    */
   private Slashable slashable() throws IOException {
-    Optional<StakeView.Trusted> trusted = local.trusted(remote.id());
-    if (trusted.isEmpty()) {
+    TrustedSet trusted = local.inbox().trustedSet(remote.id()).orElse(null);
+    if (trusted == null || trusted.isExpiredAt(local.time())) {
       return new Slashable(Basis.NO_TRUSTED_SET, Optional.empty());
     }
-    if (remote.hasStakingModule()) {
+    RegistryPort registry = remote.registry();
+    if (registry.hasStakingModule()) {
       return Slashable.nothing(Basis.STAKING_MODULE);
     }
-    Optional<List<StakeView.Member>> members = remote.members(trusted.get().epoch());
-    if (members.isEmpty()) {
-      return new Slashable(Basis.UNKNOWN, Optional.empty());
-    }
-    if (!members.get().equals(trusted.get().members())) {
+    if (trusted.epoch().compareTo(registry.epoch()) > 0) {
       return Slashable.nothing(Basis.FOREIGN_SET);
     }
-    if (!remote.takesReports(local.id())) {
+    Optional<NamedTable> genuine = registry.validatorSet(trusted.epoch());
+    if (genuine.isEmpty()) {
+      return new Slashable(Basis.UNKNOWN, Optional.empty());
+    }
+    if (!TrustedSet.Member.allOf(genuine.get().table()).equals(trusted.members())) {
+      return Slashable.nothing(Basis.FOREIGN_SET);
+    }
+    // A forgery can be reported only if the remote Outbox knows this chain's Inbox.
+    if (remote
+        .outbox()
+        .opening(local.id())
+        .map(Opening::remoteInbox)
+        .orElse(BridgeAddress.ZERO)
+        .equals(BridgeAddress.ZERO)) {
       return Slashable.nothing(Basis.NOT_REPORTABLE);
     }
     // Slashed keys still count towards a quorum of their set, but have nothing left to lose.
-    BigInteger left = trusted.get().quorum().subtract(remote.slashed(trusted.get()));
+    BigInteger left = trusted.quorum().subtract(registry.slashed(trusted));
     return new Slashable(Basis.BONDS, Optional.of(wei(remote, left.max(BigInteger.ZERO))));
   }
 
-  private static BigInteger wei(StakeView chain, BigInteger units) {
-    return units.multiply(BigInteger.TEN.pow(Amounts.NATIVE_DECIMALS - chain.decimals()));
+  private static BigInteger wei(Deployment chain, BigInteger units) {
+    return units.multiply(
+        BigInteger.TEN.pow(Amounts.NATIVE_DECIMALS - chain.family().currency().decimals()));
   }
 }

@@ -1,35 +1,35 @@
 package dev.mallard.family.escrow;
 
+import dev.mallard.family.Deployment;
 import dev.mallard.guide.BridgeDirectory;
 import dev.mallard.guide.BridgeDirectory.Token;
 import dev.mallard.guide.EscrowCover;
 import dev.mallard.guide.EscrowCover.Holding;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Gatherers;
 
 /**
  * Reads the escrow of each connection, and the stake that can be slashed for stealing it. An
  * instance is used once.
  */
 public final class EscrowList {
-  private final List<RsmId> chains;
-  private final Views views;
+  /** How many tokens of a chain are read concurrently. */
+  private static final int READS_MAX = 8;
+
+  private final List<Deployment> chains;
+
   private final BridgeDirectory directory;
   private volatile boolean isComplete;
 
-  /** Gives access to the listed chains. */
-  public interface Views {
-    EscrowView of(RsmId chain) throws IOException;
-  }
-
-  public EscrowList(List<RsmId> chains, Views views, BridgeDirectory directory) {
+  public EscrowList(List<? extends Deployment> chains, BridgeDirectory directory) {
     this.chains = List.copyOf(chains);
-    this.views = views;
     this.directory = directory;
     this.isComplete = directory.isComplete();
   }
@@ -48,39 +48,45 @@ public final class EscrowList {
     return new EscrowCover.Overview(connections, isComplete);
   }
 
-  private List<EscrowCover> read(RsmId chain) {
+  private List<EscrowCover> read(Deployment local) {
     List<EscrowCover> covers = new ArrayList<>();
     try {
-      EscrowView local = views.of(chain);
-      local.destinations().forEach(remote -> read(local, remote).ifPresent(covers::add));
+      local.outbox().destinations().forEach(remote -> read(local, remote).ifPresent(covers::add));
     } catch (IOException unreachable) {
       isComplete = false;
     }
     return covers;
   }
 
-  private Optional<EscrowCover> read(EscrowView local, BigInteger destination) {
+  private Optional<EscrowCover> read(Deployment local, BigInteger destination) {
     try {
       RsmId remote = new RsmId(destination.longValueExact());
       List<Holding> escrow = escrow(local, remote);
+      Optional<Deployment> listed =
+          chains.stream().filter(chain -> chain.id().equals(remote)).findFirst();
       return Optional.of(
-          chains.contains(remote)
-              ? new EscrowCovers(local, views.of(remote)).read(escrow, Optional.empty())
-              : local.withoutFile(remote, escrow));
-    } catch (IOException | ArithmeticException | IllegalArgumentException e) {
+          listed.isPresent()
+              ? new EscrowCovers(local, listed.get()).read(escrow, Optional.empty())
+              : withoutFile(local, remote, escrow));
+    } catch (IOException
+        | UncheckedIOException
+        | ArithmeticException
+        | IllegalArgumentException e) {
       isComplete = false;
       return Optional.empty();
     }
   }
 
   /** Lists a token if its escrow is positive, or if it has a wrapped token on the remote chain. */
-  private List<Holding> escrow(EscrowView local, RsmId remote) throws IOException {
+  private List<Holding> escrow(Deployment local, RsmId remote) {
     List<Token> tokens =
         directory.tokens().stream()
             .filter(token -> token.home().chain().equals(local.id()))
             .toList();
     List<BigInteger> amounts =
-        local.escrow(tokens.stream().map(token -> token.home().address()).toList(), remote);
+        tokens.stream()
+            .gather(Gatherers.mapConcurrent(READS_MAX, token -> amount(local, token, remote)))
+            .toList();
     List<Holding> escrow = new ArrayList<>();
     for (int i = 0; i < tokens.size(); i++) {
       Token token = tokens.get(i);
@@ -96,5 +102,35 @@ public final class EscrowList {
       }
     }
     return escrow;
+  }
+
+  private static BigInteger amount(Deployment local, Token token, RsmId remote) {
+    try {
+      return local.tokenBridge().escrow(token.home().address(), remote);
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  /**
+   * Describes the escrow for a chain whose stake cannot be read. A ledger has none that can be
+   * slashed.
+   */
+  private static EscrowCover withoutFile(Deployment local, RsmId remote, List<Holding> escrow)
+      throws IOException {
+    // An Algorand Inbox can have a ledger's address, but a ledger has no Outbox.
+    boolean isLedger =
+        local
+            .outbox()
+            .opening(remote)
+            .filter(open -> open.remoteInbox().equals(remote.asAddress()) && !open.namesOutbox())
+            .isPresent();
+    return new EscrowCover(
+        local.id(),
+        remote,
+        escrow,
+        isLedger ? EscrowCover.Basis.LEDGER : EscrowCover.Basis.UNKNOWN,
+        isLedger ? Optional.of(BigInteger.ZERO) : Optional.empty(),
+        Optional.empty());
   }
 }

@@ -60,7 +60,9 @@ public record CombinedGuide(List<RsmId> chains, List<FamilyGuide> families) impl
 
   @Override
   public EscrowCover.Overview escrow() {
-    return new EscrowList(chains, chain -> guideOf(chain).escrowView(chain), deployment()).read();
+    return new EscrowList(
+            chains.stream().map(chain -> guideOf(chain).escrowView(chain)).toList(), deployment())
+        .read();
   }
 
   @Override

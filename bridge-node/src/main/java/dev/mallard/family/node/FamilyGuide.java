@@ -1,8 +1,8 @@
 package dev.mallard.family.node;
 
 import dev.mallard.chain.MessageId;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.escrow.EscrowList;
-import dev.mallard.family.escrow.EscrowView;
 import dev.mallard.family.quote.TransferQuote;
 import dev.mallard.family.quote.TransferTerms;
 import dev.mallard.guide.BridgeDirectory;
@@ -76,10 +76,10 @@ public interface FamilyGuide extends BridgeGuide {
   }
 
   /** Returns the view of one of this family's chains. */
-  EscrowView escrowView(RsmId chain) throws IOException;
+  Deployment escrowView(RsmId chain);
 
   @Override
   default EscrowCover.Overview escrow() {
-    return new EscrowList(chains(), this::escrowView, deployment()).read();
+    return new EscrowList(chains().stream().map(this::escrowView).toList(), deployment()).read();
   }
 }

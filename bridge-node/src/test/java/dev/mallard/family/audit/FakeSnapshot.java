@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.audit.StreamState.Certified;
 import dev.mallard.family.audit.TokenAccounts.Escrow;
 import dev.mallard.family.audit.TokenAccounts.IssuerAction;
 import dev.mallard.family.audit.TokenAccounts.Payout;
 import dev.mallard.family.audit.TokenAccounts.Supply;
-import dev.mallard.family.escrow.StakeView;
 import dev.mallard.family.message.Lookup;
 import dev.mallard.family.model.StreamPosition;
 import dev.mallard.stake.BridgeAddress;
@@ -120,7 +120,7 @@ final class FakeSnapshot implements AuditedChain.Snapshot, StreamState, TokenAcc
   }
 
   @Override
-  public StakeView stakes() {
+  public Deployment stakes() {
     return fail("solvency does not depend on stakes");
   }
 

@@ -2,14 +2,26 @@ package dev.mallard.family.escrow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.family.Deployment;
+import dev.mallard.family.FakePorts;
+import dev.mallard.family.chain.Currency;
+import dev.mallard.family.model.Opening;
+import dev.mallard.family.model.TrustedSet;
 import dev.mallard.guide.BridgeDirectory;
 import dev.mallard.guide.BridgeDirectory.Asset;
 import dev.mallard.guide.BridgeDirectory.ChainAddress;
 import dev.mallard.guide.BridgeDirectory.Token;
 import dev.mallard.guide.EscrowCover;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.FaultModel;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.Stake;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.Validator;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,51 +39,63 @@ final class EscrowListTest {
   private static final List<Asset> ASSETS = List.of(new Asset(SMALL, "0", 6));
 
   /** Holds 20 native tokens. Its quorum is 3, of which 1 is slashed. Its id is its decimals. */
-  private record Chain(RsmId id) implements EscrowView {
-    @Override
-    public int decimals() {
-      return (int) id.value();
+  record Chain(RsmId id) {
+    public Currency currency() {
+      return new Currency("T", (int) id.value());
     }
 
-    @Override
-    public Optional<Trusted> trusted(RsmId remote) {
-      return Optional.of(new Trusted(BigInteger.ONE, List.of(), units(3, remote)));
+    public Instant time() {
+      return Instant.EPOCH;
     }
 
-    @Override
+    public BigInteger epoch() {
+      return BigInteger.ONE;
+    }
+
+    public Optional<TrustedSet> trustedSet(RsmId remote) {
+      return Optional.of(TrustedSet.of(epoch(), BigInteger.TEN, table(remote)));
+    }
+
     public boolean hasStakingModule() {
       return false;
     }
 
-    @Override
-    public Optional<List<Member>> members(BigInteger epoch) {
-      return Optional.of(List.of());
+    public Optional<NamedTable> validatorSet(BigInteger epoch) {
+      return Optional.of(new NamedTable(table(id), 10));
     }
 
-    @Override
-    public BigInteger slashed(Trusted set) {
+    public BigInteger slashed(TrustedSet set) {
       return units(1, id);
     }
 
-    @Override
-    public boolean takesReports(RsmId remote) {
-      return true;
+    public Optional<Opening> opening(RsmId remote) {
+      return Optional.of(new Opening(epoch(), remote.asAddress(), remote.asAddress()));
     }
 
-    @Override
     public BigInteger priceCentre(RsmId remote) {
       return id.equals(SMALL) ? BigInteger.TEN : BigInteger.ONE;
     }
 
-    @Override
     public List<BigInteger> destinations() {
       return List.of(BigInteger.valueOf((id.equals(SMALL) ? LARGE : SMALL).value()));
     }
 
-    @Override
-    public List<BigInteger> escrow(List<BridgeAddress> tokens, RsmId remote) {
-      return List.of(units(20, id));
+    public BigInteger escrow(BridgeAddress token, RsmId remote) {
+      return units(20, id);
     }
+  }
+
+  private static Deployment chain(RsmId id) {
+    return FakePorts.of(Deployment.class, () -> {}, new Chain(id));
+  }
+
+  private static StakeTable table(RsmId id) {
+    Stake one = new Stake(units(1, id));
+    return new StakeTable(
+        id,
+        new Epoch(1),
+        List.of(new Validator(0, id.asAddress(), new Stake(units(4, id)))),
+        new FaultModel(one, one));
   }
 
   private static BigInteger units(long whole, RsmId chain) {
@@ -86,8 +110,7 @@ final class EscrowListTest {
             new Token("E", "E", 18, OTHER, List.of(OTHER)));
     List<EscrowCover> covers =
         new EscrowList(
-                List.of(SMALL, LARGE),
-                Chain::new,
+                List.of(chain(SMALL), chain(LARGE)),
                 new BridgeDirectory(List.of(), tokens, true, Map.of()))
             .read()
             .connections();
