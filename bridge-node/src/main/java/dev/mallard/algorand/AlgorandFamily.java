@@ -9,7 +9,6 @@ import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.algorand.client.AlgorandTexts;
 import dev.mallard.algorand.client.AlgorandWallet;
-import dev.mallard.algorand.connect.AlgorandConnections;
 import dev.mallard.algorand.deliver.AlgorandDelivery;
 import dev.mallard.algorand.message.AlgorandMessages;
 import dev.mallard.algorand.node.AlgorandNodeFeeds;
@@ -17,7 +16,6 @@ import dev.mallard.algorand.pause.AlgorandPauses;
 import dev.mallard.algorand.port.AlgorandDeployment;
 import dev.mallard.algorand.port.AlgorandNetwork;
 import dev.mallard.algorand.price.AlgorandPriceView;
-import dev.mallard.algorand.replace.AlgorandReplacements;
 import dev.mallard.algorand.transfer.AlgorandTransfers;
 import dev.mallard.algorand.validator.AlgorandValidators;
 import dev.mallard.chain.algorand.AlgorandNotation;
@@ -37,7 +35,6 @@ import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.check.Checks;
 import dev.mallard.family.claim.Claims;
-import dev.mallard.family.connect.Connections;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.family.deliver.Deliveries;
 import dev.mallard.family.message.Messages;
@@ -49,7 +46,6 @@ import dev.mallard.family.model.MismatchException;
 import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.pause.Pauses;
 import dev.mallard.family.price.Prices;
-import dev.mallard.family.replace.Replacements;
 import dev.mallard.family.transfer.Transfers;
 import dev.mallard.family.validator.Validators;
 import dev.mallard.keys.AccountKey;
@@ -173,11 +169,6 @@ public final class AlgorandFamily implements Family {
   }
 
   @Override
-  public Connections connections() {
-    return new AlgorandConnections();
-  }
-
-  @Override
   public Checks checks() {
     return new AlgorandChecks();
   }
@@ -215,11 +206,6 @@ public final class AlgorandFamily implements Family {
   @Override
   public Audits audits() {
     return AlgorandAuditedChain::open;
-  }
-
-  @Override
-  public Replacements replacements() {
-    return new AlgorandReplacements();
   }
 
   @Override

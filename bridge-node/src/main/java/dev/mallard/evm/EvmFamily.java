@@ -17,13 +17,11 @@ import dev.mallard.evm.claim.EvmClaims;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.NativeToken;
-import dev.mallard.evm.connect.EvmConnections;
 import dev.mallard.evm.message.EvmDelivery;
 import dev.mallard.evm.message.EvmMessages;
 import dev.mallard.evm.node.EvmNodeFeeds;
 import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.port.EvmNetwork;
-import dev.mallard.evm.replace.EvmReplacements;
 import dev.mallard.evm.send.EvmTransfers;
 import dev.mallard.evm.validator.EvmValidators;
 import dev.mallard.family.Deployment;
@@ -35,7 +33,6 @@ import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.check.Checks;
 import dev.mallard.family.claim.Claims;
-import dev.mallard.family.connect.Connections;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.family.deliver.Deliveries;
 import dev.mallard.family.message.Messages;
@@ -47,7 +44,6 @@ import dev.mallard.family.model.MismatchException;
 import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.pause.Pauses;
 import dev.mallard.family.price.Prices;
-import dev.mallard.family.replace.Replacements;
 import dev.mallard.family.transfer.Transfers;
 import dev.mallard.family.validator.Validators;
 import dev.mallard.keys.AccountKey;
@@ -214,11 +210,6 @@ public final class EvmFamily implements Family {
   }
 
   @Override
-  public Connections connections() {
-    return new EvmConnections();
-  }
-
-  @Override
   public Checks checks() {
     return new EvmChecks();
   }
@@ -256,11 +247,6 @@ public final class EvmFamily implements Family {
   @Override
   public Audits audits() {
     return EvmAuditedChain::open;
-  }
-
-  @Override
-  public Replacements replacements() {
-    return new EvmReplacements();
   }
 
   @Override

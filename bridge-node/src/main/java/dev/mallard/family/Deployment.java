@@ -8,6 +8,7 @@ import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The bridge's contracts on one opened chain. Its ports read the newest block on each call, unless
@@ -58,6 +59,15 @@ public interface Deployment extends AutoCloseable {
 
   /** Returns who can replace an expired remote validator set. */
   Administrator administrator() throws IOException;
+
+  /** Fails if the chain cannot run a bridge now, and reports lesser problems. */
+  void requireUsable(Consumer<String> warnings) throws IOException;
+
+  /**
+   * After a wait, verifies the endpoint again, and forgets its limits and all nonces. Earlier
+   * planners must no longer be used.
+   */
+  void refresh() throws IOException;
 
   @Override
   void close();

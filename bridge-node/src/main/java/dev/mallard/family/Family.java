@@ -8,7 +8,6 @@ import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.check.Checks;
 import dev.mallard.family.claim.Claims;
-import dev.mallard.family.connect.Connections;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.family.deliver.Deliveries;
 import dev.mallard.family.message.Messages;
@@ -19,7 +18,6 @@ import dev.mallard.family.model.FamilyTexts;
 import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.pause.Pauses;
 import dev.mallard.family.price.Prices;
-import dev.mallard.family.replace.Replacements;
 import dev.mallard.family.transfer.Transfers;
 import dev.mallard.family.validator.Validators;
 import dev.mallard.keys.AccountKey;
@@ -110,9 +108,6 @@ public interface Family {
   /** Returns the operations for joining, leaving and listing the validator set. */
   Validators validators();
 
-  /** Returns the operations for connecting a chain to another. */
-  Connections connections();
-
   /** Returns the operations for checking a node's configuration against its chain. */
   Checks checks();
 
@@ -136,9 +131,6 @@ public interface Family {
 
   /** Returns the operations for sending tokens. */
   Transfers transfers();
-
-  /** Returns the operations for replacing a remote validator set after notice. */
-  Replacements replacements();
 
   /** Returns the operations for the data that a running node reads from the contracts. */
   NodeFeeds nodeFeeds();

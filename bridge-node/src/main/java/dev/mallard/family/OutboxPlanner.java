@@ -1,4 +1,24 @@
 package dev.mallard.family;
 
+import dev.mallard.family.chain.Plan;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+
 /** Plans one key's calls of the Outbox, and sends nothing. */
-public interface OutboxPlanner {}
+public interface OutboxPlanner {
+  /** Plans the opening of the stream to a chain, which need not have an epoch yet. */
+  Plan open(Deployment remote, BigInteger weiPerGas) throws IOException;
+
+  /** Plans the price of messages, unless opening the stream sets it. */
+  Plan setFirstPrice(Deployment remote, BigInteger weiPerGas) throws IOException;
+
+  /**
+   * Plans the announcement that starts the notice for replacing a remote validator set ([EPOCH-8]).
+   * Fails with the reason if the chain would refuse it.
+   */
+  Plan announceReplacement(RsmId remote) throws IOException;
+
+  /** Plans the end of a notice without a replacement, or fails with the reason. */
+  Plan withdrawReplacement(RsmId remote) throws IOException;
+}

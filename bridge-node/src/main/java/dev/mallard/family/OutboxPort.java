@@ -1,5 +1,6 @@
 package dev.mallard.family;
 
+import dev.mallard.family.connect.Candidates;
 import dev.mallard.family.connect.SourceLimits;
 import dev.mallard.family.model.Opening;
 import dev.mallard.family.model.PriceState;
@@ -43,4 +44,7 @@ public interface OutboxPort {
    * is not set.
    */
   BigInteger priceCentre(RsmId remote) throws IOException;
+
+  /** Returns the overhead that each message to a chain will pay, given both chains' validators. */
+  long messageGas(Deployment remote, List<Candidates> sets) throws IOException;
 }

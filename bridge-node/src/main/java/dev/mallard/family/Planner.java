@@ -1,7 +1,10 @@
 package dev.mallard.family;
 
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.model.GatewayLinks;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.util.Optional;
 
 /** Plans the transactions of one key on one {@link Deployment}, and sends nothing. */
 public interface Planner {
@@ -25,4 +28,14 @@ public interface Planner {
   RegistryPlanner registry();
 
   TokenPlanner tokenBridge();
+
+  /** Plans the transfer of administration to the validators. The chain must have a council. */
+  Plan handOver() throws IOException;
+
+  /**
+   * Reads the links between this chain's gateway and another's; empty if the pair can have none.
+   */
+  default Optional<GatewayLinks> linkGateways(Planner other) throws IOException {
+    return Optional.empty();
+  }
 }

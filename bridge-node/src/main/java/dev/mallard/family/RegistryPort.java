@@ -1,11 +1,16 @@
 package dev.mallard.family;
 
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.family.connect.Candidates;
+import dev.mallard.family.model.KeyStatus;
 import dev.mallard.family.model.TrustedSet;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads the StakeRegistry of a {@link Deployment}. */
 public interface RegistryPort {
@@ -23,4 +28,17 @@ public interface RegistryPort {
 
   /** Returns the stake in one of this chain's sets that is already slashed. */
   BigInteger slashed(TrustedSet set) throws IOException;
+
+  /** Describes what stands behind the validator set, without the excluded candidates. */
+  List<String> describeStake(Set<BridgeAddress> excluded) throws IOException;
+
+  KeyStatus status(BridgeAddress key) throws IOException;
+
+  /**
+   * Reads the candidates, if no epoch has begun. Fails if they are too few to begin one.
+   *
+   * @param admitted the only keys to include, where the administrator admits keys; empty for all
+   */
+  Candidates candidates(Set<BridgeAddress> excluded, Set<BridgeAddress> admitted)
+      throws IOException;
 }

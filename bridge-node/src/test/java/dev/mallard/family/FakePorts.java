@@ -1,11 +1,15 @@
 package dev.mallard.family;
 
+import dev.mallard.family.model.Capabilities;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 
 /** Presents plain objects as ports, so that a fake has only the methods that its tests reach. */
 public final class FakePorts {
@@ -59,5 +63,19 @@ public final class FakePorts {
       return InvocationHandler.invokeDefault(proxy, method, arguments);
     }
     throw new UnsupportedOperationException("no fake has " + method);
+  }
+
+  /** Returns a copy of the capabilities with some components replaced, by name. */
+  public static Capabilities with(Capabilities base, Map<String, ?> changes) {
+    try {
+      List<Object> values = new ArrayList<>();
+      for (var component : Capabilities.class.getRecordComponents()) {
+        Object changed = changes.get(component.getName());
+        values.add(changed != null ? changed : component.getAccessor().invoke(base));
+      }
+      return (Capabilities) Capabilities.class.getConstructors()[0].newInstance(values.toArray());
+    } catch (ReflectiveOperationException impossible) {
+      throw new IllegalStateException(impossible);
+    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.mallard.algorand.client;
 
+import dev.mallard.algorand.connect.AlgorandPrices;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.InboxClient;
 import dev.mallard.family.model.Capabilities;
@@ -33,8 +34,8 @@ public final class AlgorandCapabilities {
           /* takesRpcToken= */ true,
           /* answeredBytesMax= */ InboxClient.ARGUMENT_BYTES_MAX - ANSWER_BYTES,
           /* accountBytes= */ Bytes32.SIZE,
-          /* minimumBalance= */ BigDecimal.valueOf(
-              Deposits.ACCOUNT, AlgorandChain.ALGO.decimals()));
+          /* minimumBalance= */ BigDecimal.valueOf(Deposits.ACCOUNT, AlgorandChain.ALGO.decimals()),
+          AlgorandPrices.RULES);
 
   private AlgorandCapabilities() {}
 }

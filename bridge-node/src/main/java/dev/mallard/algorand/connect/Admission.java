@@ -1,6 +1,7 @@
 package dev.mallard.algorand.connect;
 
 import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.chain.algorand.internal.algod.BoxNames;
 import dev.mallard.chain.algorand.internal.app.Bond;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
@@ -9,10 +10,10 @@ import dev.mallard.chain.algorand.internal.app.RegistryClient;
 import dev.mallard.chain.algorand.internal.app.RegistryRules;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
 import dev.mallard.family.connect.Candidates;
 import dev.mallard.family.connect.Candidates.Candidate;
-import dev.mallard.family.connect.ConnectionSide;
 import dev.mallard.family.register.PermanentEffects;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
@@ -24,7 +25,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -34,7 +34,7 @@ import org.apache.tuweni.bytes.Bytes;
  * Plans an Algorand network's first epoch. Only keys that the administrator admits take part, so a
  * key that registers after the review cannot join.
  */
-record Admission(AlgorandConnectionSide side) {
+public record Admission(AlgorandChain chain) {
   private static final int BONDS_MAX = 10_000;
   private static final int PAGE_NAMES = 1_000;
 
@@ -47,13 +47,12 @@ record Admission(AlgorandConnectionSide side) {
    * @param named the only keys to admit, or empty to consider every bond. Until it is admitted, a
    *     bond can be withdrawn at once, so others can flood or change the full list for only fees
    */
-  ConnectionSide.Activation plan(Set<BridgeAddress> excluded, Set<BridgeAddress> named)
+  public Candidates candidates(Set<BridgeAddress> excluded, Set<BridgeAddress> named)
       throws IOException {
     if (hasEpoch()) {
-      return new ConnectionSide.Activation(
-          new Candidates(side.id(), AlgorandChain.ALGO, List.of()), side.plan(List.of()));
+      return new Candidates(chain.id(), AlgorandChain.ALGO, List.of());
     }
-    RegistryRules rules = side.view().chain().reader().globals().settings().rules();
+    RegistryRules rules = chain.reader().globals().settings().rules();
     Map<BridgeAddress, Bond> bonds = named.isEmpty() ? allBonds() : namedAndAdmittedBonds(named);
     Set<BridgeAddress> unwanted = new HashSet<>(excluded);
     if (!named.isEmpty()) {
@@ -61,9 +60,17 @@ record Admission(AlgorandConnectionSide side) {
     }
     Candidates candidates =
         new Candidates(
-            side.id(), AlgorandChain.ALGO, select(bonds, unwanted, rules.validatorsMax()));
+            chain.id(), AlgorandChain.ALGO, select(bonds, unwanted, rules.validatorsMax()));
     candidates.requireStake(BigInteger.valueOf(rules.stakeFloor()));
-    return new ConnectionSide.Activation(candidates, side.plan(steps(candidates, bonds)));
+    return candidates;
+  }
+
+  /**
+   * Plans the first epoch with the reviewed candidates. The plan fails if they change meanwhile.
+   */
+  public Plan plan(AlgorandWallet wallet, Candidates candidates) throws IOException {
+    SetupSteps setup = new SetupSteps(chain, wallet);
+    return setup.plan(candidates.all().isEmpty() ? List.of() : steps(setup, candidates));
   }
 
   /** Gives the places to the largest bonds that are not excluded, as later epochs do. */
@@ -87,19 +94,19 @@ record Admission(AlgorandConnectionSide side) {
     return candidates;
   }
 
-  private List<Step> steps(Candidates candidates, Map<BridgeAddress, Bond> bonds)
-      throws IOException {
-    RegistryClient registry = side.view().chain().apps().registry();
-    Signer admin = side.wallet().signer();
+  private List<Step> steps(SetupSteps setup, Candidates candidates) throws IOException {
+    Set<BridgeAddress> admitted = admittedStakes().keySet();
+    RegistryClient registry = chain.apps().registry();
+    Signer admin = setup.wallet().signer();
     List<Step> steps = new ArrayList<>();
     List<Transaction> admissions = new ArrayList<>();
     for (Candidate candidate : candidates.all()) {
       BridgeAddress key = candidate.key();
       // An interrupted run may have admitted the key.
-      boolean isAdmitted = Objects.requireNonNull(bonds.get(key)).isListed();
+      boolean isAdmitted = admitted.contains(key);
       if (candidate.isExcluded() && isAdmitted) {
         steps.add(
-            side.step(
+            setup.step(
                 "exclude " + key.toHex(),
                 0,
                 this::hasEpoch,
@@ -112,11 +119,11 @@ record Admission(AlgorandConnectionSide side) {
       List<Transaction> group =
           admissions.subList(from, Math.min(from + GROUP_KEYS, admissions.size()));
       steps.add(
-          side.step("admit " + group.size() + " of the candidates", 0, this::hasEpoch, group));
+          setup.step("admit " + group.size() + " of the candidates", 0, this::hasEpoch, group));
     }
     int count = candidates.included().size();
     Step activation =
-        side.step(
+        setup.step(
             "begin the first epoch with " + Candidates.describe(count),
             Deposits.table(count),
             this::hasEpoch,
@@ -136,7 +143,7 @@ record Admission(AlgorandConnectionSide side) {
 
   private Map<BridgeAddress, BigInteger> admittedStakes() throws IOException {
     Map<BridgeAddress, BigInteger> stakes = new LinkedHashMap<>();
-    BridgeReader reader = side.view().chain().reader();
+    BridgeReader reader = chain.reader();
     for (var row : reader.candidates().map(listed -> listed.value()).orElse(List.of())) {
       stakes.put(row.key(), BigInteger.valueOf(row.stake()));
     }
@@ -145,7 +152,7 @@ record Admission(AlgorandConnectionSide side) {
 
   private Map<BridgeAddress, Bond> namedAndAdmittedBonds(Set<BridgeAddress> named)
       throws IOException {
-    BridgeReader reader = side.view().chain().reader();
+    BridgeReader reader = chain.reader();
     Set<BridgeAddress> keys = new TreeSet<>(named);
     reader.candidates().ifPresent(listed -> listed.value().forEach(row -> keys.add(row.key())));
     Map<BridgeAddress, Bond> bonds = new LinkedHashMap<>();
@@ -156,7 +163,7 @@ record Admission(AlgorandConnectionSide side) {
   }
 
   private Map<BridgeAddress, Bond> allBonds() throws IOException {
-    AlgorandChain chain = side.view().chain();
+
     Map<BridgeAddress, Bond> bonds = new LinkedHashMap<>();
     Bytes after = Bytes.EMPTY;
     int read = 0;
@@ -188,6 +195,6 @@ record Admission(AlgorandConnectionSide side) {
   }
 
   private boolean hasEpoch() throws IOException {
-    return side.view().registry().epoch().signum() > 0;
+    return chain.reader().registryState().filter(state -> state.value().epoch() != 0).isPresent();
   }
 }

@@ -50,7 +50,7 @@ public final class AlgorandPrices {
    * Returns the gas that each message pays for on top of its own. It is permanent, so it covers a
    * certificate of each chain with all places taken by equal validators.
    */
-  static long messageGas(int localPlaces, int remotePlaces, GasCosts remote) {
+  public static long messageGas(int localPlaces, int remotePlaces, GasCosts remote) {
     return MessagePrice.MESSAGE_GAS_MIN
         + signers(localPlaces) * remote.signerGas()
         + signers(remotePlaces) * SIGNER_GAS;

@@ -21,6 +21,7 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The bridge's applications on an opened Algorand network, where every block is final. */
@@ -129,6 +130,21 @@ public final class AlgorandDeployment implements Deployment {
         ? new Administrator.None()
         : new Administrator.Account(
             admin.toString(), /* mayBeMultisignature= */ true, /* hasCouncil= */ false);
+  }
+
+  @Override
+  public void requireUsable(Consumer<String> warnings) throws IOException {
+    if (chain().algod().status().isCatchingUp()) {
+      throw new IOException(
+          "chain "
+              + id()
+              + ": its algod is catching up; wait until it is in sync. Nothing was sent");
+    }
+  }
+
+  @Override
+  public void refresh() throws IOException {
+    verified = AlgorandChain.connect(file, algod);
   }
 
   @Override

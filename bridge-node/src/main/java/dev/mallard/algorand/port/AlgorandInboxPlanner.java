@@ -1,8 +1,74 @@
 package dev.mallard.algorand.port;
 
 import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.algorand.connect.SetupSteps;
+import dev.mallard.algorand.connect.SourceRules;
+import dev.mallard.algorand.replace.AlgorandReplacement;
+import dev.mallard.chain.algorand.internal.app.Deposits;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.family.Chains;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.InboxPlanner;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.model.FirstSet;
+import dev.mallard.family.register.PermanentEffects;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.function.Consumer;
 
 /** Plans calls of the Inbox of an Algorand network. */
 record AlgorandInboxPlanner(AlgorandDeployment deployment, AlgorandWallet wallet)
-    implements InboxPlanner {}
+    implements InboxPlanner {
+  @Override
+  public Plan register(Deployment remote, FirstSet set) throws IOException {
+    SetupSteps setup = new SetupSteps(deployment.chain(), wallet);
+    long pages =
+        SourceRules.pages(
+            remote.outbox().limitsTo(deployment.id()),
+            deployment.chain().reader().globals().settings());
+    List<Transaction> calls =
+        deployment
+            .chain()
+            .apps()
+            .inbox()
+            .addSource(wallet.signer(), remote.id(), pages, set.validators().toUpdate());
+    return setup.plan(
+        List.of(
+            setup
+                .step(
+                    set.describe()
+                        + ", and permanently pay for "
+                        + pages
+                        + " pages of pending entries",
+                    Deposits.source(pages),
+                    () -> deployment.inbox().trustedSet(remote.id()).isPresent(),
+                    calls)
+                .permanent(PermanentEffects.REMOTE_SET)));
+  }
+
+  @Override
+  public void requireLedger(NamedTable ledger) throws IOException {
+    throw refusal(ledger);
+  }
+
+  @Override
+  public Plan connectLedger(NamedTable ledger, BigInteger weiPerGas) throws IOException {
+    throw refusal(ledger);
+  }
+
+  @Override
+  public Plan replaceSet(Chains chains, ChainDescriptor remote, Consumer<String> warnings)
+      throws IOException {
+    return new AlgorandReplacement(deployment, deployment.chain(), wallet)
+        .planRenewal(chains, remote, warnings);
+  }
+
+  private static IOException refusal(NamedTable ledger) {
+    return new IOException(
+        ("ledger " + ledger.table().rsm() + " cannot be connected to Algorand,")
+            + " which accepts only attestations that name an Outbox. A ledger also pays no fees, and may have more validators than Algorand can verify");
+  }
+}

@@ -2,12 +2,15 @@ package dev.mallard.algorand.port;
 
 import static dev.mallard.algorand.port.AlgorandDeployment.unsigned;
 
+import dev.mallard.algorand.connect.AlgorandPrices;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
 import dev.mallard.chain.algorand.internal.app.RegistryRules;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.OutboxPort;
+import dev.mallard.family.connect.Candidates;
 import dev.mallard.family.connect.SourceLimits;
 import dev.mallard.family.model.Opening;
 import dev.mallard.family.model.PriceState;
@@ -97,6 +100,14 @@ record AlgorandOutbox(AlgorandDeployment deployment) implements OutboxPort {
   public BigInteger priceCentre(RsmId remote) throws IOException {
     long centre = box(remote).map(StreamBox::priceCentre).orElse(0L);
     return BigInteger.valueOf(centre).multiply(WEI_PER_PRICE_UNIT);
+  }
+
+  @Override
+  public long messageGas(Deployment remote, List<Candidates> sets) throws IOException {
+    return AlgorandPrices.messageGas(
+        limitsTo(remote.id()).validatorsMax(),
+        remote.outbox().limitsTo(deployment.id()).validatorsMax(),
+        remote.inbox().gasCosts());
   }
 
   private Optional<StreamBox> box(RsmId destination) throws IOException {

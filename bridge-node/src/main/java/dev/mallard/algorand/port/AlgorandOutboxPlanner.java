@@ -1,8 +1,79 @@
 package dev.mallard.algorand.port;
 
 import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.algorand.connect.AlgorandPrices;
+import dev.mallard.algorand.connect.SetupSteps;
+import dev.mallard.algorand.replace.AlgorandReplacement;
+import dev.mallard.chain.algorand.internal.app.Deposits;
+import dev.mallard.chain.algorand.internal.app.OutboxClient;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.OutboxPlanner;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
+import dev.mallard.family.connect.MessagePrice;
+import dev.mallard.family.connect.SourceLimits;
+import dev.mallard.family.register.PermanentEffects;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
 
 /** Plans calls of the Outbox of an Algorand network. */
 record AlgorandOutboxPlanner(AlgorandDeployment deployment, AlgorandWallet wallet)
-    implements OutboxPlanner {}
+    implements OutboxPlanner {
+  @Override
+  public Plan open(Deployment remote, BigInteger weiPerGas) throws IOException {
+    SetupSteps setup = new SetupSteps(deployment.chain(), wallet);
+    Step.Check isOpen = () -> deployment.outbox().opening(remote.id()).isPresent();
+    if (isOpen.holds()) {
+      return setup.plan(List.of());
+    }
+    if (weiPerGas.compareTo(AlgorandPrices.RULES.max()) > 0) {
+      throw MessagePrice.tooHigh(remote.id(), weiPerGas, deployment.family().currency());
+    }
+    SourceLimits own = deployment.outbox().limitsTo(remote.id());
+    OutboxClient.Route route =
+        new OutboxClient.Route(
+            remote.id(),
+            remote.file().outbox(),
+            remote.file().inbox(),
+            remote.inbox().fit(own),
+            deployment.outbox().messageGas(remote, List.of()),
+            AlgorandPrices.price(weiPerGas));
+    String description =
+        ("open the stream to chain " + remote.id())
+            + (" with its Inbox " + remote.family().notation().address(route.remoteInbox()))
+            + (" and its Outbox " + remote.family().notation().address(route.remoteOutbox()))
+            + (", permanently limit bundles to " + route.limits().gasMax() + " gas,")
+            + (" and set the price: "
+                + MessagePrice.exampleFee(
+                    AlgorandPrices.RULES.roundUp(weiPerGas), route.messageGas()))
+            + (" ALGO per message with a gas limit of " + MessagePrice.EXAMPLE_GAS)
+            + (" (" + route.price() + " microALGO per million gas, and ")
+            + (route.messageGas() + " gas of overhead per message)");
+    return setup.plan(
+        List.of(
+            setup
+                .step(
+                    description,
+                    Deposits.STREAM,
+                    isOpen,
+                    deployment.chain().apps().outbox().open(wallet.signer(), route))
+                .permanent(PermanentEffects.STREAM)));
+  }
+
+  @Override
+  public Plan setFirstPrice(Deployment remote, BigInteger weiPerGas) throws IOException {
+    return new SetupSteps(deployment.chain(), wallet).plan(List.of());
+  }
+
+  @Override
+  public Plan announceReplacement(RsmId remote) throws IOException {
+    return new AlgorandReplacement(deployment, deployment.chain(), wallet).planAnnouncement(remote);
+  }
+
+  @Override
+  public Plan withdrawReplacement(RsmId remote) throws IOException {
+    return new AlgorandReplacement(deployment, deployment.chain(), wallet).planWithdrawal(remote);
+  }
+}

@@ -6,6 +6,7 @@ import dev.mallard.family.OutboxPlanner;
 import dev.mallard.family.Planner;
 import dev.mallard.family.RegistryPlanner;
 import dev.mallard.family.TokenPlanner;
+import dev.mallard.family.chain.Plan;
 import java.io.IOException;
 
 /** Plans the transactions of one wallet on an Algorand network. */
@@ -39,5 +40,10 @@ public record AlgorandPlanner(AlgorandDeployment deployment, AlgorandWallet wall
   @Override
   public TokenPlanner tokenBridge() {
     return new AlgorandTokenPlanner(deployment, wallet);
+  }
+
+  @Override
+  public Plan handOver() throws IOException {
+    throw new IOException("chain " + deployment.id() + " has no council");
   }
 }

@@ -2,16 +2,25 @@ package dev.mallard.algorand.port;
 
 import static dev.mallard.algorand.port.AlgorandDeployment.unsigned;
 
+import dev.mallard.algorand.connect.Admission;
+import dev.mallard.chain.algorand.internal.app.Bond;
 import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
 import dev.mallard.chain.algorand.internal.app.RegistryState;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.family.RegistryPort;
+import dev.mallard.family.connect.Candidates;
+import dev.mallard.family.model.KeyStatus;
 import dev.mallard.family.model.TrustedSet;
+import dev.mallard.guide.StakeCoverage;
+import dev.mallard.guide.StakeSource;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads the StakeRegistry of an Algorand network. */
 record AlgorandRegistry(AlgorandDeployment deployment) implements RegistryPort {
@@ -70,5 +79,30 @@ record AlgorandRegistry(AlgorandDeployment deployment) implements RegistryPort {
       }
     }
     return slashed;
+  }
+
+  @Override
+  public List<String> describeStake(Set<BridgeAddress> excluded) {
+    return List.of(
+        "Chain "
+            + deployment.id()
+            + ": "
+            + new StakeCoverage(StakeSource.BONDS, Optional.empty()).describe()
+            + ".");
+  }
+
+  @Override
+  public KeyStatus status(BridgeAddress key) throws IOException {
+    Optional<Bond> bond = deployment.chain().reader().bond(key).map(At::value);
+    return new KeyStatus(
+        bond.isPresent(),
+        validatorSet(epoch()).filter(set -> set.table().indexOf(key).isPresent()).isPresent(),
+        bond.filter(Bond::isSlashed).isPresent());
+  }
+
+  @Override
+  public Candidates candidates(Set<BridgeAddress> excluded, Set<BridgeAddress> admitted)
+      throws IOException {
+    return new Admission(deployment.chain()).candidates(excluded, admitted);
   }
 }

@@ -1,6 +1,6 @@
 package dev.mallard.algorand.replace;
 
-import dev.mallard.algorand.port.AlgorandDeployment;
+import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.stake.RsmId;
@@ -24,8 +24,8 @@ record Notice(
   /** The end of the year 9999, at which all values from the chain are capped. */
   private static final long SECONDS_MAX = 253_402_300_799L;
 
-  static Notice read(AlgorandDeployment local, RsmId remote) throws IOException {
-    BridgeReader reader = local.chain().reader();
+  static Notice read(AlgorandChain local, RsmId remote) throws IOException {
+    BridgeReader reader = local.reader();
     StreamBox stream =
         reader.stream(remote)
             .orElseThrow(() ->

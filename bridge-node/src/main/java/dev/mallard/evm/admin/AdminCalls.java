@@ -14,25 +14,24 @@ import dev.mallard.evm.client.IoFunction;
 import dev.mallard.evm.client.RemoteSet;
 import dev.mallard.evm.client.ReplacementNotice;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ChainCapacity;
 import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.recovery.Divergence;
 import dev.mallard.evm.recovery.FalseCertificates;
+import dev.mallard.family.Chains;
 import dev.mallard.family.Deployment;
-import dev.mallard.family.Families;
-import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
 import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.SetVerdict;
-import dev.mallard.family.model.Access;
 import dev.mallard.family.model.Opening;
 import dev.mallard.family.register.OriginToken;
 import dev.mallard.family.replace.ReplacementCheck;
-import dev.mallard.family.replace.Replacements;
 import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
@@ -56,35 +55,37 @@ public final class AdminCalls {
   private static final long CALL_GAS = 1_500_000;
 
   private final DeployedChain local;
-  private final IoFunction<String, ChainDescriptor> chains;
+  private final Chains chains;
+  private final IoFunction<String, ChainDescriptor> files;
   private final Consumer<String> warnings;
 
   /**
    * Creates an instance for calls on the given chain.
    *
-   * @param chains returns the chain file of a chain that a call names, or throws
+   * @param files returns the chain file of a chain that a call names, or throws
    * @param warnings receives warnings about calls that are allowed but unusual
    */
   public AdminCalls(
-      DeployedChain local, IoFunction<String, ChainDescriptor> chains, Consumer<String> warnings) {
+      DeployedChain local,
+      Chains chains,
+      IoFunction<String, ChainDescriptor> files,
+      Consumer<String> warnings) {
     this.warnings = warnings;
     this.local = local;
     this.chains = chains;
+    this.files = files;
   }
 
   /**
    * Returns a call's ABI-encoded data, after filling in the arguments that come from the remote
-   * chain and verifying the call against the chains.
+   * chain and verifying the call against the files.
    *
    * @param arguments the user's arguments, which {@link CouncilCall#check} has accepted
    * @throws IOException if the deployed contracts version rejects the call, or a check fails
    */
   public String encode(CouncilCall call, List<String> arguments, boolean isByCouncil)
       throws IOException {
-    Optional<String> refusal = call.refusal(local.version(), isByCouncil);
-    if (refusal.isPresent()) {
-      throw new IOException(refusal.get());
-    }
+    requireAllowed(local, call, isByCouncil);
     String data =
         namesRemote(call)
             ? encodeWithRemoteData(call, arguments)
@@ -102,36 +103,33 @@ public final class AdminCalls {
   }
 
   private String encodeWithRemoteData(CouncilCall call, List<String> arguments) throws IOException {
-    try (Deployment remote = view(arguments.getFirst())) {
-      if (call.name().equals(OPEN)) {
-        return call.encode(
-            call.needsCompletion(arguments) ? openArguments(remote) : arguments, new byte[0]);
-      }
-      BigInteger first = call.name().equals(ADD_SOURCE) ? firstEpoch(remote) : BigInteger.ZERO;
-      BigInteger epoch =
-          first.signum() > 0
-              ? first
-              : BigInteger.valueOf(remote.registry().finalSet().epoch().number());
-      byte[] table =
-          remote
-              .registry()
-              .validatorSet(epoch)
-              .orElseThrow(() ->
-                  new IOException(
-                      "chain " + remote.id() + " has no validator set of epoch " + epoch))
-              .toUpdate()
-              .toArray();
+    Deployment remote = open(arguments.getFirst());
+    if (call.name().equals(OPEN)) {
       return call.encode(
-          call.needsCompletion(arguments)
-              ? reanchorArguments(Divergence.read(rewindable(remote), local))
-              : arguments,
-          table);
+          call.needsCompletion(arguments) ? openArguments(remote) : arguments, new byte[0]);
     }
+    BigInteger first = call.name().equals(ADD_SOURCE) ? firstEpoch(remote) : BigInteger.ZERO;
+    BigInteger epoch =
+        first.signum() > 0
+            ? first
+            : BigInteger.valueOf(remote.registry().finalSet().epoch().number());
+    byte[] table =
+        remote
+            .registry()
+            .validatorSet(epoch)
+            .orElseThrow(() ->
+                new IOException("chain " + remote.id() + " has no validator set of epoch " + epoch))
+            .toUpdate()
+            .toArray();
+    return call.encode(
+        call.needsCompletion(arguments)
+            ? reanchorArguments(Divergence.read(rewindable(remote), local))
+            : arguments,
+        table);
   }
 
-  private Deployment view(String id) throws IOException {
-    ChainDescriptor file = chains.apply(id);
-    return Families.of(file).connections().view(file);
+  private Deployment open(String id) throws IOException {
+    return chains.openUnchecked(files.apply(id));
   }
 
   private BigInteger firstEpoch(Deployment remote) throws IOException {
@@ -192,21 +190,20 @@ public final class AdminCalls {
     if (!namesRemote(call)) {
       return;
     }
-    try (Deployment remote = view(invocation.arguments().getFirst())) {
-      if (call.name().equals(OPEN)) {
-        requireSame(invocation, openArguments(remote), subject);
-        Comparison.requireNoError(Comparison.compare(new EvmDeployment(local), remote));
-      } else {
-        requireGenuineSet(invocation, remote, subject);
-      }
-      if (call.name().equals(ADD_SOURCE)) {
-        requireFirstSet(invocation, remote, subject);
-      } else if (call.hasValidatorSet() && local.version().has(NOTICE)) {
-        verifyReplacement(invocation, remote, subject);
-      }
-      if (call.name().equals(ADD_SOURCE) || call.name().equals(OPEN)) {
-        checkBundleLimits(remote);
-      }
+    Deployment remote = open(invocation.arguments().getFirst());
+    if (call.name().equals(OPEN)) {
+      requireSame(invocation, openArguments(remote), subject);
+      Comparison.requireNoError(Comparison.compare(new EvmDeployment(local), remote));
+    } else {
+      requireGenuineSet(invocation, remote, subject);
+    }
+    if (call.name().equals(ADD_SOURCE)) {
+      requireFirstSet(invocation, remote, subject);
+    } else if (call.hasValidatorSet() && local.version().has(NOTICE)) {
+      verifyReplacement(invocation, remote, subject);
+    }
+    if (call.name().equals(ADD_SOURCE) || call.name().equals(OPEN)) {
+      checkBundleLimits(remote);
     }
   }
 
@@ -220,7 +217,7 @@ public final class AdminCalls {
       throws IOException {
     ChainDescriptor descriptor;
     try {
-      descriptor = chains.apply(invocation.arguments().getFirst());
+      descriptor = files.apply(invocation.arguments().getFirst());
     } catch (IOException missing) {
       if (!isByCouncil) {
         throw missing;
@@ -228,25 +225,22 @@ public final class AdminCalls {
       warnings.accept(subject + " is permanent, and was not verified: " + missing.getMessage());
       return;
     }
-    Family family = Families.of(descriptor);
+
     if (invocation.call().name().equals(REGISTER_WRAPPED)) {
-      try (Deployment remote = family.open(descriptor, Access.COMMAND)) {
-        requireOriginal(invocation, remote, subject);
-      }
+      requireOriginal(invocation, chains.open(descriptor), subject);
       return;
     }
-    try (Deployment remote = family.connections().view(descriptor)) {
-      requireSame(
-          invocation,
-          List.of(remote.id().toString(), remote.tokenBridge().address().toHex()),
-          subject);
-      Comparison.requireNoError(Comparison.compare(new EvmDeployment(local), remote));
-      if (!SetVerdict.areBothValid(new EvmDeployment(local), remote)) {
-        throw new IOException(
-            subject
-                + " would allow deposits before both Inboxes trust the other chain's validator"
-                + " set: `mallard audit` shows what is missing");
-      }
+    Deployment remote = chains.openUnchecked(descriptor);
+    requireSame(
+        invocation,
+        List.of(remote.id().toString(), remote.tokenBridge().address().toHex()),
+        subject);
+    Comparison.requireNoError(Comparison.compare(new EvmDeployment(local), remote));
+    if (!SetVerdict.areBothValid(new EvmDeployment(local), remote)) {
+      throw new IOException(
+          subject
+              + " would allow deposits before both Inboxes trust the other chain's validator"
+              + " set: `mallard audit` shows what is missing");
     }
   }
 
@@ -344,9 +338,8 @@ public final class AdminCalls {
     if (remote instanceof EvmDeployment || invocation.call().name().equals(REANCHOR)) {
       verifyAgainstHistory(invocation, rewindable(remote), subject);
     } else {
-      Replacements family = Families.of(remote.file()).replacements();
       var _ =
-          new ReplacementCheck(new EvmDeployment(local), remote, family, warnings)
+          new ReplacementCheck(new EvmDeployment(local), remote, warnings)
               .verify(invocation.epoch());
     }
   }
@@ -447,5 +440,21 @@ public final class AdminCalls {
                 () -> false,
                 task,
                 notes.permanentEffects())));
+  }
+
+  /** Plans the announcement or the withdrawal of a replacement, which reads no other chain. */
+  public static Plan planNotice(WritableChain local, String name, RsmId remote) throws IOException {
+    CouncilCall call = CouncilCall.named(name).orElseThrow();
+    requireAllowed(local, call, /* isByCouncil= */ false);
+    return planCall(
+        local, local.wallet(), call, call.encode(List.of(remote.toString()), new byte[0]));
+  }
+
+  private static void requireAllowed(DeployedChain local, CouncilCall call, boolean isByCouncil)
+      throws IOException {
+    Optional<String> refusal = call.refusal(local.version(), isByCouncil);
+    if (refusal.isPresent()) {
+      throw new IOException(refusal.get());
+    }
   }
 }

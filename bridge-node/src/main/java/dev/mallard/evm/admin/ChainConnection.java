@@ -12,21 +12,18 @@ import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ChainCapacity;
-import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.deploy.DeploymentCheck;
-import dev.mallard.evm.port.EvmDeployment;
-import dev.mallard.evm.port.EvmPlanner;
 import dev.mallard.evm.price.MessageGas;
 import dev.mallard.family.Deployment;
-import dev.mallard.family.Planner;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
+import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.MessagePrice;
 import dev.mallard.family.connect.Stages;
+import dev.mallard.family.model.FirstSet;
 import dev.mallard.family.model.Opening;
 import dev.mallard.family.price.Price;
 import dev.mallard.family.register.PermanentEffects;
-import dev.mallard.family.register.TokenLink;
 import dev.mallard.keys.SigningDomain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -35,7 +32,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Plans the transactions of the {@link Stages} by which an EVM chain registers a remote chain. */
@@ -47,52 +43,6 @@ public final class ChainConnection {
   public ChainConnection(WritableChain local, RsmId other) {
     this.local = local;
     this.remoteId = BigInteger.valueOf(other.value());
-  }
-
-  /**
-   * Returns whether the local chain has registered both the remote chain's validator set and its
-   * TokenBridge.
-   */
-  public boolean isConnected() throws IOException {
-    return isRegistered() && isBound();
-  }
-
-  private boolean isRegistered() throws IOException {
-    return ChainCapacity.isConnected(local, remoteId);
-  }
-
-  private boolean isBound() throws IOException {
-    return !local.peer(remoteId).equals(BridgeAddress.ZERO);
-  }
-
-  /**
-   * Returns the steps that the local administrator can take next to connect the remote chain:
-   * opening the stream, registering the remote validator set, or setting up the message price and
-   * tokens. The plan is empty if all of that is done, or if the next stage must wait: for the
-   * remote administrator, for finality, or for both Inboxes to hold a valid set. Call this for the
-   * two chains alternately. The local chain's first epoch must have begun.
-   *
-   * @param weiPerGas the price, in local wei, that a message pays for a unit of gas on either chain
-   * @throws IOException if the chain files disagree with the chains
-   */
-  public Plan plan(WritableChain remote, BigInteger weiPerGas) throws IOException {
-    Deployment there = new EvmDeployment(remote);
-    return Stages.planNext(
-            new EvmDeployment(local),
-            there,
-            planOpening(remote),
-            set -> planRegistration(there, set),
-            () -> planBinding(remote, weiPerGas))
-        .orElseGet(() -> local.plan(List.of()));
-  }
-
-  /**
-   * Returns the remaining steps that set the bundle limits and open the stream to the remote chain.
-   * They can run before the remote chain's first epoch has begun.
-   */
-  public Plan planOpening(WritableChain remote) throws IOException {
-    ConnectionComparison.requireNoError(ConnectionComparison.compare(local, remote));
-    return planOpening(new EvmDeployment(remote));
   }
 
   /**
@@ -164,7 +114,7 @@ public final class ChainConnection {
   }
 
   /** Returns the step that registers the remote chain's first validator set. */
-  public Plan planRegistration(Deployment remote, Stages.FirstSet set) throws IOException {
+  public Plan planRegistration(Deployment remote, FirstSet set) throws IOException {
     String note =
         local.version().has(OPENING)
             ? ""
@@ -172,7 +122,7 @@ public final class ChainConnection {
     return local.plan(List.of(planRegistration(set, note)));
   }
 
-  private Step planRegistration(Stages.FirstSet set, String note) {
+  private Step planRegistration(FirstSet set, String note) {
     NamedTable validators = set.validators();
     return new Step(
             set.describe() + note,
@@ -187,29 +137,16 @@ public final class ChainConnection {
   }
 
   /**
-   * Returns the remaining steps of the last stage, without rate limits. Both chains' first epochs
-   * must be finalized.
-   */
-  private Plan planBinding(WritableChain remote, BigInteger weiPerGas) throws IOException {
-    Planner tokens = new EvmPlanner(new EvmDeployment(local), local);
-    List<Plan> plans = new ArrayList<>();
-    plans.add(local.plan(List.of(planPrice(remote.finalRegistry().table(), weiPerGas))));
-    plans.addAll(
-        new TokenLink(tokens, new EvmPlanner(new EvmDeployment(remote), remote), _ -> Map.of())
-            .planBinding(local.id()));
-    return plans.stream().reduce(Plan::and).orElseThrow().remaining();
-  }
-
-  /**
    * Returns all steps that connect the local chain to a ledger, including completed steps. A ledger
    * has no tokens to register. It cannot be queried, so its validator set {@code remote} is
    * accepted without verification.
    */
   public Plan plan(NamedTable remote, BigInteger weiPerGas) throws IOException {
     RsmId ledger = remote.table().rsm();
-    ConnectionComparison.requireNoError(DeploymentCheck.run(local));
+    Comparison.requireNoError(DeploymentCheck.run(local));
     ChainCapacity.requireConnectable(local, ledger, remote.table().size());
-    if (!isRegistered() && ChainTime.now(local.chain()).longValueExact() > remote.endSeconds()) {
+    if (!ChainCapacity.isConnected(local, remoteId)
+        && ChainTime.now(local.chain()).longValueExact() > remote.endSeconds()) {
       throw new IOException(
           "the validator set in the file of chain "
               + remoteId
@@ -219,7 +156,7 @@ public final class ChainConnection {
         new ArrayList<>(
             planOpening(
                 BridgeAddress.ZERO, SigningDomain.ofLedger(ledger).inbox(), Notation.HEX, ""));
-    steps.add(planRegistration(new Stages.FirstSet(remote, BigInteger.ZERO), ""));
+    steps.add(planRegistration(new FirstSet(remote, BigInteger.ZERO), ""));
     steps.add(planPrice(remote.table(), weiPerGas));
     return local.plan(steps);
   }

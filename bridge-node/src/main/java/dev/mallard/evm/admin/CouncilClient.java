@@ -10,10 +10,8 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.IoFunction;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
-import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
 import dev.mallard.family.deploy.RuleText;
@@ -31,7 +29,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.utils.Numeric;
 
@@ -274,13 +271,9 @@ public final class CouncilClient {
    * set. Approvers see only the chain id, and a proposer that substituted its own keys could forge
    * any message from that chain.
    *
-   * @param chains returns the chain file for a chain id
-   * @param warnings receives warnings about calls that are allowed but unusual
    * @throws IOException if the validator set differs, or another check of {@link AdminCalls} fails
    */
-  public void verifyProposal(
-      long id, IoFunction<String, ChainDescriptor> chains, Consumer<String> warnings)
-      throws IOException {
+  public void verifyProposal(long id, AdminCalls calls) throws IOException {
     Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id)));
     String contract = CouncilCall.nameOf(deployment.file(), stored.target);
     Optional<CouncilCall> call = CouncilCall.bySelector(contract, stored.data);
@@ -296,8 +289,7 @@ public final class CouncilClient {
                         + " calls "
                         + call.get().name()
                         + " with arguments that cannot be checked. Do not approve it"));
-    new AdminCalls(deployment, chains, warnings)
-        .verify(invocation, "proposal " + id, /* isByCouncil= */ true);
+    calls.verify(invocation, "proposal " + id, /* isByCouncil= */ true);
   }
 
   /**
@@ -305,14 +297,12 @@ public final class CouncilClient {
    * otherwise. Use it before executing a proposal, because the validators may have approved the
    * proposal without that check.
    */
-  public void verifyTokenProposal(
-      long id, IoFunction<String, ChainDescriptor> chains, Consumer<String> warnings)
-      throws IOException {
+  public void verifyTokenProposal(long id, AdminCalls calls) throws IOException {
     Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id)));
     if (CouncilCall.bySelector(CouncilCall.nameOf(deployment.file(), stored.target), stored.data)
         .filter(call -> call.name().equals(AdminCalls.REGISTER_WRAPPED))
         .isPresent()) {
-      verifyProposal(id, chains, warnings);
+      verifyProposal(id, calls);
     }
   }
 

@@ -6,6 +6,7 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.ContractState;
+import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.stake.StakeModule;
@@ -44,10 +45,11 @@ public final class FirstEpoch {
   private final StakeRegistry registry;
   private final Candidates candidates;
 
-  private FirstEpoch(WritableChain deployment, List<Candidate> candidates) throws IOException {
+  /** Prepares the first epoch with candidates that the administrator has reviewed. */
+  public FirstEpoch(WritableChain deployment, Candidates candidates) {
     this.deployment = deployment;
     this.registry = deployment.registry();
-    this.candidates = new Candidates(deployment.id(), stakeUnit(deployment), candidates);
+    this.candidates = candidates;
   }
 
   /**
@@ -57,8 +59,14 @@ public final class FirstEpoch {
    */
   public static FirstEpoch read(WritableChain deployment, Set<BridgeAddress> excluded)
       throws IOException {
+    return new FirstEpoch(deployment, readCandidates(deployment, excluded));
+  }
+
+  /** Reads the candidates as {@link #read} does, without an account. */
+  public static Candidates readCandidates(DeployedChain deployment, Set<BridgeAddress> excluded)
+      throws IOException {
     List<Candidate> candidates = new ArrayList<>();
-    boolean hasEpoch = deployment.hasEpoch();
+    boolean hasEpoch = callView(deployment.registry().epoch()).signum() > 0;
     if (!hasEpoch) {
       for (Object waiting : callView(deployment.registry().candidates())) {
         var registered = (StakeRegistry.Validator) waiting;
@@ -67,18 +75,18 @@ public final class FirstEpoch {
         candidates.add(new Candidate(key, registered.stake, endpoint, excluded.contains(key)));
       }
     }
-    FirstEpoch epoch = new FirstEpoch(deployment, candidates);
+    Candidates read = new Candidates(deployment.id(), stakeUnit(deployment), candidates);
     if (!hasEpoch) {
-      epoch.candidates.requireStake(
+      read.requireStake(
           deployment.version().has(STAKE_LIMITS)
               ? callView(deployment.registry().stakeFloor())
               : BigInteger.ZERO);
     }
-    return epoch;
+    return read;
   }
 
   /** Returns the native token's unit, unless the validators' weights are not amounts of it. */
-  private static Currency stakeUnit(WritableChain deployment) throws IOException {
+  private static Currency stakeUnit(DeployedChain deployment) throws IOException {
     Optional<StakeModule> module = StakeModule.of(deployment.chain(), deployment.registry());
     return module.isEmpty() || module.get().source().kind().hasTokenWeights()
         ? deployment.currency()

@@ -78,7 +78,7 @@ public final class ChainClient implements AutoCloseable {
   private final Web3j unbatched;
 
   private final EvmNode node;
-  private final TransactionClient transactions;
+  private volatile TransactionClient transactions;
   private @Nullable ProbeReport probed;
   private volatile Currency currency;
   private volatile Consumer<String> progress = line -> {};
@@ -95,21 +95,13 @@ public final class ChainClient implements AutoCloseable {
   /** Connects to the file's RPC endpoint, and fails if that endpoint serves a different chain. */
   public static ChainClient connectChecked(ChainFile file) throws IOException {
     ChainClient chain = connect(file);
-    chain.requireChainOf(file);
-    return chain;
-  }
-
-  /** Closes this client and fails if it serves another chain than the file's. */
-  public void requireChainOf(ChainFile file) throws IOException {
-    if (chainId() != file.id().value()) {
-      close();
+    if (chain.chainId != file.id().value()) {
+      chain.close();
       throw new IOException(
-          "the RPC in the file of chain "
-              + file.id()
-              + " serves chain "
-              + chainId()
-              + ": correct it");
+          ("the RPC in the file of chain " + file.id())
+              + (" serves chain " + chain.chainId + ": correct it"));
     }
+    return chain;
   }
 
   /** Connects to the chain of a chain file, with the file's profile overrides. */
@@ -204,6 +196,12 @@ public final class ChainClient implements AutoCloseable {
       }
     }
     return probed;
+  }
+
+  /** Forgets the chain's limits and fee rules, which may change during a long wait. */
+  public synchronized void refresh() {
+    probed = null;
+    transactions = node.transactions(new RsmId(chainId));
   }
 
   /** Returns the chain's detected properties, with the user's overrides applied. */

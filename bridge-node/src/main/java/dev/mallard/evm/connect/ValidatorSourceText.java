@@ -3,7 +3,7 @@ package dev.mallard.evm.connect;
 import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.StakeRegistry;
-import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.stake.CoverageReader;
 import dev.mallard.evm.stake.StakeModule;
 import dev.mallard.evm.stake.StakeTrust;
@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Tells the administrator, before two chains are connected, what stands behind a validator set. */
-final class ValidatorSourceText {
+public final class ValidatorSourceText {
   private ValidatorSourceText() {}
 
   /**
@@ -25,10 +25,11 @@ final class ValidatorSourceText {
    *
    * @param excluded the candidates that are left out of the first epoch, if it has not begun
    */
-  static List<String> lines(WritableChain chain, Set<BridgeAddress> excluded) throws IOException {
+  public static List<String> lines(DeployedChain chain, Set<BridgeAddress> excluded)
+      throws IOException {
     String prefix = "Chain " + chain.id() + ": ";
     List<String> keys = new ArrayList<>(CoverageReader.members(chain.registry()));
-    if (!chain.hasEpoch()) {
+    if (callView(chain.registry().epoch()).signum() == 0) {
       for (Object candidate : callView(chain.registry().candidates())) {
         keys.add(((StakeRegistry.Validator) candidate).bridgeKey);
       }

@@ -1,14 +1,16 @@
 package dev.mallard.evm.gateway;
 
+import static dev.mallard.evm.client.ContractViews.callAddressView;
+
 import dev.mallard.config.input.Eip55;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.family.chain.Plan;
-import dev.mallard.family.chain.Step;
 import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.family.connect.Severity;
+import dev.mallard.family.model.GatewayLinks;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -165,24 +167,37 @@ public final class GatewayLink {
     return plans(linkable, deployments);
   }
 
-  /**
-   * Describes the missing gateway links that the wallet of {@code deployment} can create once the
-   * two chains are connected.
-   */
-  public List<String> stepsAfterConnection(WritableChain deployment) throws IOException {
-    return plans(missing, List.of(deployment)).stream()
-        .flatMap(plan -> plan.steps().stream())
-        .map(Step::description)
-        .toList();
+  /** Returns a sentence that reports the state. */
+  public String describe() {
+    return switch (state) {
+      case LINKED -> "The ERC-7786 gateways are linked and verified.";
+      case INCOMPLETE -> "For ERC-7786 applications: " + detail + ".";
+      case BROKEN -> "Warning: no application may use the gateways: " + detail + ".";
+    };
   }
 
-  /**
-   * Returns whether both gateways are deployed and verified, but at least one is not yet linked
-   * with the other. The chains need not be connected yet. Returns false if the state is {@code
-   * BROKEN}.
-   */
-  public boolean lacksOnlyLinks() {
-    return !missing.isEmpty();
+  /** Returns what the two chains' wallets can do about the links, now and later. */
+  public GatewayLinks seenBy(WritableChain one, WritableChain other) throws IOException {
+    if (missing.isEmpty()) {
+      return new GatewayLinks(describe(), List.of(), Optional.empty(), false);
+    }
+    List<String> later = new ArrayList<>();
+    for (WritableChain end : List.of(one, other)) {
+      for (Plan plan : plans(missing, List.of(end))) {
+        plan.descriptions().forEach(step -> later.add("on " + end.file().label() + ", " + step));
+      }
+    }
+
+    Optional<GatewayContract> gateway = GatewayContract.find(other);
+    Optional<GatewayContract> own = GatewayContract.find(one);
+    // Once this account has linked its own gateway, a missing link is the other gateway's.
+    boolean awaitsOther =
+        own.isPresent()
+            && own.get().isAdministeredBy(one.wallet())
+            && gateway.isPresent()
+            && gateway.get().admin().equals(Optional.of(callAddressView(other.outbox().admin())));
+    return new GatewayLinks(
+        describe(), planLinks(List.of(one, other)), Optional.of(later), awaitsOther);
   }
 
   private static List<Plan> plans(List<OneWayLink> links, List<WritableChain> deployments)

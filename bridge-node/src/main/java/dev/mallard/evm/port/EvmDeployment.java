@@ -9,6 +9,7 @@ import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.deploy.ChainPreflight;
 import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.family.Chains;
 import dev.mallard.family.Deployment;
@@ -19,6 +20,7 @@ import dev.mallard.family.RegistryPort;
 import dev.mallard.family.TokenBridgePort;
 import dev.mallard.family.connect.Administrator;
 import dev.mallard.family.connect.Finding;
+import dev.mallard.family.connect.Refusal;
 import dev.mallard.family.model.Access;
 import dev.mallard.family.model.MismatchException;
 import dev.mallard.keys.AccountKey;
@@ -31,6 +33,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** The bridge's contracts on an opened EVM chain. */
 public final class EvmDeployment implements Deployment {
@@ -117,6 +120,21 @@ public final class EvmDeployment implements Deployment {
       }
     }
     return new Administrator.Contract();
+  }
+
+  @Override
+  public void requireUsable(Consumer<String> warnings) throws IOException {
+    ChainPreflight.require(chain.chain(), warnings);
+  }
+
+  @Override
+  public synchronized void refresh() throws IOException {
+    wallets.clear();
+    ChainClient client = chain.chain();
+    client.refresh();
+    if (client.node().chainId() != client.chainId()) {
+      throw new Refusal("the RPC of " + label() + " now serves another chain: correct it");
+    }
   }
 
   private synchronized Wallet wallet(AccountKey key) throws IOException {

@@ -10,7 +10,10 @@ import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.deploy.ChainCapacity;
+import dev.mallard.evm.price.MessageGas;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.OutboxPort;
+import dev.mallard.family.connect.Candidates;
 import dev.mallard.family.connect.SourceLimits;
 import dev.mallard.family.model.Opening;
 import dev.mallard.family.model.PriceState;
@@ -88,5 +91,15 @@ record EvmOutbox(DeployedChain chain) implements OutboxPort {
   @Override
   public BigInteger priceCentre(RsmId remote) throws IOException {
     return ContractState.priceBounds(chain.outbox(), number(remote)).weiPerGas();
+  }
+
+  @Override
+  public long messageGas(Deployment remote, List<Candidates> sets) throws IOException {
+    long signers =
+        sets.stream()
+            .map(set -> set.included().stream().map(Candidates.Candidate::stake).toList())
+            .mapToLong(MessageGas::signersMax)
+            .sum();
+    return callView(chain.outbox().messageGasFor(BigInteger.valueOf(signers))).longValueExact();
   }
 }

@@ -1,15 +1,25 @@
 package dev.mallard.evm.port;
 
+import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.gateway.GatewayLink;
 import dev.mallard.family.InboxPlanner;
 import dev.mallard.family.OutboxPlanner;
 import dev.mallard.family.Planner;
 import dev.mallard.family.RegistryPlanner;
 import dev.mallard.family.TokenPlanner;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.model.GatewayLinks;
 import java.io.IOException;
+import java.util.Optional;
 
 /** Plans the transactions of one wallet on an EVM chain. */
 public record EvmPlanner(EvmDeployment deployment, WritableChain chain) implements Planner {
+  /** Returns the planner of a wallet that is already open. */
+  public static EvmPlanner of(WritableChain chain) {
+    return new EvmPlanner(new EvmDeployment(chain), chain);
+  }
+
   @Override
   public String account() {
     return chain.wallet().isReadOnly() ? "none" : chain.wallet().address();
@@ -38,5 +48,17 @@ public record EvmPlanner(EvmDeployment deployment, WritableChain chain) implemen
   @Override
   public TokenPlanner tokenBridge() {
     return new EvmTokenPlanner(chain);
+  }
+
+  @Override
+  public Plan handOver() throws IOException {
+    return CouncilClient.handOver(chain);
+  }
+
+  @Override
+  public Optional<GatewayLinks> linkGateways(Planner other) throws IOException {
+    return other instanceof EvmPlanner remote
+        ? Optional.of(GatewayLink.check(chain, remote.chain).seenBy(chain, remote.chain))
+        : Optional.empty();
   }
 }

@@ -7,14 +7,22 @@ import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.RemoteSet;
+import dev.mallard.evm.connect.ValidatorSourceText;
+import dev.mallard.evm.recovery.FalseCertificates;
 import dev.mallard.family.RegistryPort;
+import dev.mallard.family.connect.Candidates;
+import dev.mallard.family.model.KeyStatus;
 import dev.mallard.family.model.TrustedSet;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads the StakeRegistry of an EVM chain. */
 record EvmRegistry(DeployedChain chain) implements RegistryPort {
@@ -58,5 +66,24 @@ record EvmRegistry(DeployedChain chain) implements RegistryPort {
       }
     }
     return slashed;
+  }
+
+  @Override
+  public List<String> describeStake(Set<BridgeAddress> excluded) throws IOException {
+    return ValidatorSourceText.lines(chain, excluded);
+  }
+
+  @Override
+  public KeyStatus status(BridgeAddress key) throws IOException {
+    return new KeyStatus(
+        isNonZero(callView(chain.registry().ownerOf(key.toHex()))),
+        callView(chain.registry().isActive(key.toHex())),
+        FalseCertificates.isSlashed(chain.registry(), chain.version(), key));
+  }
+
+  @Override
+  public Candidates candidates(Set<BridgeAddress> excluded, Set<BridgeAddress> admitted)
+      throws IOException {
+    return FirstEpoch.readCandidates(chain, excluded);
   }
 }

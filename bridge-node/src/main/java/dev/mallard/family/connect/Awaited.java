@@ -35,12 +35,12 @@ final class Awaited {
   }
 
   /** Returns what the local administrator waits for, or empty if it should try again. */
-  static Optional<String> next(ConnectionSide here, ConnectionSide there) throws IOException {
-    Deployment local = here.view();
-    Deployment remote = there.view();
+  static Optional<String> next(Side here) throws IOException {
+    Deployment local = here.chain();
+    Deployment remote = here.remote();
     // A reorg may have undone one of this administrator's own steps.
     if (local.registry().epoch().signum() == 0
-        || (there.isAdmin() && remote.registry().epoch().signum() == 0)) {
+        || (here.other().isAdmin() && remote.registry().epoch().signum() == 0)) {
       return Optional.empty();
     }
     Optional<String> epochs = epochs(local, remote);
@@ -57,7 +57,7 @@ final class Awaited {
     if (Stages.waitsForFinality(remote, local)) {
       return Optional.of(finality(local));
     }
-    return there.isAdmin()
+    return here.other().isAdmin()
         ? Optional.empty()
         : remoteStep(local, remote).map(step -> administrator(remote, step));
   }

@@ -1,9 +1,11 @@
 package dev.mallard.family.connect;
 
 import dev.mallard.family.Deployment;
+import dev.mallard.family.Planner;
 import dev.mallard.family.chain.Change;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.connect.Dialog.Result;
+import dev.mallard.family.model.GatewayLinks;
 import dev.mallard.family.register.LimitChoices;
 import dev.mallard.family.register.TokenLink;
 import dev.mallard.stake.StakeTable;
@@ -26,123 +28,214 @@ public final class Connection {
    */
   private static final int ROUNDS_MAX = 5;
 
-  private final ConnectionSide first;
-  private final ConnectionSide second;
+  private final Side first;
+  private final Side second;
   private final ConnectionTerms terms;
   private final Dialog dialog;
   private final Pricing pricing;
   private final Finality finality;
-  private final List<ConnectionSide> administered = new ArrayList<>();
 
-  /** Prepares a run. The order of the sides matters for the price in the terms. */
-  public Connection(
-      ConnectionSide first, ConnectionSide second, ConnectionTerms terms, Dialog dialog) {
+  /**
+   * With a review, a run holds every step to it, returns instead of waiting, and finishes only when
+   * both chains are complete. A hand-over then comes after all steps of both administrators.
+   */
+  private final Optional<Review> review;
+
+  private final List<Side> administered = new ArrayList<>();
+
+  /** Prepares a run. The order of the chains matters for the price in the terms. */
+  public Connection(Planner first, Planner second, ConnectionTerms terms, Dialog dialog) {
+    this(new Side(first, second), terms, dialog, Optional.empty());
+  }
+
+  Connection(Side first, ConnectionTerms terms, Dialog dialog, Optional<Review> review) {
     this.first = first;
-    this.second = second;
+    this.second = first.opposite();
     this.terms = terms;
     this.dialog = dialog;
+    this.review = review;
     this.pricing = new Pricing(first, second, terms);
     this.finality = new Finality(dialog);
   }
 
-  /** How an {@link #attempt} ended. */
-  sealed interface Outcome {
+  /** Where a run stands. */
+  sealed interface State {}
+
+  /** The states in which a run has work to do, in their order. */
+  private enum Phase implements State {
+    DESCRIBE,
+    BEGIN_EPOCHS,
+    OPEN_EARLY,
+    AWAIT_EPOCHS,
+    TAKE_STAGES,
+    AWAIT_OTHER_CHAIN,
+    FINISH
+  }
+
+  /** A plan was declined or only shown, before the chains were connected. */
+  private record Stopped(Result result) implements State {}
+
+  /** A final state. */
+  sealed interface Outcome extends State {
     /** The run is over. */
     record Ended(Result result) implements Outcome {}
 
-    /** Another attempt must follow. The phrase is as in {@link Awaited}. */
+    /** Another run with the same review must follow. The phrase is as in {@link Awaited}. */
     record Waiting(String awaited) implements Outcome {}
   }
 
   /** Takes steps until the chains are connected, or the other chain's administrator must act. */
   public Result run() throws IOException {
+    return switch (advance()) {
+      case Outcome.Ended(Result result) -> result;
+      case Outcome.Waiting _ -> throw new IllegalStateException("only a reviewed run waits");
+    };
+  }
+
+  /** Checks the chains, and moves through the states up to a final one. */
+  Outcome advance() throws IOException {
     List<Finding> findings = prepare();
     TokenLink tokens = prepareTokens();
-    describeChains();
-    Result end = FirstEpochs.begin(administered, terms, dialog);
-    end = openEarly(end, Optional.empty());
-    if (end.isDone()) {
-      finality.awaitEpoch(first.view());
-      finality.awaitEpoch(second.view());
-      end = advance(tokens, Optional.empty());
+
+    State state = Phase.DESCRIBE;
+    while (!(state instanceof Outcome outcome)) {
+      state =
+          switch (state) {
+            case Phase.DESCRIBE -> describe();
+            case Phase.BEGIN_EPOCHS -> beginEpochs();
+            case Phase.OPEN_EARLY -> openEarly();
+            case Phase.AWAIT_EPOCHS -> awaitEpochs();
+            case Phase.TAKE_STAGES -> takeStages(tokens);
+            case Phase.AWAIT_OTHER_CHAIN -> awaitOtherChain(tokens);
+            case Phase.FINISH -> new Outcome.Ended(finish(tokens));
+            case Stopped(Result result) -> new Outcome.Ended(stop(result, findings));
+            case Outcome _ -> state;
+          };
     }
-    return end.isDone() ? finish(tokens) : stop(end, findings);
+    return outcome;
+  }
+
+  private State describe() throws IOException {
+    if (review.isEmpty()) {
+      describeChains();
+      return Phase.BEGIN_EPOCHS;
+    }
+    if (review.get().isShown()) {
+      review.get().verifyBoth(first);
+    } else {
+      describeChains();
+      FirstEpochs.checkKeys(List.of(first.chain(), second.chain()), terms, dialog);
+      review.get().show(first, second, pricing);
+    }
+    requireUnexpired();
+    return Phase.BEGIN_EPOCHS;
+  }
+
+  private State beginEpochs() throws IOException {
+    List<Planner> planners = administered.stream().map(Side::planner).toList();
+    return afterEarlyPlan(FirstEpochs.begin(planners, terms, dialog, review), Phase.OPEN_EARLY);
   }
 
   /**
-   * Like {@link #run}, but holds every step to the review, returns instead of waiting, and finishes
-   * only when both chains are complete. A hand-over therefore comes after all steps of both
-   * administrators.
+   * Opens this chain's stream if the other chain has no epoch yet. The other administrator can then
+   * register this chain without waiting for another run.
    */
-  Outcome attempt(Review review) throws IOException {
-    List<Finding> findings = prepare();
-    TokenLink tokens = prepareTokens();
-    if (review.isShown()) {
-      verifyValidators(review);
-    } else {
-      describeChains();
-      FirstEpochs.checkKeys(List.of(first, second), terms, dialog);
-      review.show(first, second, pricing);
+  private State openEarly() throws IOException {
+    Side side = administered.getFirst();
+    if (side.remote().registry().epoch().signum() > 0) {
+      return Phase.AWAIT_EPOCHS;
     }
-    requireUnexpired();
-    Result end = FirstEpochs.beginReviewed(administered, terms, dialog, review);
-    end = openEarly(end, Optional.of(review));
-    if (end.isDone()) {
-      Optional<String> epochs = Awaited.epochs(first.view(), second.view());
-      if (epochs.isPresent()) {
-        return new Outcome.Waiting(epochs.get());
+    Plan opening = Stages.planOpening(side.planner(), side.remote(), pricing.on(side, price()));
+    return afterEarlyPlan(dialog.execute(List.of(opening)), Phase.AWAIT_EPOCHS);
+  }
+
+  private State afterEarlyPlan(Result end, Phase next) {
+    if (end == Result.ONLY_SHOWN) {
+      dialog.println(
+          "Later, once both chains have an epoch: connect them, and " + limits().describe() + ".");
+    }
+    return end.isDone() ? next : new Stopped(end);
+  }
+
+  private State awaitEpochs() throws IOException {
+    if (review.isPresent()) {
+      return Awaited.epochs(first.chain(), second.chain())
+          .<State>map(Outcome.Waiting::new)
+          .orElse(Phase.TAKE_STAGES);
+    }
+    finality.awaitEpoch(first.chain());
+    finality.awaitEpoch(second.chain());
+    return Phase.TAKE_STAGES;
+  }
+
+  /** Takes the stages that are possible. With a review, the caller waits for finality. */
+  private State takeStages(TokenLink tokens) throws IOException {
+    tokens.chooseLimits().forEach(dialog::println);
+    MessagePrice price = price();
+    Map<Side, Plan> later = new LinkedHashMap<>();
+    for (Side side : administered) {
+      if (review.isPresent()) {
+        review.get().verifyLimits(side.id(), tokens.limits());
       }
-      end = advance(tokens, Optional.of(review));
+      later.put(side, Stages.planLast(side, pricing.on(side, price), tokens));
     }
-    return end.isDone() ? finishTogether(tokens, review) : new Outcome.Ended(stop(end, findings));
-  }
 
-  /** After an attempt, returns what it waits for, or empty if it is time for the next attempt. */
-  Optional<String> awaited() throws IOException {
-    return Awaited.next(administered.getFirst(), otherThan(administered.getFirst()));
-  }
+    for (int round = 0; round < ROUNDS_MAX; round++) {
+      List<Plan> plans = new ArrayList<>();
+      for (Side side : administered) {
+        if (review.isEmpty()) {
+          finality.awaitOpening(side.chain(), side.remote());
+        }
+        Stages.Next next =
+            Stages.planNext(
+                side, pricing.on(side, price), tokens, set -> reviewRegistration(side, set));
+        if (next.isLast()) {
+          later.remove(side);
+        }
+        if (next.isLast() || !next.plan().steps().isEmpty()) {
+          plans.add(next.plan());
+        }
+      }
 
-  void verifyValidators(Review review) throws IOException {
-    review.verify(first);
-    review.verify(second);
-  }
-
-  /** Fails if an Inbox holds an expired set, which no amount of waiting resolves. */
-  private void requireUnexpired() throws IOException {
-    for (ConnectionSide side : List.of(first, second)) {
-      if (SetVerdict.read(remoteOf(side), side.view()).state() == SetVerdict.State.EXPIRED) {
-        throw new Refusal(
-            ("chain "
-                    + side.id()
-                    + " holds an expired validator set of chain "
-                    + remoteOf(side).id())
-                + ": its administrator must replace the set");
+      Result end = dialog.execute(plans);
+      if (end == Result.ONLY_SHOWN) {
+        List<String> steps = new ArrayList<>();
+        later.forEach((side, plan) ->
+            plan.descriptions().forEach(step -> steps.add("on " + side.label() + ", " + step)));
+        printLater("each chain has the other's validator set", steps);
+      }
+      if (!end.isDone()) {
+        return new Stopped(end);
+      }
+      if (plans.stream().allMatch(plan -> plan.steps().isEmpty())) {
+        break;
       }
     }
+    return review.isPresent() ? Phase.AWAIT_OTHER_CHAIN : Phase.FINISH;
   }
 
-  private Outcome finishTogether(TokenLink tokens, Review review) throws IOException {
-    ConnectionSide here = administered.getFirst();
-    Deployment there = remoteOf(here);
-    if (!Stages.isConnected(here.view(), there) || !SetVerdict.areBothValid(here.view(), there)) {
+  private State awaitOtherChain(TokenLink tokens) throws IOException {
+    Side here = administered.getFirst();
+    Deployment there = here.remote();
+    if (!Stages.isConnected(here.chain(), there) || !SetVerdict.areBothValid(here.chain(), there)) {
       return new Outcome.Waiting("each chain to register the other's validators");
     }
-    Optional<Gateways> gateways = here.gatewaysWith(otherThan(here), dialog);
-    Result linked = gateways.isEmpty() ? Result.DONE : gateways.get().link();
+    Result linked = linkGateways(here);
     if (!linked.isDone()) {
       return new Outcome.Ended(linked);
     }
-    if (!Stages.isConnected(there, here.view())) {
+
+    if (!Stages.isConnected(there, here.chain())) {
       return new Outcome.Waiting(Awaited.administrator(there, Awaited.LAST_STAGE));
     }
     if (!tokens.missingLimits().isEmpty()) {
       return awaitOptionalStep(there, Awaited.LAST_STAGE);
     }
-    if (gateways.isPresent() && gateways.get().awaitsOtherAdministrator()) {
+    if (gateways(here).filter(GatewayLinks::awaitsOtherAdministrator).isPresent()) {
       return awaitOptionalStep(there, "link its gateway");
     }
-    verifyValidators(review);
-    return new Outcome.Ended(finish(tokens));
+    review.orElseThrow().verifyBoth(first);
+    return Phase.FINISH;
   }
 
   /** Waits for a step that the other administrator plans only with the same files and options. */
@@ -153,42 +246,49 @@ public final class Connection {
     return new Outcome.Waiting(Awaited.administrator(there, step));
   }
 
-  private void describeChains() throws IOException {
-    for (ConnectionSide side : List.of(first, second)) {
-      side.describeStake(terms.excluded()).forEach(dialog::println);
-    }
-    for (ConnectionSide side : administered) {
-      pricing.describeUnchanged(side).ifPresent(dialog::println);
-    }
-  }
-
-  /**
-   * Opens this chain's stream if the other chain has no epoch yet. The other administrator can then
-   * register this chain without waiting for another run.
-   *
-   * @param firstEpochs the result of beginning the first epochs
-   */
-  private Result openEarly(Result firstEpochs, Optional<Review> review) throws IOException {
-    ConnectionSide side = administered.getFirst();
-    Result end =
-        firstEpochs.isDone() && remoteOf(side).registry().epoch().signum() == 0
-            ? dialog.execute(List.of(planOpening(side, price(review))))
-            : firstEpochs;
-    if (end == Result.ONLY_SHOWN) {
-      dialog.println(
-          "Later, once both chains have an epoch: connect them, and " + limits().describe() + ".");
-    }
-    return end;
-  }
-
-  private MessagePrice price(Optional<Review> review) throws IOException {
+  private MessagePrice price() throws IOException {
     MessagePrice price = pricing.now();
-    for (ConnectionSide side : administered) {
-      if (review.isPresent() && !side.view().outbox().priceState(remoteOf(side).id()).isSet()) {
-        review.get().verifyPrice(side, remoteOf(side), pricing.on(side, price));
+    for (Side side : administered) {
+      if (review.isPresent() && !side.hasPrice()) {
+        review.get().verifyPrice(side, pricing.on(side, price));
       }
     }
     return price;
+  }
+
+  private void printLater(String condition, List<String> steps) {
+    if (!steps.isEmpty()) {
+      dialog.println("Later, once " + condition + ":");
+      steps.forEach(step -> dialog.println("  - " + step));
+    }
+  }
+
+  /** After an attempt, returns what it waits for, or empty if it is time for the next attempt. */
+  Optional<String> awaited() throws IOException {
+    return Awaited.next(administered.getFirst());
+  }
+
+  /** Fails if an Inbox holds an expired set, which no amount of waiting resolves. */
+  private void requireUnexpired() throws IOException {
+    for (Side side : List.of(first, second)) {
+      if (SetVerdict.read(side.remote(), side.chain()).state() == SetVerdict.State.EXPIRED) {
+        throw new Refusal(
+            ("chain "
+                    + side.id()
+                    + " holds an expired validator set of chain "
+                    + side.remote().id())
+                + ": its administrator must replace the set");
+      }
+    }
+  }
+
+  private void describeChains() throws IOException {
+    for (Side side : List.of(first, second)) {
+      side.chain().registry().describeStake(terms.excluded()).forEach(dialog::println);
+    }
+    for (Side side : administered) {
+      pricing.describeUnchanged(side).ifPresent(dialog::println);
+    }
   }
 
   /** Ends a run whose plan was declined or only shown. */
@@ -196,10 +296,13 @@ public final class Connection {
     if (end == Result.ONLY_SHOWN) {
       printWarnings(findings);
       escrowWarnings().values().forEach(dialog::println);
-      Optional<Gateways> gateways = first.gatewaysWith(second, dialog);
-      if (gateways.isPresent()) {
-        gateways.get().preview();
-      }
+      gateways(first)
+          .ifPresent(links ->
+              links
+                  .later()
+                  .ifPresentOrElse(
+                      steps -> printLater("the chains are connected", steps),
+                      () -> dialog.println(links.state())));
       if (terms.isHandOverRequested()) {
         dialog.println("Last, --hand-over permanently gives up this key's administrator role.");
       }
@@ -212,37 +315,37 @@ public final class Connection {
    * chains.
    */
   private List<Finding> prepare() throws IOException {
-    first.preflight(dialog::println);
-    second.preflight(dialog::println);
+    first.chain().requireUsable(dialog::println);
+    second.chain().requireUsable(dialog::println);
     List<Finding> findings = compare(first);
     findAdministered();
-    Stages.requireConnectable(first.view(), second.view());
+    Stages.requireConnectable(first.chain(), second.chain());
     checkHandOver();
     pricing.check().ifPresent(dialog::println);
     return findings;
   }
 
   private TokenLink prepareTokens() throws IOException {
-    TokenLink tokens = new TokenLink(first.tokens(), second.tokens(), limits());
-    for (String warning : tokens.check(administered.stream().map(ConnectionSide::id).toList())) {
+    TokenLink tokens = new TokenLink(first.planner(), second.planner(), limits());
+    for (String warning : tokens.check(administered.stream().map(Side::id).toList())) {
       dialog.println("Warning: " + warning + ".");
     }
     return tokens;
   }
 
   private void findAdministered() throws IOException {
-    for (ConnectionSide side : List.of(first, second)) {
-      if (side.isAdmin()) {
+    for (Side side : List.of(first, second)) {
+      if (side.planner().isAdmin()) {
         administered.add(side);
       }
     }
     if (administered.isEmpty()) {
       String alias =
-          first.account().equals(second.account())
+          first.planner().account().equals(second.planner().account())
               ? ""
-              : " (" + second.account() + " on chain " + second.id() + ")";
+              : " (" + second.planner().account() + " on chain " + second.id() + ")";
       throw new Refusal(
-          ("account " + first.account() + alias)
+          ("account " + first.planner().account() + alias)
               + " is the administrator of neither chain: give the key that deployed the contracts"
               + (first.hasCouncil() || second.hasCouncil()
                   ? ", or see `mallard council` if the validators are the administrator"
@@ -260,74 +363,22 @@ public final class Connection {
               + " and this key administers no chain that has one: omit --hand-over");
     }
     if (withCouncil().size() < administered.size()) {
-      ConnectionSide only = withCouncil().getFirst();
+      Side only = withCouncil().getFirst();
       dialog.println(
           ("Warning: --hand-over applies only to chain " + only.id())
-              + (", because chain " + remoteOf(only).id() + " has no council."));
+              + (", because chain " + only.remote().id() + " has no council."));
     }
   }
 
-  /** Takes the stages that are possible. With a review, the caller waits for finality. */
-  private Result advance(TokenLink tokens, Optional<Review> review) throws IOException {
-    tokens.chooseLimits().forEach(dialog::println);
-    MessagePrice price = price(review);
-    List<String> last = new ArrayList<>();
-    for (ConnectionSide side : administered) {
-      if (review.isPresent()) {
-        review.get().verifyLimits(side.id(), tokens.limits());
-      }
-      for (String step : planLastStage(side, price, tokens).descriptions()) {
-        last.add("  - on chain " + side.id() + ", " + step);
-      }
+  /** Shows the remote validators that a side is about to trust, or holds them to the review. */
+  private void reviewRegistration(Side side, StakeTable table) throws IOException {
+    if (review.isPresent()) {
+      review.get().verifyRegistration(table);
+      return;
     }
-    for (int round = 0; round < ROUNDS_MAX; round++) {
-      List<Plan> plans = new ArrayList<>();
-      for (ConnectionSide side : administered) {
-        if (review.isEmpty()) {
-          finality.awaitOpening(side.view(), remoteOf(side));
-        }
-        planNextStage(side, price, tokens, review).ifPresent(plans::add);
-      }
-      List<String> steps = plans.stream().flatMap(plan -> plan.descriptions().stream()).toList();
-      Result end = dialog.execute(plans);
-      if (end == Result.ONLY_SHOWN) {
-        last.removeIf(line -> steps.stream().anyMatch(line::endsWith));
-        if (!last.isEmpty()) {
-          dialog.println("Later, once each chain has the other's validator set:");
-          last.forEach(dialog::println);
-        }
-      }
-      if (!end.isDone() || steps.isEmpty()) {
-        return end;
-      }
-    }
-    return Result.DONE;
-  }
-
-  private Optional<Plan> planNextStage(
-      ConnectionSide side, MessagePrice price, TokenLink tokens, Optional<Review> review)
-      throws IOException {
-    Deployment remote = remoteOf(side);
-    return Stages.planNext(
-        side.view(),
-        remote,
-        planOpening(side, price),
-        set -> {
-          if (review.isPresent()) {
-            review.get().verifyRegistration(set.validators().table());
-          } else {
-            showRegistration(side, set.validators().table());
-          }
-          return side.planRegistration(remote, set);
-        },
-        () -> planLastStage(side, price, tokens));
-  }
-
-  /** Shows the remote validators that a side is about to trust. */
-  private void showRegistration(ConnectionSide side, StakeTable table) throws IOException {
-    Candidates members = Candidates.of(table, otherThan(side).candidates(terms).currency());
+    Candidates members = Candidates.of(table, terms.candidates(side.remote()).currency());
     dialog.println(
-        "Chain " + side.id() + " will trust these validators of " + otherThan(side).label() + ":");
+        "Chain " + side.id() + " will trust these validators of " + side.remote().label() + ":");
     members.lines().forEach(line -> dialog.println("  " + line));
     for (Candidates.Candidate member : members.all()) {
       if (terms.excluded().contains(member.key())) {
@@ -335,20 +386,6 @@ public final class Connection {
             "Warning: --leave-out does not remove " + member.key().toHex() + " from this set.");
       }
     }
-  }
-
-  /** Compares the chains again first, because the other administrator may have acted meanwhile. */
-  private Plan planOpening(ConnectionSide side, MessagePrice price) throws IOException {
-    List<Finding> _ = compare(side);
-    return side.planOpening(remoteOf(side), pricing.on(side, price)).remaining();
-  }
-
-  private Plan planLastStage(ConnectionSide side, MessagePrice price, TokenLink tokens)
-      throws IOException {
-    List<Plan> plans = new ArrayList<>();
-    plans.add(side.planPrice(remoteOf(side), pricing.on(side, price)));
-    plans.addAll(tokens.planBinding(side.id()));
-    return plans.stream().reduce(Plan::and).orElseThrow().remaining();
   }
 
   /**
@@ -362,8 +399,8 @@ public final class Connection {
           "Still to do on " + limit.call().chain().label() + ": " + limit.call().description());
       dialog.println("  Next: its administrator or council runs `mallard token add` for it.");
     }
-    Deployment here = administered.getFirst().view();
-    Deployment there = remoteOf(administered.getFirst());
+    Deployment here = administered.getFirst().chain();
+    Deployment there = administered.getFirst().remote();
     List<Finding> findings = compare(administered.getFirst());
     boolean isConnectedThere = Stages.isConnected(there, here);
     boolean isDone =
@@ -373,12 +410,19 @@ public final class Connection {
       throw new Refusal(
           "the chains are not connected: resolve the warnings above, then repeat this command");
     }
-    if (isDone && !linkGateways(administered.getFirst())) {
-      return Result.REFUSED;
+    if (isDone) {
+      // A missing or invalid gateway is reported, but does not fail the connection.
+      Result linked = linkGateways(administered.getFirst());
+      if (linked == Result.REFUSED) {
+        return linked;
+      }
+      if (linked.isDone()) {
+        gateways(administered.getFirst()).map(GatewayLinks::state).ifPresent(dialog::println);
+      }
     }
     boolean isHandingOver = isDone && terms.isHandOverRequested();
     // No request may follow the hand-over: if it failed, this key could not repeat the run.
-    Map<ConnectionSide, String> risks = escrowWarnings();
+    Map<Side, String> risks = escrowWarnings();
     Result end = isHandingOver ? handOver() : Result.DONE;
     if (isHandingOver && end.isDone()) {
       withCouncil().forEach(risks::remove);
@@ -403,33 +447,37 @@ public final class Connection {
     return end;
   }
 
-  private boolean linkGateways(ConnectionSide side) throws IOException {
-    Optional<Gateways> gateways = side.gatewaysWith(otherThan(side), dialog);
-    return gateways.isEmpty() || gateways.get().afterConnect();
+  private Result linkGateways(Side side) throws IOException {
+    Optional<GatewayLinks> links = gateways(side);
+    return links.isEmpty() ? Result.DONE : dialog.execute(links.get().plans());
+  }
+
+  private static Optional<GatewayLinks> gateways(Side side) throws IOException {
+    return side.planner().linkGateways(side.other());
   }
 
   private Result handOver() throws IOException {
     List<Plan> plans = new ArrayList<>();
-    for (ConnectionSide side : withCouncil()) {
-      plans.add(side.planHandOver());
+    for (Side side : withCouncil()) {
+      plans.add(side.planner().handOver());
     }
     return dialog.execute(plans);
   }
 
   /** Returns a warning for each chain whose escrow depends on one key. */
-  private Map<ConnectionSide, String> escrowWarnings() throws IOException {
-    Map<ConnectionSide, String> warnings = new LinkedHashMap<>();
-    for (ConnectionSide side : List.of(first, second)) {
-      side.view()
+  private Map<Side, String> escrowWarnings() throws IOException {
+    Map<Side, String> warnings = new LinkedHashMap<>();
+    for (Side side : List.of(first, second)) {
+      side.chain()
           .administrator()
-          .escrowRisk(side.id(), remoteOf(side).id())
+          .escrowRisk(side.id(), side.remote().id())
           .ifPresent(risk -> warnings.put(side, "Warning: " + risk + "."));
     }
     return warnings;
   }
 
   private void printRemainingPowers(boolean isHandedOver) {
-    List<ConnectionSide> councils = withCouncil();
+    List<Side> councils = withCouncil();
     if (!isHandedOver && !councils.isEmpty()) {
       String chains = councils.size() == 1 ? "chain " + councils.getFirst().id() : "both chains";
       dialog.println(
@@ -437,7 +485,7 @@ public final class Connection {
               + chains
               + " alone: once all chains are connected, run this again with --hand-over.");
     }
-    for (ConnectionSide side : administered) {
+    for (Side side : administered) {
       if (!side.hasCouncil()) {
         dialog.println(
             ("Chain " + side.id() + " has no council, so your key remains its administrator.")
@@ -460,22 +508,14 @@ public final class Connection {
   }
 
   /** Compares a side with the other chain, and fails on an error. */
-  private List<Finding> compare(ConnectionSide side) throws IOException {
-    List<Finding> findings = Comparison.compare(side.view(), remoteOf(side));
+  private List<Finding> compare(Side side) throws IOException {
+    List<Finding> findings = Comparison.compare(side.chain(), side.remote());
     Comparison.requireNoError(findings);
     return findings;
   }
 
-  private Deployment remoteOf(ConnectionSide side) {
-    return otherThan(side).view();
-  }
-
-  private ConnectionSide otherThan(ConnectionSide side) {
-    return side.equals(first) ? second : first;
-  }
-
-  private List<ConnectionSide> withCouncil() {
-    return administered.stream().filter(ConnectionSide::hasCouncil).toList();
+  private List<Side> withCouncil() {
+    return administered.stream().filter(Side::hasCouncil).toList();
   }
 
   private LimitChoices limits() {

@@ -1,7 +1,9 @@
 package dev.mallard.family.connect;
 
+import dev.mallard.family.Deployment;
 import dev.mallard.family.register.LimitChoices;
 import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Optional;
@@ -13,8 +15,8 @@ import java.util.Set;
  * @param coinValue the value of the first chain's native token in native tokens of the second
  * @param weiPerGas the price of gas on the first chain, or empty to use the chains' current costs
  * @param excluded the bridge keys to leave out of a first epoch
- * @param admitted the only bridge keys of a first epoch, on a chain that {@link
- *     ConnectionSide#admitsKeys}; empty to consider all
+ * @param admitted the only bridge keys of a first epoch, on a chain that admits keys; empty to
+ *     consider all
  * @param limits the rate limits, or empty if the user has chosen none
  */
 public record ConnectionTerms(
@@ -37,5 +39,10 @@ public record ConnectionTerms(
     Unsuitable(String message) {
       super(message);
     }
+  }
+
+  /** Reads the candidates of a chain, and marks those that these terms exclude. */
+  Candidates candidates(Deployment chain) throws IOException {
+    return chain.registry().candidates(excluded, admitted);
   }
 }

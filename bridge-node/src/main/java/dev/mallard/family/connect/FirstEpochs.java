@@ -1,57 +1,58 @@
 package dev.mallard.family.connect;
 
+import dev.mallard.family.Deployment;
+import dev.mallard.family.Planner;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Begins the first epochs of the chains that an account administers. */
 public final class FirstEpochs {
   private FirstEpochs() {}
 
-  /** Shows each chain's candidates, and begins its first epoch if the administrator approves. */
-  static Dialog.Result begin(List<ConnectionSide> sides, ConnectionTerms terms, Dialog dialog)
+  /**
+   * Begins each chain's first epoch if the administrator approves. It shows the candidates, or
+   * accepts only those that a review has shown.
+   */
+  static Dialog.Result begin(
+      List<Planner> planners, ConnectionTerms terms, Dialog dialog, Optional<Review> review)
       throws IOException {
-    checkKeys(sides, terms, dialog);
-    List<Plan> plans = new ArrayList<>();
-    for (ConnectionSide side : sides) {
-      ConnectionSide.Activation activation = side.planFirstEpoch(terms);
-      if (!activation.candidates().all().isEmpty()) {
-        dialog.println("Registered validators on " + side.label() + ":");
-        activation.candidates().lines().forEach(line -> dialog.println("  " + line));
-      }
-      plans.add(activation.plan());
+    if (review.isEmpty()) {
+      checkKeys(planners.stream().map(Planner::deployment).toList(), terms, dialog);
     }
-    return dialog.execute(plans);
-  }
-
-  /** Begins each chain's first epoch, only with the candidates that the review has shown. */
-  static Dialog.Result beginReviewed(
-      List<ConnectionSide> sides, ConnectionTerms terms, Dialog dialog, Review review)
-      throws IOException {
     List<Plan> plans = new ArrayList<>();
-    for (ConnectionSide side : sides) {
-      ConnectionSide.Activation activation = side.planFirstEpoch(terms);
-      if (!activation.candidates().all().isEmpty()) {
-        review.verify(activation.candidates());
-        plans.add(activation.plan());
+    for (Planner planner : planners) {
+      Candidates candidates = terms.candidates(planner.deployment());
+      if (candidates.all().isEmpty()) {
+        continue;
       }
+      if (review.isPresent()) {
+        review.get().verify(candidates);
+      } else {
+        dialog.println("Registered validators on " + planner.deployment().label() + ":");
+        candidates.lines().forEach(line -> dialog.println("  " + line));
+      }
+      plans.add(planner.registry().beginFirstEpoch(candidates));
     }
     return dialog.execute(plans);
   }
 
   /** Checks the keys that the terms exclude or admit against the given chains. */
-  static void checkKeys(List<ConnectionSide> sides, ConnectionTerms terms, Dialog dialog)
+  static void checkKeys(List<Deployment> sides, ConnectionTerms terms, Dialog dialog)
       throws IOException {
     checkExcluded(sides, terms.excluded());
     checkAdmitted(
-        sides.stream().filter(ConnectionSide::admitsKeys).toList(), terms.admitted(), dialog);
+        sides.stream().filter(chain -> chain.family().capabilities().admitsKeys()).toList(),
+        terms.admitted(),
+        dialog);
   }
 
   private static void checkAdmitted(
-      List<ConnectionSide> sides, Set<BridgeAddress> admitted, Dialog dialog) throws IOException {
+      List<Deployment> sides, Set<BridgeAddress> admitted, Dialog dialog) throws IOException {
     if (admitted.isEmpty()) {
       return;
     }
@@ -62,9 +63,9 @@ public final class FirstEpochs {
     for (BridgeAddress key : admitted) {
       requireRegistered(sides, key, "admitted");
     }
-    for (ConnectionSide side : sides) {
+    for (Deployment side : sides) {
       // This is not an error, because an unfinished connection is resumed with the same options.
-      if (side.view().registry().epoch().signum() > 0) {
+      if (side.registry().epoch().signum() > 0) {
         dialog.println(
             ("Warning: --admit has no effect on chain " + side.id())
                 + ", whose first epoch has begun. `mallard validator status` lists its validators.");
@@ -79,11 +80,11 @@ public final class FirstEpochs {
    * @throws IOException if a key is already an active validator, or is registered on none of the
    *     chains although a first epoch is still to begin
    */
-  public static void checkExcluded(List<ConnectionSide> sides, Set<BridgeAddress> excluded)
+  public static void checkExcluded(List<Deployment> sides, Set<BridgeAddress> excluded)
       throws IOException {
     for (BridgeAddress key : excluded) {
-      for (ConnectionSide side : sides) {
-        if (side.isActive(key)) {
+      for (Deployment side : sides) {
+        if (side.registry().status(key).isActive()) {
           throw new Refusal(
               "chain "
                   + side.id()
@@ -97,13 +98,13 @@ public final class FirstEpochs {
   }
 
   /** Fails if no chain knows the key, unless every first epoch has begun. */
-  private static void requireRegistered(
-      List<ConnectionSide> sides, BridgeAddress key, String action) throws IOException {
+  private static void requireRegistered(List<Deployment> sides, BridgeAddress key, String action)
+      throws IOException {
     boolean isNeeded = false;
     boolean isKnown = false;
-    for (ConnectionSide side : sides) {
-      isNeeded |= side.view().registry().epoch().signum() == 0;
-      isKnown |= side.isRegistered(key);
+    for (Deployment side : sides) {
+      isNeeded |= side.registry().epoch().signum() == 0;
+      isKnown |= side.registry().status(key).isRegistered();
     }
     if (isNeeded && !isKnown) {
       throw new Refusal(

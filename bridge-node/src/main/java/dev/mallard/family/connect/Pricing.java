@@ -7,35 +7,35 @@ import java.math.BigInteger;
 import java.util.Optional;
 
 /** Chooses the price of messages between two chains, and refuses one that cannot work. */
-record Pricing(ConnectionSide first, ConnectionSide second, ConnectionTerms terms) {
+record Pricing(Side first, Side second, ConnectionTerms terms) {
   /**
    * Checks the price before any transaction, and returns the exchange rate for the user to review
    * if the chains' native tokens are of different families.
    */
   Optional<String> check() throws IOException {
     if (terms.weiPerGas().isPresent()
-        && first.view().family().currency().decimals() != Amounts.NATIVE_DECIMALS) {
+        && first.chain().family().currency().decimals() != Amounts.NATIVE_DECIMALS) {
       throw new ConnectionTerms.Unsuitable(
           ("--wei-per-gas is in wei of the first chain, but chain " + first.id())
-              + (" counts in " + first.view().family().currency().label())
+              + (" counts in " + first.chain().family().currency().label())
               + ": omit it, or list an EVM chain first");
     }
-    boolean isFirstPriced = first.view().outbox().priceState(second.id()).isSet();
-    boolean isSecondPriced = second.view().outbox().priceState(first.id()).isSet();
+    boolean isFirstPriced = first.hasPrice();
+    boolean isSecondPriced = second.hasPrice();
     if (isFirstPriced && isSecondPriced) {
       return Optional.empty();
     }
-    boolean areAlike = first.view().family().currency().equals(second.view().family().currency());
+    boolean areAlike = first.chain().family().currency().equals(second.chain().family().currency());
     if (!areAlike && terms.coinValue().isEmpty()) {
       throw new ConnectionTerms.Unsuitable(
           "these chains have unlike native tokens, so give --coin-value N, where " + rate("N"));
     }
     MessagePrice price = now();
     if (!isFirstPriced) {
-      requireStorable(first, second, price.onFirst());
+      requireStorable(first, price.onFirst());
     }
     if (!isSecondPriced) {
-      requireStorable(second, first, price.onSecond());
+      requireStorable(second, price.onSecond());
     }
     requireCovered(price);
     return areAlike
@@ -44,10 +44,10 @@ record Pricing(ConnectionSide first, ConnectionSide second, ConnectionTerms term
   }
 
   /** Returns a note if a price option was given, but the side's price is already set. */
-  Optional<String> describeUnchanged(ConnectionSide side) throws IOException {
-    ConnectionSide remote = side.id().equals(first.id()) ? second : first;
+  Optional<String> describeUnchanged(Side side) throws IOException {
+
     boolean isChosen = terms.coinValue().isPresent() || terms.weiPerGas().isPresent();
-    return isChosen && side.view().outbox().priceState(remote.id()).isSet()
+    return isChosen && side.hasPrice()
         ? Optional.of(
             "The price of messages from "
                 + side.label()
@@ -60,21 +60,21 @@ record Pricing(ConnectionSide first, ConnectionSide second, ConnectionTerms term
     return terms.weiPerGas().isPresent()
         ? new MessagePrice(new BigDecimal(terms.weiPerGas().get()), coinValue())
         : MessagePrice.covering(
-            first.view().inbox().gasCosts().weiPerGas(),
-            second.view().inbox().gasCosts().weiPerGas(),
+            first.chain().inbox().gasCosts().weiPerGas(),
+            second.chain().inbox().gasCosts().weiPerGas(),
             coinValue());
   }
 
   /** Returns the price in the wei of the given side. */
-  BigInteger on(ConnectionSide side, MessagePrice price) {
+  BigInteger on(Side side, MessagePrice price) {
     return side.id().equals(first.id()) ? price.onFirst() : price.onSecond();
   }
 
   private void requireCovered(MessagePrice price) throws IOException {
     BigInteger least =
         MessagePrice.covering(
-                first.view().inbox().gasCosts().weiPerGasMin(),
-                second.view().inbox().gasCosts().weiPerGasMin(),
+                first.chain().inbox().gasCosts().weiPerGasMin(),
+                second.chain().inbox().gasCosts().weiPerGasMin(),
                 coinValue())
             .onFirst();
     if (price.onFirst().compareTo(least) < 0) {
@@ -85,10 +85,9 @@ record Pricing(ConnectionSide first, ConnectionSide second, ConnectionTerms term
     }
   }
 
-  private static void requireStorable(
-      ConnectionSide source, ConnectionSide destination, BigInteger weiPerGas) throws IOException {
-    if (weiPerGas.compareTo(source.weiPerGasMax()) > 0) {
-      throw MessagePrice.tooHigh(destination.id(), weiPerGas, source.currency());
+  private static void requireStorable(Side source, BigInteger weiPerGas) throws IOException {
+    if (weiPerGas.compareTo(source.chain().family().capabilities().priceRules().max()) > 0) {
+      throw MessagePrice.tooHigh(source.remote().id(), weiPerGas, source.currency());
     }
   }
 

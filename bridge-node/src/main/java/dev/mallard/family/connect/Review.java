@@ -1,7 +1,6 @@
 package dev.mallard.family.connect;
 
 import dev.mallard.chain.ledger.NamedTable;
-import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.register.LimitSetup;
 import dev.mallard.stake.BridgeAddress;
@@ -50,15 +49,15 @@ final class Review {
   }
 
   /** Shows and remembers both chains' validators and prices. Fails if a chain has no validators. */
-  void show(ConnectionSide one, ConnectionSide other, Pricing pricing) throws IOException {
+  void show(Side one, Side other, Pricing pricing) throws IOException {
     Map<RsmId, Shown> read = new HashMap<>();
     List<String> lines = new ArrayList<>();
     MessagePrice price = pricing.now();
-    for (ConnectionSide side : List.of(one, other)) {
-      Deployment remote = (side.equals(one) ? other : one).view();
+    for (Side side : List.of(one, other)) {
+
       Candidates current = current(side);
-      Candidates first = unregisteredFirstSet(side, remote, current.currency()).orElse(current);
-      requireChosen(side, remote, first);
+      Candidates first = unregisteredFirstSet(side, current.currency()).orElse(current);
+      requireChosen(side, first);
       BigInteger weiPerGas = pricing.on(side, price);
       read.put(side.id(), new Shown(current, first, weiPerGas));
       lines.add("Registered validators on " + side.label() + ":");
@@ -69,15 +68,16 @@ final class Review {
       }
     }
     List<Candidates> sets = read.values().stream().map(Shown::current).toList();
-    for (ConnectionSide side : List.of(one, other)) {
-      Deployment remote = (side.equals(one) ? other : one).view();
-      if (side.isAdmin()
-          && !side.view().outbox().priceState(remote.id()).isSet()
-          && terms.weiPerGas().isEmpty()) {
+    for (Side side : List.of(one, other)) {
+
+      if (side.planner().isAdmin() && !side.hasPrice() && terms.weiPerGas().isEmpty()) {
         lines.add(
             ("At current gas prices, a message from " + side.label())
                 + (" with a gas limit of " + MessagePrice.EXAMPLE_GAS + " will cost ")
-                + fee(side, pricing.on(side, price), side.messageGas(remote, sets))
+                + fee(
+                    side,
+                    pricing.on(side, price),
+                    side.chain().outbox().messageGas(side.remote(), sets))
                 + ". This command stops if that more than doubles.");
       }
     }
@@ -87,12 +87,12 @@ final class Review {
   }
 
   /** Fails if the other administrator has not followed this run's choice of keys. */
-  private void requireChosen(ConnectionSide side, Deployment remote, Candidates first)
-      throws IOException {
-    if (remote.inbox().trustedSet(side.id()).isPresent()) {
+  private void requireChosen(Side side, Candidates first) throws IOException {
+    if (side.remote().inbox().trustedSet(side.id()).isPresent()) {
       return;
     }
-    boolean isRestricted = side.admitsKeys() && !terms.admitted().isEmpty();
+    boolean isRestricted =
+        side.chain().family().capabilities().admitsKeys() && !terms.admitted().isEmpty();
     for (BridgeAddress key : first.stakes().keySet()) {
       if (terms.excluded().contains(key) || (isRestricted && !terms.admitted().contains(key))) {
         throw new Refusal(
@@ -102,9 +102,10 @@ final class Review {
     }
   }
 
-  /** Reads a chain's validators again, and fails if they have changed. */
-  void verify(ConnectionSide side) throws IOException {
-    verify(current(side));
+  /** Reads both chains' validators again, and fails if they have changed. */
+  void verifyBoth(Side first) throws IOException {
+    verify(current(first));
+    verify(current(first.opposite()));
   }
 
   /** Fails unless the candidates are those that were shown. */
@@ -119,11 +120,13 @@ final class Review {
   }
 
   /** Fails if a price that is about to be set has risen too far. */
-  void verifyPrice(ConnectionSide side, Deployment remote, BigInteger weiPerGas)
-      throws IOException {
+  void verifyPrice(Side side, BigInteger weiPerGas) throws IOException {
     BigInteger before = of(side.id()).weiPerGas();
     if (weiPerGas.compareTo(before.multiply(PRICE_RISE_MAX)) > 0) {
-      long gas = side.messageGas(remote, shown.values().stream().map(Shown::current).toList());
+      long gas =
+          side.chain()
+              .outbox()
+              .messageGas(side.remote(), shown.values().stream().map(Shown::current).toList());
       throw new Refusal(
           ("gas prices have risen: a message from chain " + side.id() + " would cost ")
               + (fee(side, weiPerGas, gas) + " instead of " + fee(side, before, gas))
@@ -147,8 +150,9 @@ final class Review {
     }
   }
 
-  private static String fee(ConnectionSide side, BigInteger weiPerGas, long messageGas) {
-    return MessagePrice.exampleFee(side.storedPrice(weiPerGas), messageGas)
+  private static String fee(Side side, BigInteger weiPerGas, long messageGas) {
+    return MessagePrice.exampleFee(
+            side.chain().family().capabilities().priceRules().roundUp(weiPerGas), messageGas)
         + " "
         + side.currency().label();
   }
@@ -157,26 +161,25 @@ final class Review {
     return Objects.requireNonNull(shown.get(chain));
   }
 
-  private Candidates current(ConnectionSide side) throws IOException {
-    Candidates candidates = side.candidates(terms);
+  private Candidates current(Side side) throws IOException {
+    Candidates candidates = terms.candidates(side.chain());
     // The epoch is read second, because it may begin while the candidates are read.
-    BigInteger epoch = side.view().registry().epoch();
+    BigInteger epoch = side.chain().registry().epoch();
     return epoch.signum() == 0 ? candidates : setOf(side, epoch, candidates.currency());
   }
 
-  private static Optional<Candidates> unregisteredFirstSet(
-      ConnectionSide side, Deployment remote, Currency unit) throws IOException {
-    SetVerdict set = SetVerdict.read(side.view(), remote);
+  private static Optional<Candidates> unregisteredFirstSet(Side side, Currency unit)
+      throws IOException {
+    SetVerdict set = SetVerdict.read(side.chain(), side.remote());
     return set.needsRegistration() && set.firstEpoch().signum() > 0
         ? Optional.of(setOf(side, set.firstEpoch(), unit))
         : Optional.empty();
   }
 
-  private static Candidates setOf(ConnectionSide side, BigInteger epoch, Currency unit)
-      throws IOException {
+  private static Candidates setOf(Side side, BigInteger epoch, Currency unit) throws IOException {
     String missing = "the registry of chain " + side.id() + " has no valid validator set";
     NamedTable set =
-        side.view().registry().validatorSet(epoch).orElseThrow(() -> new IOException(missing));
+        side.chain().registry().validatorSet(epoch).orElseThrow(() -> new IOException(missing));
     return Candidates.of(set.table(), unit);
   }
 

@@ -1,12 +1,15 @@
 package dev.mallard.family.connect;
 
 import dev.mallard.chain.BundleLimits;
-import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.family.Deployment;
+import dev.mallard.family.Planner;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.model.FirstSet;
+import dev.mallard.family.register.TokenLink;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -27,24 +30,6 @@ import java.util.Optional;
  */
 public final class Stages {
   private Stages() {}
-
-  /**
-   * The validator set that certifies a stream's first entries.
-   *
-   * @param replacedEpoch the epoch of the stale set that the Inbox holds, or zero if it holds none
-   */
-  public record FirstSet(NamedTable validators, BigInteger replacedEpoch) {
-    /** Describes the set's registration in the imperative. */
-    public String describe() {
-      StakeTable table = validators.table();
-      String step = "register " + Candidates.describe(table.size()) + " of chain " + table.rsm();
-      return replacedEpoch.signum() == 0
-          ? step
-          : step
-              + (", replacing the validator set of epoch " + replacedEpoch)
-              + (": the stream begins in epoch " + table.epoch().number());
-    }
-  }
 
   /**
    * Fails with a remedy if either stream could not be opened, or could be blocked. A chain that has
@@ -85,46 +70,63 @@ public final class Stages {
   /**
    * Returns whether the local chain has the remote validator set, a price and the remote bridge.
    */
-  static boolean isConnected(Deployment local, Deployment remote) throws IOException {
+  public static boolean isConnected(Deployment local, Deployment remote) throws IOException {
     return local.inbox().trustedSet(remote.id()).isPresent()
         && local.outbox().priceState(remote.id()).isSet()
         && local.tokenBridge().peer(remote.id()).isPresent();
   }
 
-  /** Plans the second stage. */
+  /** Sees a validator set before its registration is planned, and may refuse it. */
   @FunctionalInterface
-  public interface Registration<P> {
-    /** Returns the plan that registers the set. */
-    P plan(FirstSet set) throws IOException;
+  interface SetReviewer {
+    void review(StakeTable set) throws IOException;
   }
 
-  /** Plans the third stage. */
-  @FunctionalInterface
-  public interface LastStage<P> {
-    /** Returns the stage's remaining steps. */
-    P plan() throws IOException;
+  /** The remaining steps of one stage. */
+  record Next(Plan plan, boolean isLast) {}
+
+  /**
+   * Plans the stage that a chain can take now, without a review or rate limits, as a test network
+   * does. The plan is empty if the chain has finished, or must wait.
+   */
+  public static Plan planNext(Planner local, Planner remote, BigInteger weiPerGas)
+      throws IOException {
+    TokenLink tokens = new TokenLink(local, remote, _ -> Map.of());
+    return planNext(new Side(local, remote), weiPerGas, tokens, _ -> {}).plan();
+  }
+
+  /** Plans the stage that a side can take now. The plan is empty if it must wait. */
+  static Next planNext(Side side, BigInteger weiPerGas, TokenLink tokens, SetReviewer reviewer)
+      throws IOException {
+    Plan opening = planOpening(side.planner(), side.remote(), weiPerGas);
+    if (opening.steps().isEmpty()) {
+      Optional<FirstSet> set = setToRegister(side.chain(), side.remote());
+      if (set.isPresent()) {
+        reviewer.review(set.get().validators().table());
+        return new Next(
+            side.planner().inbox().register(side.remote(), set.get()), /* isLast= */ false);
+      }
+      if (SetVerdict.areBothValid(side.chain(), side.remote())) {
+        return new Next(planLast(side, weiPerGas, tokens), /* isLast= */ true);
+      }
+    }
+    return new Next(opening, /* isLast= */ false);
   }
 
   /**
-   * Returns the plan of the stage that the local chain can take now, or empty if it must wait.
-   *
-   * @param opening the remaining steps of the first stage
+   * Returns the remaining steps of the first stage. It compares the chains first, because the other
+   * administrator may have acted meanwhile.
    */
-  public static <P extends Plan> Optional<P> planNext(
-      Deployment local,
-      Deployment remote,
-      P opening,
-      Registration<P> registration,
-      LastStage<P> last)
+  public static Plan planOpening(Planner local, Deployment remote, BigInteger weiPerGas)
       throws IOException {
-    if (!opening.descriptions().isEmpty()) {
-      return Optional.of(opening);
-    }
-    Optional<FirstSet> set = setToRegister(local, remote);
-    if (set.isPresent()) {
-      return Optional.of(registration.plan(set.get()));
-    }
-    return SetVerdict.areBothValid(local, remote) ? Optional.of(last.plan()) : Optional.empty();
+    Comparison.requireNoError(Comparison.compare(local.deployment(), remote));
+    return local.outbox().open(remote, weiPerGas).remaining();
+  }
+
+  /** Returns the remaining steps of the last stage. Both first epochs must be finalized. */
+  static Plan planLast(Side side, BigInteger weiPerGas, TokenLink tokens) throws IOException {
+    Plan price = side.planner().outbox().setFirstPrice(side.remote(), weiPerGas);
+    return tokens.planBinding(side.id()).stream().reduce(price, Plan::and).remaining();
   }
 
   /** Returns the remote validator set to register now, or empty if that is done or must wait. */

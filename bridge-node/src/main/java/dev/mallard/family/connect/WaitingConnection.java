@@ -1,9 +1,11 @@
 package dev.mallard.family.connect;
 
+import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
 import dev.mallard.family.connect.Connection.Outcome;
 import dev.mallard.family.connect.Dialog.Result;
+import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.HashSet;
@@ -13,7 +15,7 @@ import java.util.Set;
 
 /**
  * Connects two chains in one run, by waiting for the other chain's administrator. Whenever it can
- * continue, it opens both chains again and starts a new {@link Connection}, which makes all the
+ * continue, it refreshes both chains and starts a new {@link Connection}, which makes all the
  * checks of a separate run. Only the {@link Review} carries over, so the run can be interrupted at
  * any time.
  */
@@ -31,6 +33,7 @@ public final class WaitingConnection {
 
   private final Opener firstChain;
   private final Opener secondChain;
+  private final AccountKey key;
   private final ConnectionTerms terms;
   private final Dialog dialog;
   private final Review review;
@@ -38,16 +41,18 @@ public final class WaitingConnection {
   private int failures;
   private int batches;
 
-  /** Opens one side, with its account's current nonce. */
+  /** Returns a chain, which it opens at the first call that succeeds. */
   @FunctionalInterface
   public interface Opener {
-    ConnectionSide open() throws IOException;
+    Deployment open() throws IOException;
   }
 
   /** Prepares a run. The order of the chains matters for the price in the terms. */
-  public WaitingConnection(Opener first, Opener second, ConnectionTerms terms, Dialog dialog) {
+  public WaitingConnection(
+      Opener first, Opener second, AccountKey key, ConnectionTerms terms, Dialog dialog) {
     this.firstChain = first;
     this.secondChain = second;
+    this.key = key;
     this.terms = terms;
     this.dialog = dialog;
     this.review = new Review(terms, dialog::println);
@@ -55,35 +60,32 @@ public final class WaitingConnection {
 
   /** Makes one attempt and does not wait, for a dry run. */
   public Result preview() throws IOException {
-    try (ConnectionSide first = firstChain.open();
-        ConnectionSide second = secondChain.open()) {
-      Connection connection = new Connection(first, second, terms, dialog);
-      return switch (connection.attempt(review)) {
-        case Outcome.Ended(Result result) -> result;
-        case Outcome.Waiting(String awaited) -> {
-          dialog.println("Next: wait for " + connection.awaited().orElse(awaited) + ".");
-          yield Result.ONLY_SHOWN;
-        }
-      };
-    }
+    Connection connection = new Connection(freshSide(), terms, dialog, Optional.of(review));
+    return switch (connection.advance()) {
+      case Outcome.Ended(Result result) -> result;
+      case Outcome.Waiting(String awaited) -> {
+        dialog.println("Next: wait for " + connection.awaited().orElse(awaited) + ".");
+        yield Result.ONLY_SHOWN;
+      }
+    };
   }
 
   /** Takes steps until both chains are connected, or the administrator declines a plan. */
   public Result run(WaitProgress wait) throws IOException {
     int errors = 0;
     while (true) {
-      try (ConnectionSide first = firstChain.open();
-          ConnectionSide second = secondChain.open()) {
+      try {
+        Side first = freshSide();
         Connection connection =
-            new Connection(first, second, terms, new VerifyingDialog(first, second));
-        switch (connection.attempt(review)) {
+            new Connection(first, terms, new VerifyingDialog(first), Optional.of(review));
+        switch (connection.advance()) {
           case Outcome.Ended(Result result) -> {
             return result;
           }
           case Outcome.Waiting(String awaited) -> {
             failures = 0;
             errors = 0;
-            awaitTurn(connection, awaited, wait);
+            awaitTurn(connection, first, awaited, wait);
           }
         }
       } catch (Refusal refusal) {
@@ -98,20 +100,29 @@ public final class WaitingConnection {
     }
   }
 
-  private void awaitTurn(Connection connection, String fallback, WaitProgress wait)
+  private void awaitTurn(Connection connection, Side first, String fallback, WaitProgress wait)
       throws IOException {
     Optional<String> awaited = Optional.of(connection.awaited().orElse(fallback));
     while (awaited.isPresent()) {
       wait.pause(awaited.get());
-      connection.verifyValidators(review);
+      review.verifyBoth(first);
       awaited = connection.awaited();
     }
   }
 
+  /** Returns the first side with current nonces: other programs may use the key during a wait. */
+  private Side freshSide() throws IOException {
+    Deployment first = firstChain.open();
+    Deployment second = secondChain.open();
+    first.refresh();
+    second.refresh();
+    return new Side(first.as(key), second.as(key));
+  }
+
   private boolean bothRespond() {
     for (Opener chain : List.of(firstChain, secondChain)) {
-      try (ConnectionSide side = chain.open()) {
-        BigInteger _ = side.view().registry().epoch();
+      try {
+        BigInteger _ = chain.open().registry().epoch();
       } catch (IOException unreachable) {
         return false;
       }
@@ -121,12 +132,10 @@ public final class WaitingConnection {
 
   /** Prints each line once, and verifies the chains between a plan's approval and its execution. */
   private final class VerifyingDialog implements Dialog {
-    private final ConnectionSide first;
-    private final ConnectionSide second;
+    private final Side first;
 
-    VerifyingDialog(ConnectionSide first, ConnectionSide second) {
+    VerifyingDialog(Side first) {
       this.first = first;
-      this.second = second;
     }
 
     @Override
@@ -145,9 +154,8 @@ public final class WaitingConnection {
       if (plan.descriptions().isEmpty()) {
         return;
       }
-      Comparison.requireNoError(Comparison.compare(first.view(), second.view()));
-      review.verify(first);
-      review.verify(second);
+      Comparison.requireNoError(Comparison.compare(first.chain(), first.remote()));
+      review.verifyBoth(first);
       if (++batches > BATCHES_MAX) {
         throw new Refusal(
             "the connection is unfinished after "

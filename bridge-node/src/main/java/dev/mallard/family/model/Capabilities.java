@@ -1,5 +1,6 @@
 package dev.mallard.family.model;
 
+import dev.mallard.family.price.PriceRules;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigDecimal;
 
@@ -57,7 +58,8 @@ public record Capabilities(
     boolean takesRpcToken,
     int answeredBytesMax,
     int accountBytes,
-    BigDecimal minimumBalance) {
+    BigDecimal minimumBalance,
+    PriceRules priceRules) {
   /** The capabilities of EVM chains, which also serve for ledgers and plug-ins. */
   public static final Capabilities DEFAULT =
       new Capabilities(
@@ -81,7 +83,8 @@ public record Capabilities(
           /* takesRpcToken= */ false,
           /* answeredBytesMax= */ Integer.MAX_VALUE,
           /* accountBytes= */ BridgeAddress.ADDRESS_BYTES,
-          /* minimumBalance= */ BigDecimal.ZERO);
+          /* minimumBalance= */ BigDecimal.ZERO,
+          PriceRules.EVM);
 
   /**
    * Returns whether a message can be too long for an answer, so that its failure is a cancellation.

@@ -17,11 +17,8 @@ import java.util.function.Consumer;
 /**
  * Verifies a validator set against its own chain before it replaces the one in another chain's
  * Inbox. No contract can do that.
- *
- * @param remoteFamily the operations of the remote chain's family
  */
-public record ReplacementCheck(
-    Deployment local, Deployment remote, Replacements remoteFamily, Consumer<String> warnings) {
+public record ReplacementCheck(Deployment local, Deployment remote, Consumer<String> warnings) {
   /** Returns the remote set of an epoch, and fails unless it is safe and repairs the stream. */
   public NamedTable verify(BigInteger epoch) throws IOException {
     TrustedSet held =
@@ -73,7 +70,7 @@ public record ReplacementCheck(
   private BigInteger slashedStake(StakeTable table) throws IOException {
     BigInteger slashed = BigInteger.ZERO;
     for (Validator validator : table.validators()) {
-      if (remoteFamily.isSlashed(remote, validator.key())) {
+      if (remote.registry().status(validator.key()).isSlashed()) {
         slashed = slashed.add(validator.stake().units());
       }
     }

@@ -57,7 +57,9 @@ final class ConnectionTest {
   void thePreviewIncludesTheOverheadAndRoundsUp() throws IOException {
     evm.costs = new GasCosts(BigInteger.TEN.pow(12), BigInteger.ZERO, 1);
     StringBuilder output = new StringBuilder();
-    new Review(USUAL, output::append).show(evm, algorand, new Pricing(evm, algorand, USUAL));
+    Side side = new Side(evm.planner(), algorand.planner());
+    new Review(USUAL, output::append)
+        .show(side, side.opposite(), new Pricing(side, side.opposite(), USUAL));
     assertTrue(output.toString().contains("will cost 10.3 ALGO"), output::toString);
   }
 
@@ -97,7 +99,8 @@ final class ConnectionTest {
 
     StringBuilder before = new StringBuilder();
     Dialog dialog = Dialog.unattended(line -> before.append(evm.held.isEmpty() ? line : ""));
-    assertEquals(Dialog.Result.DONE, new Connection(evm, algorand, terms, dialog).run());
+    assertEquals(
+        Dialog.Result.DONE, new Connection(evm.planner(), algorand.planner(), terms, dialog).run());
 
     String shown = before.toString();
     assertTrue(shown.matches(".*validators of chain 102.*" + former.toHex() + " +3 ALGO.*"), shown);
@@ -159,7 +162,9 @@ final class ConnectionTest {
             return Result.DONE;
           }
         };
-    assertEquals(Dialog.Result.REFUSED, new Connection(evm, algorand, HAND_OVER, declining).run());
+    assertEquals(
+        Dialog.Result.REFUSED,
+        new Connection(evm.planner(), algorand.planner(), HAND_OVER, declining).run());
     assertTrue(output.toString().contains("administers chain 101"), output::toString);
   }
 
@@ -240,7 +245,8 @@ final class ConnectionTest {
     StringBuilder output = new StringBuilder();
     assertEquals(
         Dialog.Result.DONE,
-        new Connection(evm, algorand, terms, Dialog.unattended(output::append)).run());
+        new Connection(evm.planner(), algorand.planner(), terms, Dialog.unattended(output::append))
+            .run());
     return output.toString();
   }
 }

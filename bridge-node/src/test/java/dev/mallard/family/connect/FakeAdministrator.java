@@ -1,5 +1,7 @@
 package dev.mallard.family.connect;
 
+import dev.mallard.certify.Validators;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.FakePorts;
 import dev.mallard.family.chain.Plan;
 import java.io.IOException;
@@ -106,7 +108,11 @@ final class FakeAdministrator implements Dialog, AutoCloseable {
               });
       result =
           new WaitingConnection(
-                  () -> open(chains.getFirst()), () -> open(chains.getLast()), terms, this)
+                  () -> open(chains.getFirst()),
+                  () -> open(chains.getLast()),
+                  Validators.key(1),
+                  terms,
+                  this)
               .run(wait)
               .name();
     } catch (IOException | IllegalStateException failure) {
@@ -130,14 +136,13 @@ final class FakeAdministrator implements Dialog, AutoCloseable {
   }
 
   /** Returns a chain as this administrator sees it. */
-  private ConnectionSide open(FakeChain chain) {
+  private Deployment open(FakeChain chain) {
     Hook counting =
         () -> {
           requests++;
           onRequest.run();
         };
-    return FakePorts.of(
-        ConnectionSide.class, counting::run, new Role(chain, own), chain, chain.tokens);
+    return FakePorts.of(Deployment.class, counting::run, new Role(chain, own), chain, chain.tokens);
   }
 
   /** Gives an administrator the role only on its own chain. */

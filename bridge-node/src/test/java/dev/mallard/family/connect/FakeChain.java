@@ -10,12 +10,14 @@ import dev.mallard.family.Planner;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.model.Capabilities;
+import dev.mallard.family.model.FirstSet;
 import dev.mallard.family.model.InboxStream;
+import dev.mallard.family.model.KeyStatus;
 import dev.mallard.family.model.Opening;
 import dev.mallard.family.model.PriceState;
 import dev.mallard.family.model.SetHistory;
 import dev.mallard.family.model.TrustedSet;
-import dev.mallard.family.price.Price;
 import dev.mallard.family.register.FakePlan;
 import dev.mallard.family.register.FakeTokens;
 import dev.mallard.stake.BridgeAddress;
@@ -38,7 +40,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** A deployment in memory that has at most one remote chain. */
-public final class FakeChain implements ConnectionSide {
+public final class FakeChain {
   public static final long TRUSTING_SECONDS = 1_000;
 
   public final List<String> steps = new ArrayList<>();
@@ -74,7 +76,6 @@ public final class FakeChain implements ConnectionSide {
     bonds.put(address, BigInteger.ONE);
   }
 
-  @Override
   public Deployment view() {
     return FakePorts.of(Deployment.class, () -> {}, this, tokens);
   }
@@ -106,7 +107,6 @@ public final class FakeChain implements ConnectionSide {
     return address;
   }
 
-  @Override
   public RsmId id() {
     return id;
   }
@@ -116,7 +116,6 @@ public final class FakeChain implements ConnectionSide {
         id, URI.create("http://unused.invalid"), outbox, address, address, address, 1, List.of());
   }
 
-  @Override
   public Currency currency() {
     return currency;
   }
@@ -185,52 +184,59 @@ public final class FakeChain implements ConnectionSide {
     return false;
   }
 
-  @Override
-  public void close() {}
+  public Planner planner() {
+    return FakePorts.of(Planner.class, () -> {}, this, tokens);
+  }
 
-  @Override
+  public void refresh() {}
+
+  public void requireChain() {}
+
+  public Capabilities capabilities() {
+    return FakePorts.with(
+        Capabilities.DEFAULT,
+        Map.of("hasCouncil", hasCouncil, "admitsKeys", admitsKeys, "needsPeer", true));
+  }
+
+  public KeyStatus status(BridgeAddress key) {
+    return new KeyStatus(
+        bonds.containsKey(key), epoch > 0 && bonds.containsKey(key), /* isSlashed= */ false);
+  }
+
+  public Plan beginFirstEpoch(Candidates reviewed) {
+    return plan(
+        "begin",
+        epoch > 0,
+        () -> {
+          reviewed.all().stream()
+              .filter(Candidates.Candidate::isExcluded)
+              .forEach(candidate -> bonds.remove(candidate.key()));
+          beginEpoch();
+        });
+  }
+
   public String account() {
     return "admin";
   }
 
-  @Override
   public boolean isAdmin() {
     return isAdmin;
   }
 
-  @Override
-  public void preflight(Consumer<String> warnings) {}
+  public void requireUsable(Consumer<String> warnings) {}
 
-  @Override
   public List<String> describeStake(Set<BridgeAddress> excluded) {
     return List.of();
   }
 
-  @Override
-  public boolean isRegistered(BridgeAddress key) {
-    return bonds.containsKey(key);
-  }
-
-  @Override
-  public boolean isActive(BridgeAddress key) {
-    return epoch > 0 && isRegistered(key);
-  }
-
-  @Override
-  public boolean admitsKeys() {
-    return admitsKeys;
-  }
-
-  @Override
-  public Candidates candidates(ConnectionTerms terms) throws IOException {
+  public Candidates candidates(Set<BridgeAddress> excluded, Set<BridgeAddress> admitted)
+      throws IOException {
     if (epoch > 0) {
       return new Candidates(id, currency, List.of());
     }
     List<Candidates.Candidate> all = new ArrayList<>();
     bonds.forEach((key, stake) ->
-        all.add(
-            new Candidates.Candidate(
-                key, stake, Optional.empty(), terms.excluded().contains(key))));
+        all.add(new Candidates.Candidate(key, stake, Optional.empty(), excluded.contains(key))));
     Candidates candidates = new Candidates(id, currency, all);
     candidates.requireStake(BigInteger.ZERO);
     return candidates;
@@ -241,26 +247,7 @@ public final class FakeChain implements ConnectionSide {
     sets.put(++epoch, new TreeMap<>(bonds));
   }
 
-  @Override
-  public Activation planFirstEpoch(ConnectionTerms terms) throws IOException {
-    return new Activation(
-        candidates(terms),
-        plan(
-            "begin",
-            epoch > 0,
-            () -> {
-              bonds.keySet().removeAll(terms.excluded());
-              beginEpoch();
-            }));
-  }
-
-  @Override
-  public BigInteger weiPerGasMax() {
-    return Price.WEI_PER_GAS_MAX;
-  }
-
-  @Override
-  public Plan planOpening(Deployment remote, BigInteger weiPerGas) throws IOException {
+  public Plan open(Deployment remote, BigInteger weiPerGas) throws IOException {
     ChainDescriptor file = remote.file();
     BridgeAddress named = remote.outbox().hasOpening() ? file.outbox() : BridgeAddress.ZERO;
     return plan(
@@ -269,8 +256,7 @@ public final class FakeChain implements ConnectionSide {
         () -> opening = Optional.of(new Opening(epoch(), named, file.inbox())));
   }
 
-  @Override
-  public Plan planRegistration(Deployment remote, Stages.FirstSet set) {
+  public Plan register(Deployment remote, FirstSet set) {
     StakeTable table = set.validators().table();
     TrustedSet next =
         TrustedSet.of(
@@ -288,19 +274,12 @@ public final class FakeChain implements ConnectionSide {
         });
   }
 
-  @Override
   public long messageGas(Deployment remote, List<Candidates> sets) {
     return 925_200;
   }
 
-  @Override
-  public Plan planPrice(Deployment remote, BigInteger weiPerGas) {
+  public Plan setFirstPrice(Deployment remote, BigInteger weiPerGas) {
     return plan("price", price.isPresent(), () -> price = Optional.of(weiPerGas));
-  }
-
-  @Override
-  public Planner tokens() {
-    return tokens.planner();
   }
 
   public Administrator administrator() {
@@ -309,13 +288,7 @@ public final class FakeChain implements ConnectionSide {
         : new Administrator.Account(account(), /* mayBeMultisignature= */ false, hasCouncil);
   }
 
-  @Override
-  public boolean hasCouncil() {
-    return hasCouncil;
-  }
-
-  @Override
-  public Plan planHandOver() {
+  public Plan handOver() {
     return plan(
         "hand over",
         false,
@@ -323,16 +296,6 @@ public final class FakeChain implements ConnectionSide {
           isAdmin = false;
           isHandedOver = true;
         });
-  }
-
-  @Override
-  public void requireLedger(NamedTable ledger) {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
-  public Plan planLedger(NamedTable ledger, BigInteger weiPerGas) {
-    throw new UnsupportedOperationException();
   }
 
   private Plan plan(String step, boolean isDone, Runnable effect) {

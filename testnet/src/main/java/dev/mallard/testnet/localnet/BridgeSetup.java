@@ -4,7 +4,6 @@ import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.RevertingReceiver;
 import dev.mallard.contracts.TestToken;
-import dev.mallard.evm.admin.ChainConnection;
 import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.chainfile.ChainFile;
@@ -16,10 +15,13 @@ import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.evm.gateway.GatewayContract;
 import dev.mallard.evm.gateway.GatewayLink;
+import dev.mallard.evm.port.EvmDeployment;
+import dev.mallard.evm.port.EvmPlanner;
 import dev.mallard.evm.stake.Source;
 import dev.mallard.evm.validator.Operator;
 import dev.mallard.evm.validator.Registration;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.connect.Stages;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.Parallel;
@@ -100,7 +102,7 @@ final class BridgeSetup {
           WritableChain end = ends.get(deployments.indexOf(deployment));
           register(deployment, end);
           for (WritableChain remote : others(end, ends)) {
-            execute(new ChainConnection(end, remote.file().id()).planOpening(remote));
+            execute(Stages.planOpening(EvmPlanner.of(end), new EvmDeployment(remote), WEI_PER_GAS));
           }
           deployment.chain().makeFinal();
         });
@@ -176,7 +178,7 @@ final class BridgeSetup {
    */
   private static void advance(WritableChain local, List<WritableChain> others) throws IOException {
     for (WritableChain remote : others) {
-      execute(new ChainConnection(local, remote.file().id()).plan(remote, WEI_PER_GAS));
+      execute(Stages.planNext(EvmPlanner.of(local), EvmPlanner.of(remote), WEI_PER_GAS));
     }
   }
 
@@ -184,9 +186,8 @@ final class BridgeSetup {
       throws IOException {
     Map<Long, NetworkState.Wrapped> wrapped = new HashMap<>();
     for (WritableChain remote : others) {
-      ChainConnection connection = new ChainConnection(local, remote.file().id());
-      execute(connection.plan(remote, WEI_PER_GAS));
-      if (!connection.isConnected()) {
+      advance(local, List.of(remote));
+      if (!Stages.isConnected(new EvmDeployment(local), new EvmDeployment(remote))) {
         throw new IOException(
             "chain " + local.file().id() + " could not connect chain " + remote.file().id());
       }

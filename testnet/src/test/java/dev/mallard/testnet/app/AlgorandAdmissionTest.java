@@ -7,16 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.mallard.app.cli.Terminal;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
+import dev.mallard.family.RegistryPlanner;
 import dev.mallard.family.chain.Plan;
-import dev.mallard.family.connect.ConnectionSide;
-import dev.mallard.family.connect.ConnectionTerms;
+import dev.mallard.family.model.Access;
 import dev.mallard.keys.BridgeKey;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,9 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that an Algorand network's first epoch begins only with the reviewed stakes. */
 @Tag("clients")
 final class AlgorandAdmissionTest {
-  private static final ConnectionTerms TERMS =
-      new ConnectionTerms(
-          Optional.empty(), Optional.empty(), Set.of(), Set.of(), Optional.empty(), false);
 
   @Test
   void stakeMovedAfterTheReviewIsRefused(@TempDir Path folder) throws IOException {
@@ -38,8 +35,9 @@ final class AlgorandAdmissionTest {
       var file = algorand.chain.file();
       var admin =
           TransactionOptions.openKeystore(Terminal.ofProcess(), Path.of(algorand.key), null);
-      try (ConnectionSide side = Families.of(file).connections().open(file, admin)) {
-        Plan reviewed = side.planFirstEpoch(TERMS).plan();
+      try (Deployment chain = Families.of(file).open(file, Access.COMMAND)) {
+        RegistryPlanner planner = chain.as(admin).registry();
+        Plan reviewed = planner.beginFirstEpoch(chain.registry().candidates(Set.of(), Set.of()));
         var registry = algorand.chain.apps().registry();
         for (BridgeKey key : List.of(one, other)) {
           algorand.send(List.of(registry.withdraw(algorand.admin.signer(), key.address())));
@@ -51,7 +49,7 @@ final class AlgorandAdmissionTest {
             assertThrows(IOException.class, () -> reviewed.run(_ -> {})).toString(),
             other.address().toHex() + " now has 3 ALGO");
         assertEquals(BigInteger.ZERO, algorand.view.registry().epoch());
-        side.planFirstEpoch(TERMS).plan().run(_ -> {});
+        planner.beginFirstEpoch(chain.registry().candidates(Set.of(), Set.of())).run(_ -> {});
         assertEquals(BigInteger.ONE, algorand.view.registry().epoch());
       }
     }

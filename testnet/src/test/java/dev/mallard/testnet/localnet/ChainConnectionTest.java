@@ -6,18 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.RegistryReader;
-import dev.mallard.evm.admin.ChainConnection;
 import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
-import dev.mallard.evm.connect.EvmSide;
 import dev.mallard.evm.deploy.ContractDeployment;
 import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.evm.port.EvmDeployment;
+import dev.mallard.evm.port.EvmPlanner;
 import dev.mallard.evm.validator.Registration;
+import dev.mallard.family.Planner;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.connect.Candidates;
 import dev.mallard.family.connect.FirstEpochs;
@@ -86,12 +86,12 @@ final class ChainConnectionTest {
           new RegistryReader(chain.id(), end.file().registry(), List.of(chain.rpcUrl()))
               .read().table().validators().stream().map(validator -> validator.key()).toList());
       execute(FirstEpoch.read(end, Set.of(excluded)).plan()); // A second run has no effect.
-      FirstEpochs.checkExcluded(List.of(new EvmSide(end)), Set.of(excluded));
+      FirstEpochs.checkExcluded(List.of(new EvmDeployment(end)), Set.of(excluded));
       BridgeAddress member = keys.get(0).bridge().address();
       IOException late =
           assertThrows(
               IOException.class,
-              () -> FirstEpochs.checkExcluded(List.of(new EvmSide(end)), Set.of(member)));
+              () -> FirstEpochs.checkExcluded(List.of(new EvmDeployment(end)), Set.of(member)));
       assertTrue(late.getMessage().contains("no longer be excluded"), late.getMessage());
     }
   }
@@ -113,7 +113,8 @@ final class ChainConnectionTest {
       IOException unknownKey =
           assertThrows(
               IOException.class,
-              () -> FirstEpochs.checkExcluded(List.of(new EvmSide(end)), Set.of(unregistered)));
+              () ->
+                  FirstEpochs.checkExcluded(List.of(new EvmDeployment(end)), Set.of(unregistered)));
       assertTrue(unknownKey.getMessage().contains(unregistered.toHex()), unknownKey.getMessage());
     }
   }
@@ -136,16 +137,17 @@ final class ChainConnectionTest {
         register(end, ValidatorKeys.generate(new SecureRandom()));
         execute(FirstEpoch.read(end, Set.of()).plan());
       }
-      ChainConnection connection = new ChainConnection(local, b.id());
-      execute(connection.planOpening(remote));
-      execute(new ChainConnection(remote, a.id()).planOpening(local));
+      Planner here = EvmPlanner.of(local);
+      Planner there = EvmPlanner.of(remote);
+      execute(Stages.planOpening(here, there.deployment(), BigInteger.ONE));
+      execute(Stages.planOpening(there, here.deployment(), BigInteger.ONE));
       assertTrue(Stages.waitsForFinality(new EvmDeployment(local), new EvmDeployment(remote)));
-      assertEquals(List.of(), connection.plan(remote, BigInteger.ONE).steps());
+      assertEquals(List.of(), Stages.planNext(here, there, BigInteger.ONE).steps());
 
       b.makeFinal();
       assertEquals(
           "register the only validator of chain 80",
-          connection.plan(remote, BigInteger.ONE).steps().getFirst().description());
+          Stages.planNext(here, there, BigInteger.ONE).steps().getFirst().description());
     }
   }
 

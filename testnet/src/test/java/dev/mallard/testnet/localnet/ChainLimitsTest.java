@@ -10,13 +10,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.contracts.BridgedToken;
+import dev.mallard.evm.admin.AdminCalls;
 import dev.mallard.evm.admin.CouncilCall;
 import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.deploy.ChainCapacity;
 import dev.mallard.evm.port.EvmDeployment;
+import dev.mallard.family.Chains;
 import dev.mallard.family.chain.Step;
 import dev.mallard.family.connect.Stages;
+import dev.mallard.family.model.Access;
 import dev.mallard.node.MallardNode;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -140,9 +143,7 @@ final class ChainLimitsTest {
       List<String> arguments =
           List.of("62", b.writable.file().outbox().toHex(), b.writable.file().inbox().toHex());
       execute(council.planProposal(validator, open, open.encode(arguments, new byte[0])));
-      assertRefused(
-          "Outbox.setBundleLimits 62 4587344 64 65536",
-          () -> council.verifyProposal(1, id -> b.writable.file(), warning -> {}));
+      assertRefused("Outbox.setBundleLimits 62 4587344 64 65536", () -> verify(council, 1, a, b));
       CouncilCall set = CouncilCall.named("Outbox.setBundleLimits").orElseThrow();
       execute(
           council.planProposal(
@@ -150,7 +151,7 @@ final class ChainLimitsTest {
       a.rpc.order("evm_increaseTime", 11);
       a.rpc.order("anvil_mine", 1);
       execute(council.planExecution(validator, 2));
-      council.verifyProposal(1, id -> b.writable.file(), warning -> {});
+      verify(council, 1, a, b);
       execute(council.planExecution(validator, 1));
       assertEquals(new BundleLimits(32, 20_000, 4_587_344), limitsAtNode(a, b));
 
@@ -159,7 +160,7 @@ final class ChainLimitsTest {
       execute(council.planProposal(validator, add, add.encode(List.of("62"), validators)));
       a.rpc.order("evm_increaseTime", 11);
       a.rpc.order("anvil_mine", 1);
-      council.verifyProposal(3, id -> b.writable.file(), warning -> {});
+      verify(council, 3, a, b);
       execute(council.planExecution(validator, 3));
       execute(b.connection(a));
       execute(b.connection(a));
@@ -212,5 +213,14 @@ final class ChainLimitsTest {
   private static void assertRefused(String reason, Executable action) {
     String message = assertThrows(IOException.class, action).getMessage();
     assertTrue(message.contains(reason), message);
+  }
+
+  private static void verify(
+      CouncilClient council, long proposal, HardforkChain local, HardforkChain remote)
+      throws IOException {
+    try (Chains chains = new Chains(Access.COMMAND)) {
+      council.verifyProposal(
+          proposal, new AdminCalls(local.writable, chains, _ -> remote.writable.file(), _ -> {}));
+    }
   }
 }

@@ -5,10 +5,10 @@ import dev.mallard.app.cli.ChainSource;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.connect.Connection;
-import dev.mallard.family.connect.ConnectionSide;
 import dev.mallard.family.connect.ConnectionTerms;
 import dev.mallard.family.connect.Dialog;
 import dev.mallard.family.connect.LedgerConnection;
@@ -174,21 +174,20 @@ public final class ConnectCommand extends BaseCommand {
       }
       WaitingConnection connection =
           new WaitingConnection(
-              () -> open(firstFile, key), () -> open(secondFile, key), terms(), dialog);
+              () -> open(firstFile), () -> open(secondFile), key, terms(), dialog);
       return options.isDryRun()
           ? connection.preview()
           : connection.run(new WaitProgress(Duration.ofSeconds(timeoutSeconds), dialog::println));
     }
-    try (ConnectionSide first = open(firstFile, key);
-        ConnectionSide second = open(secondFile, key)) {
-      return new Connection(first, second, terms(), dialog).run();
-    }
+    return new Connection(open(firstFile).as(key), open(secondFile).as(key), terms(), dialog).run();
   }
 
   private int connect(ChainDescriptor file, LedgerFile ledger) throws IOException {
-    try (ConnectionSide side = open(file, options.open())) {
+    AccountKey key = options.open();
+    try {
       Dialog.Result end =
-          new LedgerConnection(side, ledger.validators(), terms(), new CommandDialog(options))
+          new LedgerConnection(
+                  open(file).as(key), ledger.validators(), terms(), new CommandDialog(options))
               .run();
       if (end.isDone()) {
         println(
@@ -214,8 +213,9 @@ public final class ConnectCommand extends BaseCommand {
         isHandOverRequested);
   }
 
-  private static ConnectionSide open(ChainDescriptor file, AccountKey key) throws IOException {
-    return Families.of(file).connections().open(file, key);
+  /** Opens a chain. The comparison of the chains reports a wrong chain id. */
+  private Deployment open(ChainDescriptor file) throws IOException {
+    return openChains().openUnchecked(file);
   }
 
   private static int exitCode(Dialog.Result end) {

@@ -13,7 +13,6 @@ import dev.mallard.config.input.Amounts;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.WritableChain;
-import dev.mallard.evm.connect.GatewayLinking;
 import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.evm.gateway.GatewayContract;
@@ -168,9 +167,8 @@ public final class GatewayCommand extends CommandGroup {
         List.of(ChainFile.read(paths.getFirst()), ChainFile.read(paths.getLast()));
     try (WritableChains chains = new WritableChains(options.open())) {
       List<WritableChain> ends = chains.open(files);
-      GatewayLinking linking =
-          new GatewayLinking(ends.getFirst(), ends.getLast(), new CommandDialog(options));
-      GatewayLink link = linking.check();
+
+      GatewayLink link = GatewayLink.check(ends.getFirst(), ends.getLast());
       if (link.state() != GatewayLink.State.LINKED && link.planLinks(ends).isEmpty()) {
         throw new IOException(link.detail());
       }
@@ -181,8 +179,8 @@ public final class GatewayCommand extends CommandGroup {
       if (!result.isDone()) {
         return result.exitCode();
       }
-      link = linking.check();
-      linking.printState(link);
+      link = GatewayLink.check(ends.getFirst(), ends.getLast());
+      println(link.describe());
       if (isSealed && link.state() != GatewayLink.State.LINKED) {
         throw new IOException(
             "nothing was sealed: repeat this command once both gateways are linked");

@@ -18,7 +18,7 @@ import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
-import dev.mallard.family.Family;
+import dev.mallard.family.Planner;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.claim.ClaimChain;
@@ -27,7 +27,6 @@ import dev.mallard.family.pause.Holds;
 import dev.mallard.family.pause.Part;
 import dev.mallard.family.pause.PauseSession;
 import dev.mallard.family.pause.PauseSwitch;
-import dev.mallard.family.replace.Replacements;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.TextTable;
@@ -213,7 +212,7 @@ public final class CouncilCommand extends CommandGroup {
         options,
         OptionalLong.empty(),
         (chain, council, wallet) -> {
-          AdminCalls calls = new AdminCalls(chain, at::other, this::warn);
+          AdminCalls calls = new AdminCalls(chain, openChains(), at::other, this::warn);
           return council.planProposal(wallet, call, calls.encode(call, arguments(what), true));
         });
   }
@@ -263,7 +262,7 @@ public final class CouncilCommand extends CommandGroup {
       }
     }
     try (DeployedChain chain = DeployedChain.connect(at.chain())) {
-      AdminCalls calls = new AdminCalls(chain, at::other, this::warn);
+      AdminCalls calls = new AdminCalls(chain, openChains(), at::other, this::warn);
       String data = calls.encode(call, arguments(what), false);
       AccountKey key = options.openAccount();
       Wallet wallet = Wallet.open(chain.chain(), key.secp256k1());
@@ -341,18 +340,17 @@ public final class CouncilCommand extends CommandGroup {
       throws IOException {
     ChainDescriptor file = at.descriptor();
     RsmId id = remoteId(remote, file);
-    Family family = Families.of(file);
-    Replacements replacements = family.replacements();
-    try (Deployment local = family.connections().view(file)) {
-      AccountKey key = options.openAccount();
-      Plan plan =
-          switch (call) {
-            case CouncilCall.ANNOUNCE_REPLACEMENT -> replacements.planAnnouncement(local, key, id);
-            case CouncilCall.WITHDRAW_REPLACEMENT -> replacements.planWithdrawal(local, key, id);
-            default -> replacements.planRenewal(local, key, at.other(id.toString()), this::warn);
-          };
-      return options.execute(plan).exitCode();
-    }
+    Deployment local = openChains().open(file);
+    AccountKey key = options.openAccount();
+    var _ = local.family().requireAccountOf(key);
+    Planner caller = local.as(key);
+    Plan plan =
+        switch (call) {
+          case CouncilCall.ANNOUNCE_REPLACEMENT -> caller.outbox().announceReplacement(id);
+          case CouncilCall.WITHDRAW_REPLACEMENT -> caller.outbox().withdrawReplacement(id);
+          default -> caller.inbox().replaceSet(openChains(), at.other(id.toString()), this::warn);
+        };
+    return options.execute(plan).exitCode();
   }
 
   private CouncilCall named(List<String> what) {
@@ -422,11 +420,12 @@ public final class CouncilCommand extends CommandGroup {
             throw new IOException(proposal.text() + " was already executed");
           }
           if (proposal.isReady() && !isRefused) {
-            council.verifyTokenProposal(id, at::other, this::warn);
+            council.verifyTokenProposal(
+                id, new AdminCalls(chain, openChains(), at::other, this::warn));
             return council.planExecution(wallet, id);
           }
           if (!isRefused) {
-            council.verifyProposal(id, at::other, this::warn);
+            council.verifyProposal(id, new AdminCalls(chain, openChains(), at::other, this::warn));
           }
           return council.planApproval(wallet, id, !isRefused);
         });

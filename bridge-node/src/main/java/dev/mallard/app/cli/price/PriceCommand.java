@@ -14,6 +14,7 @@ import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.MessagePrice;
+import dev.mallard.family.model.Access;
 import dev.mallard.family.price.Price;
 import dev.mallard.family.price.PriceChange;
 import dev.mallard.family.price.PriceView;
@@ -162,7 +163,7 @@ public final class PriceCommand extends BaseCommand {
   }
 
   private static Deployment view(ChainDescriptor file) throws IOException {
-    return Families.of(file).connections().view(file);
+    return Families.of(file).open(file, Access.COMMAND);
   }
 
   private static PriceView prices(Deployment chain) throws IOException {

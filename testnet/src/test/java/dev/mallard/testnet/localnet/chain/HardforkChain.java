@@ -18,7 +18,6 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.admin.ChainConnection;
 import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
@@ -27,8 +26,10 @@ import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ContractDeployment;
 import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.evm.deploy.Safeguards;
+import dev.mallard.evm.port.EvmPlanner;
 import dev.mallard.evm.validator.Registration;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.connect.Stages;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.setup.NodeFolder;
@@ -150,8 +151,7 @@ public final class HardforkChain implements AutoCloseable {
    * plan is empty if this chain has finished, or must wait for {@code other}.
    */
   public Plan connection(HardforkChain other) throws IOException {
-    return new ChainConnection(writable, other.writable.file().id())
-        .plan(other.writable, BigInteger.ZERO)
+    return Stages.planNext(EvmPlanner.of(writable), EvmPlanner.of(other.writable), BigInteger.ZERO)
         .remaining();
   }
 
