@@ -465,9 +465,13 @@
           <configuration>
             <argLine>@{jacoco.agent} ${tests.jvm} ${tests.compiler}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <environmentVariables>
+              <MALLARD_STATE_DIR>${project.build.directory}/state</MALLARD_STATE_DIR>
+            </environmentVariables>
             <properties>
               <configurationParameters>
                 jqwik.database = target/jqwik-database
+                junit.jupiter.extensions.autodetection.enabled = true
               </configurationParameters>
             </properties>
           </configuration>

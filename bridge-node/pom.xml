@@ -533,6 +533,9 @@
                   <forkCount>2</forkCount>
                   <!-- Not with the properties below, which accept only strings. -->
                   <argLine>-Dmallard.offline=${session.offline}</argLine>
+                  <environmentVariables>
+                    <MALLARD_STATE_DIR>${project.build.directory}/state</MALLARD_STATE_DIR>
+                  </environmentVariables>
                   <systemPropertyVariables>
                     <mallard.tarball>${project.build.directory}/mallard-${project.version}-linux-x64.tar.gz</mallard.tarball>
                     <mallard.version>${project.version}</mallard.version>

@@ -181,7 +181,7 @@ public final class Mallard extends CommandGroup {
     ChainArguments chains = new ChainArguments(named.getLast(), Terminal.ofProcess());
     try {
       chains.resolve();
-      return new CommandLine.RunLast().execute(parsed);
+      return SendingCommand.run(named.getLast(), () -> new CommandLine.RunLast().execute(parsed));
     } catch (IOException failure) {
       throw new CommandLine.ExecutionException(named.getLast(), describeFailure(failure), failure);
     } finally {

@@ -70,6 +70,7 @@ final class TarballIT {
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());
     builder.environment().clear();
+    builder.environment().put("MALLARD_STATE_DIR", folder.resolve("state").toString());
     builder.environment().put("PATH", folder.resolve("path").toString());
     builder
         .environment()

@@ -8,7 +8,7 @@ import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
-import dev.mallard.chain.algorand.internal.tx.SignedGroup;
+import dev.mallard.chain.algorand.internal.plan.Plan.Ready;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.algorand.internal.tx.TransactionParams;
 import dev.mallard.family.chain.Plan;
@@ -55,7 +55,7 @@ public record Payments(AlgodEndpoint node, Optional<AlgorandChainFile> file, Net
                   "send " + algo(microAlgos) + " to " + to + " on " + network.label(),
                   AlgodEndpoint.cost(List.of(payment), params) - microAlgos + minimumBalance,
                   () -> false,
-                  () -> onPaid.accept(to, send(payment)))
+                  () -> onPaid.accept(to, send(wallet, payment)))
               .sending(microAlgos));
     }
     return wallet.plan(network.chain().map(String::valueOf).orElse(node.network()), steps);
@@ -78,21 +78,19 @@ public record Payments(AlgodEndpoint node, Optional<AlgorandChainFile> file, Net
     }
   }
 
-  private String send(Transaction payment) throws IOException {
-    SignedGroup group =
-        new GroupPlanner(node.algod(), payment.sender())
-            .plan(List.of(payment), node.params().validFor(VALID_ROUNDS))
-            .orThrow()
-            .signed();
-    String id = group.ids().getFirst().toString();
+  private String send(AlgorandWallet wallet, Transaction payment) throws IOException {
+    TransactionParams params = node.params().validFor(VALID_ROUNDS);
+    Ready built =
+        new GroupPlanner(node.algod(), payment.sender()).build(List.of(payment), params).orThrow();
+    String id = built.group().ids().get(built.firstCall()).toString();
     try {
-      node.algod().sendAndWait(group);
+      wallet.send(built);
       return id;
     } catch (AlgodException unknown) {
       // Even a transaction that this algod has dropped may be in another node's pool.
       throw new IOException(
           ("transaction " + id + " is unconfirmed (" + unknown.getMessage() + ").")
-              + (" It can take effect until round " + group.lastValid())
+              + (" It can take effect until round " + params.lastValid())
               + ": look it up before you repeat this command",
           unknown);
     }

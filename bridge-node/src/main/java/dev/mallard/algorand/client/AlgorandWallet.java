@@ -1,5 +1,7 @@
 package dev.mallard.algorand.client;
 
+import dev.mallard.bridge.send.Runner;
+import dev.mallard.bridge.send.TransactionPort;
 import dev.mallard.chain.algorand.internal.algod.Account;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
@@ -7,9 +9,11 @@ import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.plan.Plan.Ready;
 import dev.mallard.chain.algorand.internal.tx.Ed25519Signer;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.tx.TransactionParams;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
 import dev.mallard.keys.AccountKey;
@@ -67,7 +71,12 @@ public record AlgorandWallet(Algod algod, Bytes32 genesisHash, Signer signer) {
     return new Plan(new Payer(chain, this), BigInteger.ZERO, steps);
   }
 
-  private record Payer(String chain, AlgorandWallet wallet) implements Plan.Payer {
+  private record Payer(String chain, AlgorandWallet wallet) implements TransactionPort.Payer {
+    @Override
+    public TransactionPort<?> port() {
+      return new AlgorandTransactions(wallet);
+    }
+
     @Override
     public Plan.Estimate estimate(BigInteger microAlgos, BigInteger sent) throws IOException {
       return new Plan.Estimate(
@@ -104,7 +113,35 @@ public record AlgorandWallet(Algod algod, Bytes32 genesisHash, Signer signer) {
   /** Sends the calls as one group, waits for their block, and returns one result for each call. */
   public List<ExecutedTransaction> execute(BridgeApps apps, List<Transaction> calls)
       throws IOException {
-    return apps.execute(algod, Optional.of(genesisHash), signer, calls);
+    TransactionParams params = algod.transactionParams();
+    if (!genesisHash.equals(params.genesisHash())) {
+      throw new AlgodException.Rejected(
+          ("algod at " + algod.name() + " is on another network: its genesis hash is ")
+              + (params.genesisHash().toBase64String() + ", not " + genesisHash.toBase64String()));
+    }
+    try {
+      Ready built = apps.planner(algod, signer).build(calls, params).orThrow();
+      return send(built).subList(built.firstCall(), built.firstCall() + calls.size());
+    } catch (AlgodException.Rejected refused) {
+      throw new AlgodException.Rejected(apps.explain(algod, String.valueOf(refused.getMessage())));
+    }
+  }
+
+  /** Sends a group through the runner, waits for its block, and returns all its results. */
+  public List<ExecutedTransaction> send(Ready built) throws IOException {
+    return send(built, built.firstCall(), Optional.empty());
+  }
+
+  /**
+   * Like {@link #send(Ready)}, for a group that the user knows by the transaction at the position
+   * {@code main}, or by a transfer's ticket.
+   */
+  public List<ExecutedTransaction> send(Ready built, int main, Optional<String> ticket)
+      throws IOException {
+    AlgorandTransactions port = new AlgorandTransactions(this);
+    String _ =
+        Runner.send(port, () -> new AlgorandTransactions.Unsigned(built.group(), main, ticket));
+    return port.results();
   }
 
   /** Returns why the key cannot sign for the account in the given state, or empty if it can. */

@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** A group that was planned by simulation, and can be sent exactly so. */
-public record Trial(AlgorandChain chain, TransactionParams params, Plan plan) {
-  /** Simulates the calls. It signs nothing if algod is on another network. */
+public record Trial(
+    AlgorandChain chain, AlgorandWallet payer, TransactionParams params, Plan plan) {
+  /** Simulates the calls, and signs nothing. Fails if algod is on another network. */
   public static Trial of(AlgorandChain chain, AlgorandWallet payer, List<Transaction> calls)
       throws IOException {
     TransactionParams params = chain.algod().transactionParams();
@@ -21,7 +22,10 @@ public record Trial(AlgorandChain chain, TransactionParams params, Plan plan) {
           "algod at " + chain.algod().name() + " is not on the network of chain " + chain.id());
     }
     return new Trial(
-        chain, params, chain.apps().planner(chain.algod(), payer.signer()).plan(calls, params));
+        chain,
+        payer,
+        params,
+        chain.apps().planner(chain.algod(), payer.signer()).build(calls, params));
   }
 
   /** Returns why the calls fail, or empty if they pass. */
@@ -34,8 +38,8 @@ public record Trial(AlgorandChain chain, TransactionParams params, Plan plan) {
   /** Sends the group, waits for its block, and returns the applications' events. */
   public List<AppEvent> send() throws IOException {
     try {
-      return chain.algod().sendAndWait(plan.orThrow().signed()).stream()
-          .flatMap(sent -> EventDecoder.events(chain.apps(), sent.transaction()).stream())
+      return payer.send(plan.orThrow()).stream()
+          .flatMap(sent -> EventDecoder.events(chain.apps(), sent).stream())
           .toList();
     } catch (AlgodException.Rejected e) {
       throw new AlgodException.Rejected(

@@ -251,7 +251,7 @@ public final class AppDeployment {
         0,
         isDone,
         () ->
-            new LeasedSender(node)
+            new LeasedSender(node, admin)
                 .complete(step, isDone, new GroupPlanner(node.algod(), admin), calls));
   }
 
@@ -269,7 +269,7 @@ public final class AppDeployment {
     long tokenBridge =
         created().tokenBridgeOf(apps.outbox().id()).orElseThrow(AppDeployment::lagging);
     try {
-      new LeasedSender(node)
+      new LeasedSender(node, admin)
           .complete(
               "link " + apps.outbox().id(),
               () -> isLinked(apps),

@@ -1,9 +1,11 @@
 package dev.mallard.algorand.deploy;
 
 import dev.mallard.algorand.account.AlgodEndpoint;
+import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.codec.Sha512t256;
 import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
+import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.algorand.internal.tx.TransactionParams;
 import dev.mallard.family.chain.Step;
@@ -20,7 +22,7 @@ import java.util.regex.Pattern;
  * groups with the same expiry exclude each other by the lease. A group with an earlier expiry is
  * already in a block or has expired when this class checks whether the step is done.
  */
-record LeasedSender(AlgodEndpoint node) {
+record LeasedSender(AlgodEndpoint node, Signer admin) {
   private static final int ATTEMPTS = 10;
 
   /** Matches the refusals of a group that has a competitor, or has expired. */
@@ -55,7 +57,8 @@ record LeasedSender(AlgodEndpoint node) {
       List<Transaction> group = new ArrayList<>(calls.build());
       group.set(0, group.getFirst().withLease(Sha512t256.hash("Mallard deploy " + step)));
       try {
-        node.algod().sendAndWait(planner.plan(group, params).orThrow().signed());
+        new AlgorandWallet(node.algod(), node.genesisHash(), admin)
+            .send(planner.build(group, params).orThrow());
         return;
       } catch (AlgodException.Rejected refused) {
         if (isDone.holds()) {

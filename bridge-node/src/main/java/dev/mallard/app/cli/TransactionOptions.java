@@ -1,5 +1,6 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.bridge.send.Runner;
 import dev.mallard.chain.Printable;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.Currency;
@@ -65,6 +66,22 @@ public final class TransactionOptions extends CommandSupport {
    */
   public static final List<String> NAMES =
       List.of("--key", "--password-file", "--account", "--yes", "--dry-run");
+
+  /** The option of a command that pays again when it is repeated. */
+  public static final class Payment {
+    public static final String KEY = "--idempotency-key";
+
+    @Option(
+        names = KEY,
+        paramLabel = "TEXT",
+        description =
+            "Pay only once for this key, such as an order number: a repeat on this machine finishes or reports the first payment.")
+    private @Nullable String key;
+
+    public Optional<String> key() {
+      return Optional.ofNullable(key);
+    }
+  }
 
   /** The result of executing a transaction plan. */
   public enum Result {
@@ -175,6 +192,8 @@ public final class TransactionOptions extends CommandSupport {
    */
   public Result execute(List<? extends Plan> plans) throws IOException {
     PrintWriter out = progressWriter();
+    Runner runner = Runner.current().orElseThrow();
+    runner.prepare(List.copyOf(plans));
     List<Plan> open = new ArrayList<>();
     for (Plan plan : plans) {
       Plan remaining = plan.remaining();
@@ -189,14 +208,11 @@ public final class TransactionOptions extends CommandSupport {
     if (dryRun) {
       return Result.ONLY_SHOWN;
     }
-    // Only a key given with --key needs confirmation: the default key belongs to a test network.
-    if (!yes && keystore != null && !isConfirmed()) {
+    if (!confirms(runner.mayPayAgain() ? "Pay again?" : "Continue?")) {
       out.println("Cancelled: this plan was not sent.");
       return Result.REFUSED;
     }
-    for (Plan work : open) {
-      work.run(progress(out));
-    }
+    runner.execute(open, progress(out));
     return Result.DONE;
   }
 
@@ -205,9 +221,14 @@ public final class TransactionOptions extends CommandSupport {
     return line -> out.println("  " + line);
   }
 
-  private boolean isConfirmed() throws IOException {
+  /** Asks a question on the terminal, unless {@code --yes} has answered it. */
+  public boolean confirms(String question) throws IOException {
+    // Only a key given with --key needs confirmation: the default key belongs to a test network.
+    if (yes || keystore == null) {
+      return true;
+    }
     return terminal
-        .ask("Continue? [y/N] ")
+        .ask(question + " [y/N] ")
         .orElseThrow(NoTerminalException::new)
         .strip()
         .toLowerCase(Locale.ROOT)

@@ -1,12 +1,11 @@
 package dev.mallard.evm.client;
 
-import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.bridge.send.Runner;
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.LogSearch;
-import dev.mallard.chain.evm.NonceTakenException;
 import dev.mallard.chain.evm.ProbeReport;
 import dev.mallard.chain.evm.TransactionClient;
 import dev.mallard.chain.evm.TransactionTemplate;
@@ -31,6 +30,7 @@ import org.web3j.abi.EventEncoder;
 import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Event;
 import org.web3j.abi.datatypes.Type;
+import org.web3j.crypto.Hash;
 import org.web3j.protocol.Web3j;
 import org.web3j.protocol.core.DefaultBlockParameter;
 import org.web3j.protocol.core.DefaultBlockParameterName;
@@ -54,12 +54,6 @@ import org.web3j.utils.Numeric;
 public final class ChainClient implements AutoCloseable {
   private static final Duration RECEIPT_TIMEOUT = Duration.ofMinutes(3);
 
-  /**
-   * The maximum number of nonces to try for one transaction. A validator's running node uses the
-   * same key, and may take a nonce first.
-   */
-  private static final int NONCES_TRIED_MAX = 8;
-
   private static final Duration THIRD_PARTY_TIMEOUT = Duration.ofSeconds(3);
   private static final int THIRD_PARTY_BYTES_MAX = 1 << 20;
 
@@ -81,7 +75,7 @@ public final class ChainClient implements AutoCloseable {
   private volatile TransactionClient transactions;
   private @Nullable ProbeReport probed;
   private volatile Currency currency;
-  private volatile Consumer<String> progress = line -> {};
+  private volatile Consumer<String> progress = Runner::tell;
 
   private ChainClient(long chainId, EvmNode node, boolean isBatched) {
     this.chainId = chainId;
@@ -240,7 +234,13 @@ public final class ChainClient implements AutoCloseable {
         .getTransactionCount();
   }
 
-  /** Sends a transaction and returns its hash, without waiting for it to be mined. */
+  BigInteger minedNonce(String address) throws IOException {
+    return requireSuccess(
+            web3j.ethGetTransactionCount(address, DefaultBlockParameterName.LATEST).send())
+        .getTransactionCount();
+  }
+
+  /** Sends a load generator's transaction and returns its hash, without a record or a wait. */
   public String send(Wallet from, String to, BigInteger valueWei, String data, long gas)
       throws IOException {
     Hash32 hash =
@@ -248,7 +248,7 @@ public final class ChainClient implements AutoCloseable {
             from.signer(),
             from.nonce().longValueExact(),
             new TransactionTemplate(to, valueWei, data, gas));
-    from.onSent();
+    from.advanceTo(from.nonce().add(BigInteger.ONE));
     return hash.toHex();
   }
 
@@ -262,53 +262,51 @@ public final class ChainClient implements AutoCloseable {
   }
 
   /**
-   * Sends a transaction and waits for its receipt. If another program takes the nonce, retries with
-   * a later one, trying at most {@link #NONCES_TRIED_MAX} nonces. A deployment is not retried.
+   * Like {@link #deploy}, but returns the contract that an interrupted run of this command has
+   * deployed with the same code, if there is one.
+   */
+  @SuppressWarnings("rawtypes") // web3j's encoder takes raw types.
+  public String deployOnce(Wallet from, String binary, List<Type> arguments) throws IOException {
+    String code =
+        ContractBuild.code(profile().evmVersion(), binary)
+            + FunctionEncoder.encodeConstructor(arguments);
+    String hash =
+        Runner.once(
+            from,
+            "deploy " + Hash.sha3(code),
+            () -> transact(from, "", BigInteger.ZERO, code).getTransactionHash());
+    return awaitReceipt(hash).getContractAddress();
+  }
+
+  /**
+   * Sends a transaction through the runner, and waits for its receipt.
    *
    * @throws UnconfirmedException if the wait ends while the transaction may still be mined
    */
   public TransactionReceipt transact(Wallet from, String to, BigInteger valueWei, String data)
       throws IOException {
-    return transactUnless(() -> false, from, to, valueWei, data).orElseThrow();
+    return from.transactUnless(() -> false, this, to, valueWei, data).orElseThrow();
   }
 
   /**
    * Like {@link #transact}, but returns empty instead of retrying if {@code isDone} holds after the
-   * nonce was taken, as it does when an interrupted run sent the same transaction.
+   * nonce was taken, as it does when another machine sent the same transaction.
    */
   public Optional<TransactionReceipt> transactUnless(
       Step.Check isDone, Wallet from, String to, BigInteger valueWei, String data)
       throws IOException {
-    TransactionTemplate template =
-        new TransactionTemplate(to, valueWei, data, gasFor(from, to, valueWei, data));
-    for (int attempt = 1; ; attempt++) {
-      try {
-        SubmissionStatus.Mined mined =
-            transactions.transact(
-                from.signer(),
-                from.nonce().longValueExact(),
-                template,
-                hash -> progress.accept("sending transaction " + hash.toHex()),
-                receiptWait());
-        from.onSent();
-        return Optional.of(awaitReceipt(mined.transaction().toHex()));
-      } catch (NonceTakenException taken) {
-        if (isDone.holds()) {
-          from.skipTo(nonce(from.address()));
-          return Optional.empty();
-        }
-        // A deployment cannot change its nonce, because the planned contract address depends on it.
-        if (to.isEmpty() || attempt == NONCES_TRIED_MAX) {
-          throw taken;
-        }
-        progress.accept(
-            "another program used nonce " + from.nonce() + "; retrying with the next nonce");
-        from.skipTo(nonce(from.address()));
-      }
-    }
+    return from.transactUnless(isDone, this, to, valueWei, data);
   }
 
-  private TimedWait receiptWait() {
+  TransactionClient transactions() {
+    return transactions;
+  }
+
+  void report(String line) {
+    progress.accept(line);
+  }
+
+  TimedWait receiptWait() {
     return new TimedWait(RECEIPT_TIMEOUT, progress, InstantSource.system());
   }
 
@@ -317,7 +315,7 @@ public final class ChainClient implements AutoCloseable {
    * transaction is mined. The margin is reduced if the total would exceed the chain's transaction
    * gas limit.
    */
-  private long gasFor(Wallet from, String to, BigInteger valueWei, String data) throws IOException {
+  long gasFor(Wallet from, String to, BigInteger valueWei, String data) throws IOException {
     Transaction call =
         new Transaction(from.address(), null, null, null, to.isEmpty() ? null : to, valueWei, data);
     EthEstimateGas response = web3j.ethEstimateGas(call).send();

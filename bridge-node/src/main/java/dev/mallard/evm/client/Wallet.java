@@ -1,6 +1,11 @@
 package dev.mallard.evm.client;
 
+import dev.mallard.bridge.send.Runner;
+import dev.mallard.bridge.send.TransactionPort;
+import dev.mallard.chain.TimedWait;
+import dev.mallard.chain.evm.NonceTakenException;
 import dev.mallard.chain.evm.TransactionSigner;
+import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
@@ -30,7 +35,13 @@ import org.web3j.utils.Numeric;
  * An account on one chain for which this program signs transactions. It tracks nonces locally, so
  * that many transactions can be pending at once. Not thread-safe.
  */
-public final class Wallet implements Plan.Payer {
+public final class Wallet implements TransactionPort.Payer {
+  /**
+   * The maximum number of nonces to try for one transaction. A validator's running node uses the
+   * same key, and may take a nonce first.
+   */
+  private static final int NONCES_TRIED_MAX = 8;
+
   /** The public test mnemonic, whose accounts development chains fund. It is not a secret. */
   private static final String MNEMONIC =
       "test test test test test test test test test test test junk";
@@ -68,10 +79,16 @@ public final class Wallet implements Plan.Payer {
     this.nonce = nonce;
   }
 
-  /** Opens the account of a key, and reads its next nonce from the chain. */
+  /**
+   * Opens the account of a key, and reads its next nonce from the chain. First finishes what an
+   * interrupted run of the command has left pending, because plans depend on its effect.
+   */
   public static Wallet open(ChainClient chain, AccountKey account) throws IOException {
     BridgeKey key = account.secp256k1();
-    return new Wallet(chain, key, chain.nonce(key.address().toHex()));
+    Wallet wallet = new Wallet(chain, key, BigInteger.ZERO);
+    Runner.resume(wallet.port());
+    wallet.advanceTo(chain.nonce(wallet.address()));
+    return wallet;
   }
 
   /**
@@ -197,15 +214,67 @@ public final class Wallet implements Plan.Payer {
     return BridgeAddress.fromHex(ContractUtils.generateContractAddress(address(), deploymentNonce));
   }
 
-  void onSent() {
-    nonce = nonce.add(BigInteger.ONE);
+  void advanceTo(BigInteger firstFree) {
+    nonce = nonce.max(firstFree);
+  }
+
+  @Override
+  public TransactionPort<?> port() {
+    return new EvmTransactions(this, chain);
   }
 
   /**
-   * Advances the next nonce to {@code firstFree}, and by at least one, after another program has
-   * used the current nonce.
+   * Sends a transaction and waits for its receipt. If another program takes the nonce, returns
+   * empty if {@code isDone} holds, and otherwise retries with a later nonce.
    */
-  void skipTo(BigInteger firstFree) {
-    nonce = firstFree.max(nonce.add(BigInteger.ONE));
+  Optional<TransactionReceipt> transactUnless(
+      Step.Check isDone, ChainClient via, String to, BigInteger wei, String data)
+      throws IOException {
+    // A deployment cannot change its nonce, because the planned contract address depends on it.
+    boolean isNonceFixed = to.isEmpty();
+    TransactionPort.Builder<TransactionTemplate> builder =
+        () -> {
+          if (Runner.isLabelled() && !isNonceFixed) {
+            advanceTo(via.nonce(address())); // An equal payment may have used the planned nonce.
+          }
+          return new TransactionTemplate(to, wei, data, via.gasFor(this, to, wei, data));
+        };
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return Optional.of(via.awaitReceipt(Runner.send(new EvmTransactions(this, via), builder)));
+      } catch (NonceTakenException taken) {
+        boolean isPreempted = isDone.holds();
+        if (!isPreempted && (isNonceFixed || attempt == NONCES_TRIED_MAX)) {
+          throw taken;
+        }
+        BigInteger used = nonce;
+        advanceTo(via.nonce(address()).max(used.add(BigInteger.ONE)));
+        if (isPreempted) {
+          return Optional.empty();
+        }
+        via.report("another program used nonce " + used + "; retrying with the next nonce");
+      }
+    }
+  }
+
+  /**
+   * Waits until all transactions before the next nonce are mined, including those that this machine
+   * has no record of. A step that pays according to the mined state would otherwise repeat one.
+   */
+  public void awaitEarlier() throws IOException {
+    Runner.unblock(port());
+    String status = "waiting for a pending transaction of account " + address();
+    TimedWait wait = chain.receiptWait();
+    for (int polls = 0; chain.minedNonce(address()).compareTo(nonce) < 0; polls++) {
+      if (polls == 0) {
+        chain.report(status);
+      }
+      if (!wait.pause(status)) {
+        throw new IOException(
+            "account "
+                + address()
+                + " still has a pending transaction, so nothing more was sent: repeat the command once it is mined or replaced");
+      }
+    }
   }
 }

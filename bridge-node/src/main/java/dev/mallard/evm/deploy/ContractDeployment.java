@@ -305,6 +305,11 @@ public record ContractDeployment(
         () -> deployment.chain().hasCode(address.toHex()),
         () -> {
           if (!deployment.wallet().contractAt(deployment.wallet().nonce()).equals(address)) {
+            // A run with other arguments, or without a record, may have left it pending.
+            deployment.wallet().awaitEarlier();
+            if (deployment.chain().hasCode(address.toHex())) {
+              return;
+            }
             throw wrongAccountError();
           }
           Address registry = new Address(deployment.file().registry().toHex());

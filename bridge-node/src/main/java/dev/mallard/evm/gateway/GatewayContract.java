@@ -126,7 +126,8 @@ public final class GatewayContract {
     String build = ContractBuild.code(chain.profile().evmVersion(), Gateway.BINARY);
     byte[] code = creationCode(build, deployment.file(), deployment.wallet().address());
     String installer =
-        chain.deploy(deployment.wallet(), GatewayInstaller.BINARY, List.of(new DynamicBytes(code)));
+        chain.deployOnce(
+            deployment.wallet(), GatewayInstaller.BINARY, List.of(new DynamicBytes(code)));
     return deployment.file().withGateway(create2Address(installer, code));
   }
 

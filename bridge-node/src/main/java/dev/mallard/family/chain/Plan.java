@@ -1,6 +1,6 @@
 package dev.mallard.family.chain;
 
-import dev.mallard.chain.evm.UnconfirmedException;
+import dev.mallard.chain.PendingException;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -42,6 +42,11 @@ public record Plan(Payer payer, BigInteger value, List<Step> steps, Guard guard)
     void run(Plan plan, Step.Task execution) throws IOException;
   }
 
+  /** Returns this plan with other steps. */
+  public Plan with(List<Step> changed) {
+    return new Plan(payer, value, changed, guard);
+  }
+
   /** Returns this plan with one more guard, which surrounds the existing ones. */
   public Plan guardedBy(Guard outer) {
     return new Plan(
@@ -69,7 +74,7 @@ public record Plan(Payer payer, BigInteger value, List<Step> steps, Guard guard)
   public Plan permanent(String effect) {
     List<Step> marked = new ArrayList<>(steps);
     marked.add(marked.removeLast().permanent(effect));
-    return new Plan(payer, value, marked, guard);
+    return with(marked);
   }
 
   /** Returns a plan with only the steps that are not yet complete on chain. */
@@ -134,7 +139,7 @@ public record Plan(Payer payer, BigInteger value, List<Step> steps, Guard guard)
    * ones would wait.
    */
   public boolean blocksPayer(IOException failure) {
-    return failure instanceof UnconfirmedException;
+    return failure instanceof PendingException;
   }
 
   /**

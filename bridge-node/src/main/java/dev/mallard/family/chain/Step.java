@@ -1,6 +1,6 @@
 package dev.mallard.family.chain;
 
-import dev.mallard.chain.evm.UnconfirmedException;
+import dev.mallard.chain.PendingException;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
@@ -41,6 +41,11 @@ public record Step(
     this(description, cost, () -> false, task);
   }
 
+  /** Returns this step with another check and task. */
+  public Step with(Check check, Task work) {
+    return new Step(description, cost, check, work, sent, permanentEffects);
+  }
+
   /** Returns this step with the amount that it transfers in addition to its fees. */
   public Step sending(long amount) {
     return new Step(description, cost, isDone, task, BigInteger.valueOf(amount), permanentEffects);
@@ -67,14 +72,14 @@ public record Step(
 
     /**
      * Returns a task that runs this task, and ignores its failure if {@code isDoneByOther} shows
-     * that another account has completed the step. An {@code UnconfirmedException} is always
-     * rethrown, because the transaction may still be mined.
+     * that another account has completed the step. A {@link PendingException} is always rethrown,
+     * because the transaction may still be mined.
      */
     default Task unlessPreempted(Check isDoneByOther) {
       return () -> {
         try {
           execute();
-        } catch (UnconfirmedException pending) {
+        } catch (PendingException pending) {
           throw pending;
         } catch (IOException failure) {
           if (!isDoneByOther.holds()) {

@@ -1,6 +1,8 @@
 package dev.mallard.chain.evm;
 
+import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.SendingProblem;
+import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.evm.internal.probe.GasPrice;
@@ -9,17 +11,20 @@ import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.rpc.RpcRetry;
 import dev.mallard.chain.evm.internal.rpc.SendVerdict;
+import dev.mallard.chain.evm.internal.tx.Fees;
 import dev.mallard.chain.evm.internal.tx.NonceCheck;
 import dev.mallard.chain.evm.internal.tx.PendingTransaction;
 import dev.mallard.chain.evm.internal.tx.SenderAccount;
 import dev.mallard.chain.evm.internal.tx.TransactionLookup;
 import dev.mallard.chain.evm.internal.tx.TransactionSender;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -108,14 +113,137 @@ public final class TransactionClient {
       Consumer<Hash32> beforeSending,
       TimedWait wait)
       throws IOException {
-    GasPrice gasPrice = price();
-    Optional<SendingProblem> bound = sender.boundProblem(gasPrice);
+    requirePayable();
+    return await(
+        pending(signer, nonce, template, signed -> beforeSending.accept(signed.hash())),
+        signer,
+        nonce,
+        wait);
+  }
+
+  /**
+   * The signed versions of one transaction, which differ only in their fees.
+   *
+   * @param hashes the hashes of all versions
+   * @param priorityFee the newest version's tip, in wei per gas
+   * @param feePerGas the newest version's maximum fee, in wei per gas
+   */
+  public record Versions(
+      long nonce,
+      TransactionTemplate template,
+      List<Hash32> hashes,
+      BigInteger priorityFee,
+      BigInteger feePerGas) {
+    /** Copies the hashes. */
+    public Versions {
+      hashes = List.copyOf(hashes);
+    }
+  }
+
+  /** How far a signed transaction has come. */
+  public enum Progress {
+    /** No version has been broadcast. */
+    UNSENT,
+    /** A version may have been broadcast. */
+    IN_DOUBT,
+    /** The node's pool holds a version. */
+    POOLED
+  }
+
+  /** Signs a transaction at the current fees, and sends nothing. */
+  public Versions sign(TransactionSigner signer, long nonce, TransactionTemplate template)
+      throws IOException {
+    requirePayable();
+    try {
+      SenderAccount.Signed signed = pending(signer, nonce, template, _ -> {}).sign();
+      return versions(template, List.of(signed.hash()), signed);
+    } catch (ChainUnavailableException unavailable) {
+      throw new IOException(unavailable.getMessage(), unavailable);
+    }
+  }
+
+  /**
+   * Like {@link #transact}, for a transaction that this or an earlier process has signed. Unless it
+   * was {@link Progress#UNSENT}, only a {@link NonceTakenException} means that it cannot be mined.
+   *
+   * @param beforeReplacing receives all versions before a new one is broadcast, and may throw to
+   *     prevent that
+   */
+  public SubmissionStatus.Mined complete(
+      TransactionSigner signer,
+      Versions signed,
+      Progress progress,
+      Consumer<Versions> beforeReplacing,
+      TimedWait wait)
+      throws IOException {
+    List<Hash32> hashes = new ArrayList<>(signed.hashes());
+    PendingTransaction pending =
+        pending(
+            signer,
+            signed.nonce(),
+            signed.template(),
+            next -> {
+              hashes.add(next.hash());
+              beforeReplacing.accept(versions(signed.template(), hashes, next));
+            });
+    pending.continueFrom(
+        signed.hashes(), new Fees(signed.priorityFee(), signed.feePerGas()), progress);
+    return await(pending, signer, signed.nonce(), wait);
+  }
+
+  /** Looks up all versions. {@code Dropped} means only that the node knows none of them. */
+  public SubmissionStatus status(Versions signed) throws IOException {
+    try {
+      TransactionLookup.Status found = new TransactionLookup(pool).find(signed.hashes());
+      if (found.mined().isPresent()) {
+        return found.mined().get();
+      }
+      return found.isPooled()
+          ? new SubmissionStatus.Pending(
+              new Submission.Sent(signed.hashes().getLast(), signed.nonce()))
+          : new SubmissionStatus.Dropped();
+    } catch (ChainUnavailableException unavailable) {
+      throw new IOException(unavailable.getMessage(), unavailable);
+    }
+  }
+
+  /** Returns whether a recent finalized block shows that another transaction has used the nonce. */
+  public boolean isNonceTaken(BridgeAddress account, Versions signed) {
+    try {
+      return new NonceCheck(pool, account, signed.nonce())
+          .isTakenByAnother(Set.copyOf(signed.hashes()));
+    } catch (ChainUnavailableException notShown) {
+      return false;
+    }
+  }
+
+  private static Versions versions(
+      TransactionTemplate template, List<Hash32> hashes, SenderAccount.Signed newest) {
+    return new Versions(
+        newest.nonce(), template, hashes, newest.fees().priorityFee(), newest.fees().feePerGas());
+  }
+
+  private void requirePayable() throws IOException {
+    Optional<SendingProblem> bound = sender.boundProblem(price());
     if (bound.isPresent()) {
       throw new IOException(bound.get().detail() + ": " + bound.get().remedy());
     }
-    SenderAccount account = account(signer);
-    return new PendingTransaction(sender, account, nonce, template, gasPrice, beforeSending)
-        .await(new TransactionLookup(pool), new NonceCheck(pool, account.address(), nonce), wait);
+  }
+
+  private PendingTransaction pending(
+      TransactionSigner signer,
+      long nonce,
+      TransactionTemplate template,
+      Consumer<SenderAccount.Signed> beforeSending)
+      throws IOException {
+    return new PendingTransaction(sender, account(signer), nonce, template, price(), beforeSending);
+  }
+
+  private SubmissionStatus.Mined await(
+      PendingTransaction pending, TransactionSigner signer, long nonce, TimedWait wait)
+      throws IOException {
+    return pending.await(
+        new TransactionLookup(pool), new NonceCheck(pool, signer.address(), nonce), wait);
   }
 
   private SenderAccount account(TransactionSigner signer) {

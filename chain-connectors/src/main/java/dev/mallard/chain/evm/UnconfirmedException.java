@@ -1,12 +1,12 @@
 package dev.mallard.chain.evm;
 
-import java.io.IOException;
+import dev.mallard.chain.PendingException;
 
 /**
  * Thrown when a transaction has been broadcast and may still be mined, so that repeating the
  * operation could pay twice.
  */
-public final class UnconfirmedException extends IOException {
+public final class UnconfirmedException extends PendingException {
   /**
    * Creates the exception.
    *

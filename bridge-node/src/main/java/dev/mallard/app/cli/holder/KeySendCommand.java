@@ -4,6 +4,8 @@ import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.bridge.send.Runner;
+import dev.mallard.bridge.send.TransactionRecord;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.Network;
@@ -32,7 +34,8 @@ import picocli.CommandLine.Parameters;
     description = "Send native tokens to other accounts on the same chain, for gas or a bond.",
     footer = {
       "",
-      "Each ADDRESS gets the amount on each chain, and gets it again if you repeat the command.",
+      "Each ADDRESS gets the amount on each chain, and gets it again if you repeat the command",
+      "without --idempotency-key.",
       "`mallard transfer` sends across the bridge."
     })
 final class KeySendCommand extends BaseCommand {
@@ -56,6 +59,7 @@ final class KeySendCommand extends BaseCommand {
   @Mixin private AccountChains chains = new AccountChains();
   @Mixin private JsonOption json = new JsonOption();
   @Mixin private TransactionOptions options = new TransactionOptions();
+  @Mixin final TransactionOptions.Payment payment = new TransactionOptions.Payment();
 
   private final List<Transfer> transfers = new ArrayList<>();
 
@@ -96,13 +100,24 @@ final class KeySendCommand extends BaseCommand {
     List<String> addresses = recipients.stream().map(AccountAddress::text).toList();
     Optional<Long> chain = network.id().chain();
     int first = transfers.size();
-    addresses.forEach(to -> transfers.add(new Transfer(chain, to, units, Optional.empty())));
-    return network.planPayments(
-        key,
-        addresses,
-        units,
-        (to, id) ->
-            transfers.set(
-                first + addresses.indexOf(to), new Transfer(chain, to, units, Optional.of(id))));
+    Plan.Payer payer = network.planPayments(key, List.of(), units, (_, _) -> {}).payer();
+    List<String> unpaid = new ArrayList<>();
+    for (String to : addresses) {
+      Optional<String> earlier = Runner.executed(payer, to).map(TransactionRecord::id);
+      transfers.add(new Transfer(chain, to, units, earlier));
+      if (earlier.isEmpty()) {
+        unpaid.add(to);
+      }
+    }
+    Plan plan =
+        network.planPayments(
+            key,
+            unpaid,
+            units,
+            (to, id) ->
+                transfers.set(
+                    first + addresses.indexOf(to),
+                    new Transfer(chain, to, units, Optional.of(id))));
+    return Runner.once(plan, unpaid);
   }
 }

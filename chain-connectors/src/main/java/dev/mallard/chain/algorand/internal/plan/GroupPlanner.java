@@ -107,6 +107,19 @@ public final class GroupPlanner {
 
   /** Plans with the given parameters, such as a pinned genesis hash or a shorter validity. */
   public Plan plan(List<Transaction> calls, TransactionParams params) throws AlgodException {
+    Plan built = build(calls, params);
+    return built instanceof Plan.Ready ready
+        ? new Plan.Ready(
+            ready.group(),
+            Optional.of(ready.signed()),
+            ready.fee(),
+            ready.firstCall(),
+            ready.simulation())
+        : built;
+  }
+
+  /** Like {@link #plan(List, TransactionParams)}, but signs nothing. */
+  public Plan build(List<Transaction> calls, TransactionParams params) throws AlgodException {
     Draft draft = new Draft(calls, payer, filler, params, sponsoredDeposit(calls, params));
     long spendable = algod.account(payer.address()).spendable() - draft.payerBalanceNeeded();
     try {
@@ -161,7 +174,7 @@ public final class GroupPlanner {
       Group group = draft.group(fee);
       Simulation strict = algod.simulate(group, Simulation.Mode.STRICT);
       if (strict.failure().isEmpty()) {
-        return new Plan.Ready(group, group.sign(), fee, draft.firstCall(), strict);
+        return new Plan.Ready(group, Optional.empty(), fee, draft.firstCall(), strict);
       }
       if (!isOutOfBudget(strict)) {
         return new Plan.Failed(strict.failure().get());

@@ -6,6 +6,7 @@ import dev.mallard.chain.algorand.internal.algod.Simulation;
 import dev.mallard.chain.algorand.internal.tx.Fees;
 import dev.mallard.chain.algorand.internal.tx.Group;
 import dev.mallard.chain.algorand.internal.tx.SignedGroup;
+import java.util.Optional;
 
 /** A complete group, or the reason why there is none. */
 public sealed interface Plan {
@@ -19,12 +20,18 @@ public sealed interface Plan {
   /**
    * A group that passed a simulation under the chain's limits.
    *
-   * @param signed {@code group} with its signatures
+   * @param presigned {@code group} with its signatures, unless it was only built
    * @param fee the pooled fee in microALGO
    * @param firstCall the position of the caller's first transaction; the others follow it directly
    */
-  record Ready(Group group, SignedGroup signed, long fee, int firstCall, Simulation simulation)
+  record Ready(
+      Group group, Optional<SignedGroup> presigned, long fee, int firstCall, Simulation simulation)
       implements Plan {
+    /** Returns the group with its signatures. */
+    public SignedGroup signed() {
+      return presigned.orElseGet(group::sign);
+    }
+
     @Override
     public Ready orThrow() {
       return this;

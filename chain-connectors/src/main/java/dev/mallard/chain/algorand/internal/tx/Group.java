@@ -77,6 +77,11 @@ public record Group(List<Transaction> transactions, TransactionParams params) {
         params.lastValid());
   }
 
+  /** Returns the transactions' ids, which do not depend on the signatures. */
+  public List<TransactionId> ids() {
+    return fields().stream().map(TransactionId::of).toList();
+  }
+
   /** Returns the transactions for simulation, which carry no signature made with a key. */
   public List<MsgpackMap> unsigned() {
     List<MsgpackMap> fields = fields();

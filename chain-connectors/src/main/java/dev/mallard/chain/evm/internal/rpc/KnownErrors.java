@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.web3j.abi.CustomErrorEncoder;
 import org.web3j.abi.TypeReference;
+import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.CustomError;
 import org.web3j.abi.datatypes.generated.Uint256;
 
@@ -50,6 +51,7 @@ public final class KnownErrors {
     validators();
     stakeAdapters();
     applications();
+    namedOnly();
     add(PANIC, "the contract reverted with Solidity panic code {0}");
   }
 
@@ -370,6 +372,38 @@ public final class KnownErrors {
     add(QbftHeaderStake.NEWERLISTRECORDED_ERROR, "the list of block {0} is already recorded");
     add(QbftHeaderStake.MALFORMEDHEADER_ERROR, "a header is not an RLP-encoded QBFT header");
     add(StakeTrial.MODULESILENT_ERROR, "it does not return one number within {0} gas");
+  }
+
+  private static void namedOnly() {
+    add(Gateway.ONLYGATEWAY_ERROR);
+    add(Inbox.EPOCHENDS_ERROR);
+    add(Migrator.FAILEDCALL_ERROR);
+    add(Outbox.ONLYREGISTRY_ERROR);
+    add(Outbox.PRICEOUTSIDE_ERROR);
+    add(Outbox.PRICESETTOORECENTLY_ERROR);
+    add(Outbox.TOOMANYDESTINATIONS_ERROR);
+    add(Outbox.WRITERSALREADYSET_ERROR);
+    add(StakeRegistry.ALREADYACTIVE_ERROR);
+    add(StakeRegistry.BADLIMITS_ERROR);
+    add(StakeRegistry.CLOSEDTOORECENTLY_ERROR);
+    add(StakeRegistry.ENDPOINTTOOLONG_ERROR);
+    add(StakeRegistry.NOSTAKE_ERROR);
+    add(StakeRegistry.NOTHINGLOST_ERROR);
+    add(StakeRegistry.STAKETOOLARGE_ERROR);
+    add(StakeRegistry.TOOMANYVALIDATORS_ERROR);
+    add(TokenBridge.BADPEER_ERROR);
+    add(TokenBridge.CREATE2EMPTYBYTECODE_ERROR);
+    add(TokenBridge.ESCROWEXCEEDED_ERROR);
+    add(TokenBridge.FAILEDDEPLOYMENT_ERROR);
+    add(TokenBridge.INSUFFICIENTBALANCE_ERROR);
+    add(TokenBridge.LIMITNEVERDRAINS_ERROR);
+    add(TokenBridge.MALFORMEDTRANSFER_ERROR);
+    add(TokenBridge.NAMETOOLONG_ERROR);
+    add(TokenBridge.TOKENEXISTS_ERROR);
+    // A wrapped token inherits these from OpenZeppelin's ERC20.
+    for (String role : List.of("Approver", "Receiver", "Sender", "Spender")) {
+      add(new CustomError("ERC20Invalid" + role, List.of(TypeReference.create(Address.class))));
+    }
   }
 
   private static void applications() {

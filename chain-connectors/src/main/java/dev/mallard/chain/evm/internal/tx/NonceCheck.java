@@ -47,7 +47,7 @@ public final class NonceCheck {
    * recent finalized block. Blocks that are not final do not count, because a reorg may replace
    * them with a block that holds one of the caller's transactions.
    */
-  boolean isTakenByAnother(Set<Hash32> own) throws ChainUnavailableException {
+  public boolean isTakenByAnother(Set<Hash32> own) throws ChainUnavailableException {
     if (finalized.isEmpty()) {
       finalized = pool.read("the transaction that used a nonce", this::search);
     }

@@ -38,7 +38,7 @@ public final class PendingTransaction {
   private final SenderAccount account;
   private final long nonce;
   private final TransactionTemplate template;
-  private final Consumer<Hash32> beforeSending;
+  private final Consumer<SenderAccount.Signed> beforeSending;
 
   /**
    * The hashes of all signed versions of the transaction; each fee change makes a new version. The
@@ -73,7 +73,7 @@ public final class PendingTransaction {
       long nonce,
       TransactionTemplate template,
       GasPrice price,
-      Consumer<Hash32> beforeSending) {
+      Consumer<SenderAccount.Signed> beforeSending) {
     this.sender = sender;
     this.account = account;
     this.nonce = nonce;
@@ -83,13 +83,35 @@ public final class PendingTransaction {
     this.beforeSending = beforeSending;
   }
 
+  /** Signs the first version, and sends nothing. */
+  public SenderAccount.Signed sign() throws ChainUnavailableException {
+    price = sender.affordable(price, account, template);
+    return account.sign(template, nonce, sender.suggest(price), sender.isLegacy(price));
+  }
+
+  /**
+   * Continues from versions that are already signed. The first broadcast repeats the newest one,
+   * unless a pool holds that with fees that no longer suffice.
+   */
+  public void continueFrom(
+      List<Hash32> versions, Fees newest, TransactionClient.Progress progress) {
+    hashes.addAll(versions);
+    fees = newest;
+    state =
+        switch (progress) {
+          case UNSENT -> State.UNSENT;
+          case IN_DOUBT -> State.IN_DOUBT;
+          case POOLED -> sender.isSufficient(fees, price) ? State.IN_DOUBT : State.ACCEPTED;
+        };
+  }
+
   /**
    * Broadcasts the transaction and waits until it is mined, resending it with fee bumps as needed.
    * See {@link TransactionClient#transact} for the exceptions.
    */
   public SubmissionStatus.Mined await(TransactionLookup lookup, NonceCheck nonces, TimedWait wait)
       throws IOException {
-    Duration sentAt = Duration.ZERO;
+    Duration sentAt = NonceQueue.BLOCKS_TIMEOUT.negated();
     do {
       Duration interval = state == State.ACCEPTED ? NonceQueue.BLOCKS_TIMEOUT : RETRY_INTERVAL;
       Optional<IOException> rejection = Optional.empty();
@@ -153,7 +175,7 @@ public final class PendingTransaction {
     try {
       if (isFirst) {
         price = sender.affordable(price, account, template);
-        fees = sender.suggest(price);
+        fees = hashes.isEmpty() ? sender.suggest(price) : fees;
       } else if (state == State.ACCEPTED) {
         price = sender.affordable(sender.price().withMinimum(), account, template);
         fees = sender.raiseAfterTimeout(fees, price).orElse(fees);
@@ -183,7 +205,7 @@ public final class PendingTransaction {
     fees = signed.fees();
     state = state == State.UNSENT ? State.IN_DOUBT : state;
     if (hashes.add(signed.hash())) {
-      beforeSending.accept(signed.hash());
+      beforeSending.accept(signed);
     }
   }
 }

@@ -28,7 +28,7 @@ public record TransactionLookup(RpcPool pool) {
    * @param isPooled whether a transaction is known but not yet mined; always false on chains that
    *     do not expose their pool
    */
-  record Status(Optional<SubmissionStatus.Mined> mined, boolean isPooled) {}
+  public record Status(Optional<SubmissionStatus.Mined> mined, boolean isPooled) {}
 
   /** Returns the status of a transaction, which counts as dropped if the endpoint lacks it. */
   SubmissionStatus statusOf(Submission.Sent sent) throws ChainUnavailableException {
@@ -48,7 +48,7 @@ public record TransactionLookup(RpcPool pool) {
     }
   }
 
-  Status find(List<Hash32> hashes) throws ChainUnavailableException {
+  public Status find(List<Hash32> hashes) throws ChainUnavailableException {
     return pool.tip().readFresh(() -> findAtTip(hashes));
   }
 

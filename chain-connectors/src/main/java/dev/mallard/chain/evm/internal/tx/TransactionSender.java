@@ -173,7 +173,7 @@ public final class TransactionSender {
                 "raise fee-wei-max, or wait until the price falls"));
   }
 
-  private boolean isLegacy(GasPrice price) {
+  boolean isLegacy(GasPrice price) {
     return isLegacyConfigured.orElse(isTypedRefused || !price.hasBaseFee());
   }
 

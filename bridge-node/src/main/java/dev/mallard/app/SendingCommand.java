@@ -1,0 +1,152 @@
+package dev.mallard.app;
+
+import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.app.cli.UserPath;
+import dev.mallard.bridge.send.Invocation;
+import dev.mallard.bridge.send.Runner;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntSupplier;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Gives each command that has {@link TransactionOptions} its transaction runner. */
+public final class SendingCommand {
+  /** The system property that names the state folder, and overrides the environment. */
+  public static final String STATE_PROPERTY = "mallard.state";
+
+  /** The options that do not change what is sent. The runner compares the account itself. */
+  private static final Set<String> INCIDENTAL =
+      Set.of(
+          TransactionOptions.Payment.KEY,
+          "--key",
+          "--password-file",
+          "--yes",
+          "--dry-run",
+          "--json",
+          "--wait",
+          "--timeout",
+          "--node",
+          "--proxy",
+          "--headers-file",
+          "--rpc-ca-file",
+          "--rpc-token-file");
+
+  private SendingCommand() {}
+
+  private record User(TransactionOptions options) implements Invocation.User {
+    @Override
+    public void tell(String line) {
+      options.progressWriter().println(line);
+    }
+
+    @Override
+    public void warn(String warning) {
+      options.warn(warning);
+    }
+
+    @Override
+    public boolean confirms(String question) throws IOException {
+      return options.confirms(question);
+    }
+  }
+
+  /** Returns whether a command can send transactions. */
+  public static boolean sends(CommandSpec command) {
+    return mixin(command, TransactionOptions.class).isPresent();
+  }
+
+  static int run(CommandLine command, IntSupplier body) throws IOException {
+    Optional<TransactionOptions> options =
+        mixin(command.getCommandSpec(), TransactionOptions.class);
+    if (options.isEmpty()) {
+      return body.getAsInt();
+    }
+    var payment = mixin(command.getCommandSpec(), TransactionOptions.Payment.class);
+    Optional<String> key = payment.flatMap(TransactionOptions.Payment::key);
+    if (key.isPresent() && !key.get().matches("[!-~]{1,255}")) {
+      throw new CommandLine.ParameterException(
+          command,
+          TransactionOptions.Payment.KEY + " must have 1 to 255 ASCII characters, and no space");
+    }
+    Invocation invocation =
+        new Invocation(
+            request(command),
+            payment.isPresent(),
+            key,
+            options.get().isDryRun(),
+            new User(options.get()));
+    Runner runner =
+        new Runner(stateFolder().resolve("transactions"), invocation, InstantSource.system());
+    Thread report = new Thread(() -> runner.interrupt().forEach(command.getErr()::println));
+    Runtime.getRuntime().addShutdownHook(report);
+    try {
+      return runner.run(body::getAsInt);
+    } finally {
+      try {
+        Runtime.getRuntime().removeShutdownHook(report);
+      } catch (IllegalStateException exiting) {
+        // The hook is already running.
+      }
+    }
+  }
+
+  private static Path stateFolder() {
+    String named =
+        System.getProperty(STATE_PROPERTY, System.getenv().getOrDefault("MALLARD_STATE_DIR", ""));
+    if (!named.isEmpty()) {
+      return new UserPath().convert(named);
+    }
+    Path states = Path.of(System.getenv().getOrDefault("XDG_STATE_HOME", ""));
+    // An account without a home has "?". Records must not depend on the working folder.
+    Path home = Path.of("/").resolve(System.getProperty("user.home", ""));
+    return (states.isAbsolute() ? states : home.resolve(".local", "state")).resolve("mallard");
+  }
+
+  /** Lists the command and its arguments, whatever the order and spelling of the options. */
+  private static String request(CommandLine command) {
+    Map<String, List<String>> arguments = new TreeMap<>();
+    for (ArgSpec argument : command.getParseResult().matchedArgs()) {
+      String name =
+          argument instanceof OptionSpec option
+              ? option.longestName()
+              : ((CommandLine.Model.PositionalParamSpec) argument).index().toString();
+      if (!INCIDENTAL.contains(name)) {
+        arguments.put(
+            name,
+            argument.originalStringValues().stream()
+                .map(value -> normalize(argument, name, value))
+                .toList());
+      }
+    }
+    return command.getCommandSpec().qualifiedName() + " " + arguments;
+  }
+
+  private static String normalize(ArgSpec argument, String name, String value) {
+    if (name.equals("--rpc")) {
+      return "URL"; // A repeat may ask another node. The runner compares the network itself.
+    }
+    boolean isFile =
+        List.of(argument.auxiliaryTypes()).contains(Path.class) && !value.contains("://");
+    String text = isFile ? Path.of(value).toAbsolutePath().normalize().toString() : value;
+    return text.length() + ":" + text;
+  }
+
+  private static <T> Optional<T> mixin(CommandSpec command, Class<T> type) {
+    return command.mixins().values().stream()
+        .flatMap(mixin ->
+            type.isInstance(mixin.userObject())
+                ? Stream.of(type.cast(mixin.userObject()))
+                : mixin(mixin, type).stream())
+        .findFirst();
+  }
+}

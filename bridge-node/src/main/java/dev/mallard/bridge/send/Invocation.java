@@ -1,0 +1,25 @@
+package dev.mallard.bridge.send;
+
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * What the runner needs to know about a command.
+ *
+ * @param request the command and the arguments that decide what it sends; a repeat has the same
+ * @param isPayment whether the command pays again when it is repeated without a key
+ * @param key the idempotency key
+ */
+public record Invocation(
+    String request, boolean isPayment, Optional<String> key, boolean isDryRun, User user) {
+  /** The person or script that runs the command. */
+  public interface User {
+    /** Prints a line of progress. */
+    void tell(String line);
+
+    void warn(String warning);
+
+    /** Asks a question, unless the command line has answered it already. */
+    boolean confirms(String question) throws IOException;
+  }
+}

@@ -1,0 +1,73 @@
+package dev.mallard.bridge.send;
+
+import dev.mallard.family.chain.Plan;
+import java.io.IOException;
+import java.util.Map;
+
+/**
+ * Signs, sends and looks up the transactions of one account on one chain.
+ *
+ * @param <U> the family's unsigned transaction
+ */
+public interface TransactionPort<U> {
+  /** Identifies the account and its network. */
+  Sender sender();
+
+  /** Signs a transaction, and sends nothing. */
+  SignedTransaction sign(U unsigned) throws IOException;
+
+  /**
+   * Returns the hashes of some final blocks by their numbers, with which {@link #lookUp} recognizes
+   * a chain that was reset. Omits blocks that the node does not serve.
+   */
+  Map<Long, String> checkpoints(SignedTransaction signed);
+
+  /**
+   * Sends a transaction, waits for its block, and returns it as executed or reverted.
+   *
+   * @param replacements must receive each new version before that is sent
+   * @throws Dropped if it will not execute; after any other exception it still may
+   */
+  TransactionRecord send(TransactionRecord transaction, Recorder replacements) throws IOException;
+
+  /** Returns the transaction with its current status on chain. Sends nothing. */
+  TransactionRecord lookUp(TransactionRecord transaction) throws IOException;
+
+  /**
+   * An account on a network.
+   *
+   * @param hasNonces whether its transactions execute in the order of their slots, one in each
+   */
+  record Sender(String network, String address, boolean hasNonces) {}
+
+  /** Builds an unsigned transaction from the chain's current state. */
+  @FunctionalInterface
+  interface Builder<U> {
+    U build() throws IOException;
+  }
+
+  /** Durably records a transaction that has a new version. */
+  @FunctionalInterface
+  interface Recorder {
+    void record(SignedTransaction replaced) throws IOException;
+  }
+
+  /** A plan's payer that sends through the runner. */
+  interface Payer extends Plan.Payer {
+    TransactionPort<?> port();
+  }
+
+  /** Signals that a transaction has not executed, and will not. */
+  final class Dropped extends IOException {
+    private final IOException reason;
+
+    public Dropped(IOException reason) {
+      super(reason.getMessage(), reason);
+      this.reason = reason;
+    }
+
+    IOException reason() {
+      return reason;
+    }
+  }
+}

@@ -1,0 +1,80 @@
+package dev.mallard.bridge.send;
+
+import java.util.Map;
+
+/**
+ * A transaction, and what is known of its fate.
+ *
+ * @param step the description of the plan's step that sent it
+ * @param label identifies an action that must happen once, whatever bytes a repeat would sign;
+ *     empty if the chain's state shows whether the step is done
+ * @param checkpoints see {@link TransactionPort#checkpoints}
+ * @param id the id of the version that is in a block, or else of the newest one
+ */
+public record TransactionRecord(
+    TransactionPort.Sender sender,
+    String step,
+    String label,
+    Map<Long, String> checkpoints,
+    SignedTransaction signed,
+    Status status,
+    String id) {
+
+  /** The fate of a transaction. */
+  public enum Status {
+    /** It is about to be sent for the first time. In a stored record, it may have been. */
+    SIGNED("is unconfirmed"),
+    /** The node's pool holds it. */
+    POOLED("is pending"),
+    /** The node does not know it, but it is still valid, and another node may hold it. */
+    MISSING("is unconfirmed, and may still execute"),
+    /** It has taken effect. */
+    EXECUTED("has executed"),
+    /** It is in a block, without effect. */
+    REVERTED("has reverted"),
+    /** It was refused, it has expired, or another transaction has its nonce. */
+    DROPPED("was not executed"),
+    /** The node lags or has pruned the blocks that would tell. */
+    UNKNOWN("may have executed: the chain node lacks the final blocks that would tell"),
+    /** The chain has other final blocks than the one for which it was signed. */
+    OTHER_CHAIN("belongs to another chain with this ID, or the chain was reset");
+
+    private final String text;
+
+    Status(String text) {
+      this.text = text;
+    }
+
+    boolean isOpen() {
+      return this == SIGNED || this == POOLED || this == MISSING;
+    }
+
+    boolean isVoid() {
+      return this == REVERTED || this == DROPPED;
+    }
+  }
+
+  /** Returns this transaction with another status. */
+  public TransactionRecord with(Status next) {
+    return with(next, id);
+  }
+
+  /** Returns this transaction with the status of the given version. */
+  public TransactionRecord with(Status next, String version) {
+    return new TransactionRecord(sender, step, label, checkpoints, signed, next, version);
+  }
+
+  TransactionRecord with(SignedTransaction replaced) {
+    return new TransactionRecord(
+        sender, step, label, checkpoints, replaced, status, replaced.ids().getLast());
+  }
+
+  /** Returns whether it must happen once, and may have happened or may still. */
+  boolean counts() {
+    return !label.isEmpty() && !status.isVoid() && status != Status.OTHER_CHAIN;
+  }
+
+  String describe() {
+    return "transaction " + id + (step.isEmpty() ? " " : " (" + step + ") ") + status.text;
+  }
+}
