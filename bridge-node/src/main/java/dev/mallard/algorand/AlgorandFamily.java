@@ -2,7 +2,6 @@ package dev.mallard.algorand;
 
 import dev.mallard.algorand.account.AlgorandAccounts;
 import dev.mallard.algorand.audit.AlgorandAuditedChain;
-import dev.mallard.algorand.check.AlgorandChecks;
 import dev.mallard.algorand.claim.AlgorandClaims;
 import dev.mallard.algorand.client.AlgorandCapabilities;
 import dev.mallard.algorand.client.AlgorandChain;
@@ -17,7 +16,6 @@ import dev.mallard.algorand.port.AlgorandDeployment;
 import dev.mallard.algorand.port.AlgorandNetwork;
 import dev.mallard.algorand.price.AlgorandPriceView;
 import dev.mallard.algorand.transfer.AlgorandTransfers;
-import dev.mallard.algorand.validator.AlgorandValidators;
 import dev.mallard.chain.algorand.AlgorandNotation;
 import dev.mallard.chain.algorand.AlgorandProvider;
 import dev.mallard.chain.algorand.internal.algod.Algod;
@@ -33,7 +31,6 @@ import dev.mallard.family.audit.Audits;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.chain.Currency;
-import dev.mallard.family.check.Checks;
 import dev.mallard.family.claim.Claims;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.family.deliver.Deliveries;
@@ -47,7 +44,6 @@ import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.pause.Pauses;
 import dev.mallard.family.price.Prices;
 import dev.mallard.family.transfer.Transfers;
-import dev.mallard.family.validator.Validators;
 import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.net.URI;
@@ -161,16 +157,6 @@ public final class AlgorandFamily implements Family {
   @Override
   public List<Finding> checkEndpoints(NodeConfig.Chain chain) {
     return List.of();
-  }
-
-  @Override
-  public Validators validators() {
-    return new AlgorandValidators();
-  }
-
-  @Override
-  public Checks checks() {
-    return new AlgorandChecks();
   }
 
   @Override

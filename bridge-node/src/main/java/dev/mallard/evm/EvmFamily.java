@@ -11,7 +11,6 @@ import dev.mallard.evm.admin.EvmPauses;
 import dev.mallard.evm.admin.EvmPriceView;
 import dev.mallard.evm.audit.EvmAuditedChain;
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.check.EvmChecks;
 import dev.mallard.evm.check.RpcChecks;
 import dev.mallard.evm.claim.EvmClaims;
 import dev.mallard.evm.client.ChainClient;
@@ -23,7 +22,6 @@ import dev.mallard.evm.node.EvmNodeFeeds;
 import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.port.EvmNetwork;
 import dev.mallard.evm.send.EvmTransfers;
-import dev.mallard.evm.validator.EvmValidators;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Family;
 import dev.mallard.family.Network;
@@ -31,7 +29,6 @@ import dev.mallard.family.audit.Audits;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.chain.Currency;
-import dev.mallard.family.check.Checks;
 import dev.mallard.family.claim.Claims;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.family.deliver.Deliveries;
@@ -45,7 +42,6 @@ import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.pause.Pauses;
 import dev.mallard.family.price.Prices;
 import dev.mallard.family.transfer.Transfers;
-import dev.mallard.family.validator.Validators;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
@@ -202,16 +198,6 @@ public final class EvmFamily implements Family {
   @Override
   public List<Finding> checkEndpoints(NodeConfig.Chain chain) {
     return new RpcChecks(chain, EvmChain.of(chain).orElseThrow()).run();
-  }
-
-  @Override
-  public Validators validators() {
-    return new EvmValidators();
-  }
-
-  @Override
-  public Checks checks() {
-    return new EvmChecks();
   }
 
   @Override

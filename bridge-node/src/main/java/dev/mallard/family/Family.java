@@ -6,7 +6,6 @@ import dev.mallard.config.TomlFields;
 import dev.mallard.family.audit.Audits;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Currency;
-import dev.mallard.family.check.Checks;
 import dev.mallard.family.claim.Claims;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.family.deliver.Deliveries;
@@ -19,7 +18,6 @@ import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.pause.Pauses;
 import dev.mallard.family.price.Prices;
 import dev.mallard.family.transfer.Transfers;
-import dev.mallard.family.validator.Validators;
 import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.net.URI;
@@ -104,12 +102,6 @@ public interface Family {
 
   /** Checks a node's own endpoints, as far as its connector's live checks do not. */
   List<Finding> checkEndpoints(NodeConfig.Chain chain);
-
-  /** Returns the operations for joining, leaving and listing the validator set. */
-  Validators validators();
-
-  /** Returns the operations for checking a node's configuration against its chain. */
-  Checks checks();
 
   /** Returns the operations for finding and counting messages. */
   Messages messages();

@@ -1,9 +1,12 @@
 package dev.mallard.family;
 
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.validator.EpochFees;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.List;
 
 /** Plans one key's calls of the Outbox, and sends nothing. */
 public interface OutboxPlanner {
@@ -21,4 +24,8 @@ public interface OutboxPlanner {
 
   /** Plans the end of a notice without a replacement, or fails with the reason. */
   Plan withdrawReplacement(RsmId remote) throws IOException;
+
+  /** Plans to pay the epochs' fees to the bridge key's account. */
+  Plan claimFees(RsmId validatorChain, BridgeAddress key, List<EpochFees> epochs)
+      throws IOException;
 }

@@ -5,6 +5,8 @@ import dev.mallard.family.connect.SourceLimits;
 import dev.mallard.family.model.Opening;
 import dev.mallard.family.model.PriceState;
 import dev.mallard.family.model.StreamPosition;
+import dev.mallard.family.validator.EpochFees;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -47,4 +49,14 @@ public interface OutboxPort {
 
   /** Returns the overhead that each message to a chain will pay, given both chains' validators. */
   long messageGas(Deployment remote, List<Candidates> sets) throws IOException;
+
+  /**
+   * Returns the fees of another chain's validator, for each of that chain's epochs in {@code
+   * first..last} in which it has any, in order.
+   */
+  List<EpochFees> fees(RsmId validatorChain, BridgeAddress key, long first, long last)
+      throws IOException;
+
+  /** Estimates the cost of claiming one epoch's fees, in the smallest unit. */
+  BigInteger feeClaimCost() throws IOException;
 }

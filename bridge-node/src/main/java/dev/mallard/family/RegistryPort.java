@@ -2,8 +2,10 @@ package dev.mallard.family;
 
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.family.connect.Candidates;
+import dev.mallard.family.model.KeyBalance;
 import dev.mallard.family.model.KeyStatus;
 import dev.mallard.family.model.TrustedSet;
+import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
@@ -41,4 +43,20 @@ public interface RegistryPort {
    */
   Candidates candidates(Set<BridgeAddress> excluded, Set<BridgeAddress> admitted)
       throws IOException;
+
+  /**
+   * Reads the validator set and its pending changes.
+   *
+   * @param own a key to include among the members even if the registry does not know it
+   */
+  EpochOutlook outlook(Optional<BridgeAddress> own) throws IOException;
+
+  /** Returns the minimum bond. */
+  BigInteger bondMin() throws IOException;
+
+  /** Returns whether the chain's own staking gives a registered key less than the minimum stake. */
+  boolean hasLostStake(BridgeAddress key) throws IOException;
+
+  /** Reads the balance from which a key's node pays for its transactions. */
+  KeyBalance balance(BridgeAddress key) throws IOException;
 }

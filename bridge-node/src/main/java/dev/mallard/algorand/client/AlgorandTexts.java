@@ -42,6 +42,8 @@ public final class AlgorandTexts {
               Feature.KEY_REUSE_SEARCH,
               "on Algorand there is no search to skip: omit the option, and use the key on no"
                   + " other Algorand network",
+              Feature.FEES_WITHOUT_CHAIN_FILE,
+              "its genesis hash is not configured: give the chain's file with --chain",
               Feature.FEE_HISTORY,
               "Algorand keeps no fees by epoch. A share by stake that is unclaimed when the epoch"
                   + " ends passes to the next validator set; fees for deliveries stay, and are"

@@ -3,6 +3,7 @@ package dev.mallard.algorand.port;
 import static dev.mallard.algorand.port.AlgorandDeployment.unsigned;
 
 import dev.mallard.algorand.connect.AlgorandPrices;
+import dev.mallard.algorand.validator.AlgorandEarnings;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
 import dev.mallard.chain.algorand.internal.app.RegistryRules;
@@ -15,6 +16,8 @@ import dev.mallard.family.connect.SourceLimits;
 import dev.mallard.family.model.Opening;
 import dev.mallard.family.model.PriceState;
 import dev.mallard.family.model.StreamPosition;
+import dev.mallard.family.validator.EpochFees;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -108,6 +111,17 @@ record AlgorandOutbox(AlgorandDeployment deployment) implements OutboxPort {
         limitsTo(remote.id()).validatorsMax(),
         remote.outbox().limitsTo(deployment.id()).validatorsMax(),
         remote.inbox().gasCosts());
+  }
+
+  @Override
+  public List<EpochFees> fees(RsmId validatorChain, BridgeAddress key, long first, long last)
+      throws IOException {
+    return new AlgorandEarnings(deployment.chain(), validatorChain, key).read(first, last);
+  }
+
+  @Override
+  public BigInteger feeClaimCost() throws IOException {
+    return AlgorandEarnings.claimCost(deployment.chain());
   }
 
   private Optional<StreamBox> box(RsmId destination) throws IOException {

@@ -4,6 +4,7 @@ import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.algorand.connect.AlgorandPrices;
 import dev.mallard.algorand.connect.SetupSteps;
 import dev.mallard.algorand.replace.AlgorandReplacement;
+import dev.mallard.algorand.validator.AlgorandEarnings;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.OutboxClient;
 import dev.mallard.family.Deployment;
@@ -13,6 +14,8 @@ import dev.mallard.family.chain.Step;
 import dev.mallard.family.connect.MessagePrice;
 import dev.mallard.family.connect.SourceLimits;
 import dev.mallard.family.register.PermanentEffects;
+import dev.mallard.family.validator.EpochFees;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -75,5 +78,11 @@ record AlgorandOutboxPlanner(AlgorandDeployment deployment, AlgorandWallet walle
   @Override
   public Plan withdrawReplacement(RsmId remote) throws IOException {
     return new AlgorandReplacement(deployment, deployment.chain(), wallet).planWithdrawal(remote);
+  }
+
+  @Override
+  public Plan claimFees(RsmId validatorChain, BridgeAddress key, List<EpochFees> epochs)
+      throws IOException {
+    return new AlgorandEarnings(deployment.chain(), validatorChain, key).planClaim(wallet, epochs);
   }
 }

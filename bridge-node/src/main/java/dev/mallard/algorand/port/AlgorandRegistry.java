@@ -3,14 +3,21 @@ package dev.mallard.algorand.port;
 import static dev.mallard.algorand.port.AlgorandDeployment.unsigned;
 
 import dev.mallard.algorand.connect.Admission;
+import dev.mallard.algorand.validator.AlgorandMembership;
+import dev.mallard.algorand.validator.RegistrySnapshot;
+import dev.mallard.chain.algorand.internal.algod.Account;
+import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.app.Bond;
+import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
 import dev.mallard.chain.algorand.internal.app.RegistryState;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.family.RegistryPort;
 import dev.mallard.family.connect.Candidates;
+import dev.mallard.family.model.KeyBalance;
 import dev.mallard.family.model.KeyStatus;
 import dev.mallard.family.model.TrustedSet;
+import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.guide.StakeCoverage;
 import dev.mallard.guide.StakeSource;
 import dev.mallard.stake.BridgeAddress;
@@ -104,5 +111,30 @@ record AlgorandRegistry(AlgorandDeployment deployment) implements RegistryPort {
   public Candidates candidates(Set<BridgeAddress> excluded, Set<BridgeAddress> admitted)
       throws IOException {
     return new Admission(deployment.chain()).candidates(excluded, admitted);
+  }
+
+  @Override
+  public EpochOutlook outlook(Optional<BridgeAddress> own) throws IOException {
+    return RegistrySnapshot.read(deployment.chain(), own).outlook(own);
+  }
+
+  @Override
+  public BigInteger bondMin() throws IOException {
+    return AlgorandMembership.bondMin(deployment.chain());
+  }
+
+  @Override
+  public boolean hasLostStake(BridgeAddress key) {
+    return false; // Only bonds count on Algorand.
+  }
+
+  @Override
+  public KeyBalance balance(BridgeAddress key) throws IOException {
+    Algod algod = deployment.chain().algod();
+    Account account = algod.account(BridgeKeyAccount.address(key));
+    return new KeyBalance(
+        BigInteger.valueOf(account.spendable()),
+        BigInteger.valueOf(account.amount() - account.spendable()),
+        account.spendable() < algod.transactionParams().minFee());
   }
 }

@@ -13,9 +13,7 @@ import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
-import dev.mallard.family.validator.Earnings;
 import dev.mallard.family.validator.EpochFees;
-import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
@@ -28,17 +26,11 @@ import org.apache.tuweni.bytes.Bytes;
  * The fees that the Outbox application holds for a validator of another chain ([DLV-4]). It keeps
  * one balance for each key, which is reported under the newest epoch.
  */
-record AlgorandEarnings(AlgorandChain chain, RsmId validatorChain, BridgeAddress key)
-    implements Earnings {
+public record AlgorandEarnings(AlgorandChain chain, RsmId validatorChain, BridgeAddress key) {
   /** A claim's call, its inner call and payment, and a call that adds references or budget. */
   private static final int CLAIM_TRANSACTIONS = 4;
 
-  @Override
-  public long newestEpoch() throws IOException {
-    return chain.reader().source(validatorChain).map(box -> box.value().epoch()).orElse(0L);
-  }
-
-  @Override
+  /** Returns the fees of each epoch in {@code first..last} in which the key has any, in order. */
   public List<EpochFees> read(long first, long last) throws IOException {
     EpochFees fees = current();
     if (fees.epoch() < first || fees.epoch() > last) {
@@ -94,13 +86,13 @@ record AlgorandEarnings(AlgorandChain chain, RsmId validatorChain, BridgeAddress
         "it has just adopted another validator set of chain " + validatorChain + ": try again");
   }
 
-  @Override
-  public BigInteger claimCost() throws IOException {
+  /** Estimates the cost of claiming one epoch's fees, in the smallest unit. */
+  public static BigInteger claimCost(AlgorandChain chain) throws IOException {
     return BigInteger.valueOf(CLAIM_TRANSACTIONS * chain.algod().transactionParams().minFee());
   }
 
-  @Override
-  public Plan planClaim(AccountKey from, List<EpochFees> epochs) throws IOException {
+  /** Plans to pay the epochs' fees to the bridge key's account, at the expense of {@code payer}. */
+  public Plan planClaim(AlgorandWallet payer, List<EpochFees> epochs) throws IOException {
     Address payee = BridgeKeyAccount.address(key);
     long due = epochs.stream().mapToLong(fees -> fees.due().longValue()).sum();
     if (chain.algod().account(payee).amount() + due < Deposits.ACCOUNT) {
@@ -109,13 +101,12 @@ record AlgorandEarnings(AlgorandChain chain, RsmId validatorChain, BridgeAddress
               + algo(Deposits.ACCOUNT)
               + ": send it that with `mallard key send`, or wait until as much is due");
     }
-    AlgorandWallet payer = chain.wallet(from);
     Step.Check isPaid = () -> current().due().signum() == 0;
     Transaction call = chain.apps().inbox().payFees(payer.signer(), validatorChain, key);
     Step claim =
         new Step(
             "claim the fees of " + key.toHex() + " for " + payee,
-            claimCost().longValue(),
+            claimCost(chain).longValue(),
             isPaid,
             () -> {
               // Another account may have claimed the fees since the plan was shown.

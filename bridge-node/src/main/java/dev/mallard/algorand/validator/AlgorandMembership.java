@@ -20,8 +20,6 @@ import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
 import dev.mallard.family.validator.BondPlan;
 import dev.mallard.family.validator.EpochOutlook;
-import dev.mallard.family.validator.Membership;
-import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
@@ -38,8 +36,7 @@ import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
 
 /** Plans an owner's calls of the StakeRegistry application for one bridge key. */
-record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddress key)
-    implements Membership {
+public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddress key) {
   /** An estimate of a group's fee in microALGO, with the calls that add budget to it. */
   private static final long FEE = 10_000;
 
@@ -52,32 +49,12 @@ record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddre
   /** The time to wait for a competing group, which is about ten rounds. */
   private static final Duration POOL_TIMEOUT = Duration.ofSeconds(30);
 
-  @Override
-  public Membership withKey(BridgeAddress other) {
-    return new AlgorandMembership(chain, owner, other);
+  /** Returns the registry's minimum bond. */
+  public static BigInteger bondMin(AlgorandChain chain) throws IOException {
+    return BigInteger.valueOf(Math.max(1, chain.reader().globals().settings().rules().bondMin()));
   }
 
-  @Override
-  public boolean isRegistered() throws IOException {
-    return bond().isPresent();
-  }
-
-  @Override
-  public boolean hasStakingModule() {
-    return false;
-  }
-
-  @Override
-  public boolean hasUnrecordedLoss() {
-    return false;
-  }
-
-  @Override
-  public BigInteger bondMin() throws IOException {
-    return BigInteger.valueOf(Math.max(1, rules().bondMin()));
-  }
-
-  @Override
+  /** Returns how much of a total bond the registry accepts now. The outlook must have the key. */
   public BondPlan bondPlan(EpochOutlook outlook, BigInteger bond) throws IOException {
     Optional<Bond> held = bond();
     requireJoinable(held, withinSupply(bond), outlook.epoch());
@@ -85,12 +62,16 @@ record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddre
         outlook,
         outlook.member(key).orElseThrow(),
         bond,
-        bondMin(),
+        bondMin(chain),
         rules().validatorsMax(),
         held.map(Bond::leftFrom).orElse(0L));
   }
 
-  @Override
+  /**
+   * Plans to register the key or bring it back, raise its bond to a total, and set its endpoint.
+   *
+   * @param signer the bridge key's signer, which proves possession of the key
+   */
   public Plan planJoin(BridgeSigner signer, Endpoint endpoint, BigInteger bond) throws IOException {
     long target = withinSupply(bond);
     long epoch = epoch();
@@ -184,7 +165,7 @@ record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddre
         });
   }
 
-  @Override
+  /** Plans to top up the key's account to the given balance. */
   public Plan planFunding(BigInteger balance) throws IOException {
     long target = withinSupply(balance);
     Address address = BridgeKeyAccount.address(key);
@@ -222,7 +203,10 @@ record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddre
     }
   }
 
-  @Override
+  /**
+   * Plans to remove the key from the next epoch or, where that needs a request, to shorten the
+   * unbonding of a key that has left.
+   */
   public Plan planLeave() throws IOException {
     Bond held = requireBond();
     Step resign =
@@ -246,16 +230,11 @@ record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddre
   }
 
   private boolean canShortenUnbonding() throws IOException {
-    EpochOutlook outlook = new AlgorandRegistry(chain).outlook(Optional.of(key));
+    EpochOutlook outlook = RegistrySnapshot.read(chain, Optional.of(key)).outlook(Optional.of(key));
     return outlook.member(key).flatMap(outlook::shortenedUnbonding).isPresent();
   }
 
-  @Override
-  public Plan planKeyRotation(BridgeKey next) throws IOException {
-    throw new IOException(AlgorandValidators.NO_KEY_ROTATION);
-  }
-
-  @Override
+  /** Plans to pay the bond of a key that has left back to its owner. */
   public Plan planWithdrawal() throws IOException {
     return bond().map(held -> plan(withdraw(held))).orElseGet(this::plan);
   }
@@ -264,7 +243,7 @@ record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddre
     return step(
         "withdraw the bond of " + key.toHex() + ": " + algo(held.stake()) + " and its deposit",
         0,
-        () -> !isRegistered(),
+        () -> bond().isEmpty(),
         List.of(registry().withdraw(owner.signer(), key)));
   }
 

@@ -37,7 +37,7 @@ import org.apache.tuweni.bytes.Bytes;
  * @param hasMoreBonds whether algod listed only some of the bonds
  * @param oldPrograms the release of the programs, if they have known weaknesses
  */
-record RegistrySnapshot(
+public record RegistrySnapshot(
     RsmId chain,
     RegistryRules rules,
     RegistryState state,
@@ -59,7 +59,7 @@ record RegistrySnapshot(
   private static final String VERSION = "2.0";
 
   /** Reads the registry. Algod serves each box at its last round, so a new epoch forces a retry. */
-  static RegistrySnapshot read(AlgorandChain chain, Optional<BridgeAddress> own)
+  public static RegistrySnapshot read(AlgorandChain chain, Optional<BridgeAddress> own)
       throws IOException {
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       RegistrySnapshot snapshot = readOnce(chain, own);
@@ -129,7 +129,7 @@ record RegistrySnapshot(
         AlgorandChain.oldContracts(globals));
   }
 
-  EpochOutlook outlook(Optional<BridgeAddress> own) {
+  public EpochOutlook outlook(Optional<BridgeAddress> own) {
     Set<BridgeAddress> keys = new TreeSet<>(stakes.keySet());
     own.ifPresent(keys::add);
     bonds.entrySet().stream()

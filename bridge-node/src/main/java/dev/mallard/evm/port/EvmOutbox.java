@@ -11,6 +11,7 @@ import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.deploy.ChainCapacity;
 import dev.mallard.evm.price.MessageGas;
+import dev.mallard.evm.validator.FeeAccount;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.OutboxPort;
 import dev.mallard.family.connect.Candidates;
@@ -18,6 +19,8 @@ import dev.mallard.family.connect.SourceLimits;
 import dev.mallard.family.model.Opening;
 import dev.mallard.family.model.PriceState;
 import dev.mallard.family.model.StreamPosition;
+import dev.mallard.family.validator.EpochFees;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -101,5 +104,16 @@ record EvmOutbox(DeployedChain chain) implements OutboxPort {
             .mapToLong(MessageGas::signersMax)
             .sum();
     return callView(chain.outbox().messageGasFor(BigInteger.valueOf(signers))).longValueExact();
+  }
+
+  @Override
+  public List<EpochFees> fees(RsmId validatorChain, BridgeAddress key, long first, long last)
+      throws IOException {
+    return new FeeAccount(chain, validatorChain, key).read(first, last);
+  }
+
+  @Override
+  public BigInteger feeClaimCost() throws IOException {
+    return FeeAccount.claimCost(chain.chain());
   }
 }

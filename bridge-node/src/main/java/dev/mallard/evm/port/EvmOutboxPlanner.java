@@ -4,9 +4,12 @@ import dev.mallard.evm.admin.AdminCalls;
 import dev.mallard.evm.admin.ChainConnection;
 import dev.mallard.evm.admin.CouncilCall;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.validator.FeeAccount;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.OutboxPlanner;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.validator.EpochFees;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -35,5 +38,11 @@ record EvmOutboxPlanner(WritableChain chain) implements OutboxPlanner {
   @Override
   public Plan withdrawReplacement(RsmId remote) throws IOException {
     return AdminCalls.planNotice(chain, CouncilCall.WITHDRAW_REPLACEMENT, remote);
+  }
+
+  @Override
+  public Plan claimFees(RsmId validatorChain, BridgeAddress key, List<EpochFees> epochs)
+      throws IOException {
+    return new FeeAccount(chain, validatorChain, key).planClaim(chain.wallet(), epochs);
   }
 }

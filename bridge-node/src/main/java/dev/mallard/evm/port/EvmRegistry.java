@@ -12,10 +12,14 @@ import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.RemoteSet;
 import dev.mallard.evm.connect.ValidatorSourceText;
 import dev.mallard.evm.recovery.FalseCertificates;
+import dev.mallard.evm.validator.LostStake;
+import dev.mallard.evm.validator.OutlookReader;
 import dev.mallard.family.RegistryPort;
 import dev.mallard.family.connect.Candidates;
+import dev.mallard.family.model.KeyBalance;
 import dev.mallard.family.model.KeyStatus;
 import dev.mallard.family.model.TrustedSet;
+import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
@@ -85,5 +89,27 @@ record EvmRegistry(DeployedChain chain) implements RegistryPort {
   public Candidates candidates(Set<BridgeAddress> excluded, Set<BridgeAddress> admitted)
       throws IOException {
     return FirstEpoch.readCandidates(chain, excluded);
+  }
+
+  @Override
+  public EpochOutlook outlook(Optional<BridgeAddress> own) throws IOException {
+    return OutlookReader.read(chain.file().registry(), chain.chain(), own);
+  }
+
+  @Override
+  public BigInteger bondMin() throws IOException {
+    return callView(chain.registry().bondMin());
+  }
+
+  @Override
+  public boolean hasLostStake(BridgeAddress key) throws IOException {
+    return LostStake.affects(chain.chain(), chain.file().registry(), key);
+  }
+
+  @Override
+  public KeyBalance balance(BridgeAddress key) throws IOException {
+    BigInteger wei = chain.chain().balance(key.toHex());
+    return new KeyBalance(
+        wei, BigInteger.ZERO, wei.signum() == 0 && chain.chain().feePerGas().signum() > 0);
   }
 }

@@ -14,6 +14,8 @@ import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.stake.StakeModule;
 import dev.mallard.family.chain.Step;
+import dev.mallard.family.validator.Authorization;
+import dev.mallard.family.validator.Membership;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -103,6 +105,21 @@ public record AuthorizedOperator(
     }
     return new AuthorizedOperator(
         wallet, adapter, validator, callAddressView(adapter.accountOf(validator.toHex())), setup);
+  }
+
+  /** Returns the operator that {@link #delegation} describes, without sending a request. */
+  public static AuthorizedOperator of(Wallet wallet, Membership.Delegation delegation) {
+    return new AuthorizedOperator(
+        wallet,
+        wallet.chain().load(SonicStake::load, delegation.adapter().toHex()),
+        delegation.validator(),
+        delegation.account(),
+        delegation.setup());
+  }
+
+  public Membership.Delegation delegation() {
+    return new Membership.Delegation(
+        BridgeAddress.fromHex(adapter.getContractAddress()), validator, address, planSetup);
   }
 
   private static void requireMatch(

@@ -3,20 +3,18 @@ package dev.mallard.evm.validator;
 import static dev.mallard.chain.evm.ContractsFeature.DELIVERY_FEES;
 import static dev.mallard.evm.client.ContractViews.callView;
 
-import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.ContractViews;
+import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.IoFuture;
 import dev.mallard.evm.client.RefusedException;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
-import dev.mallard.family.validator.Earnings;
 import dev.mallard.family.validator.EpochFees;
-import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -26,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads and claims the fees that a remote chain's Outbox holds for one bridge key. */
-public final class FeeAccount implements Earnings {
+public final class FeeAccount {
   /** The approximate gas of the first {@code payFees} call for an epoch. */
   private static final long CLAIM_GAS = 100_000;
 
@@ -36,7 +34,6 @@ public final class FeeAccount implements Earnings {
   /** The maximum number of validators in a set, the Inbox's {@code VALIDATORS_MAX}. */
   private static final int VALIDATORS_MAX = 700;
 
-  private final ChainClient remote;
   private final Inbox inbox;
   private final Outbox outbox;
   private final boolean paysDeliveries;
@@ -50,58 +47,23 @@ public final class FeeAccount implements Earnings {
   private volatile int lastIndex;
 
   /**
-   * Opens a key's fee account in the Outbox that belongs to the given Inbox.
+   * Opens a key's fee account.
    *
    * @param remote the chain on which senders paid the fees
-   * @param inbox the address of that chain's Inbox
    * @param localChain the chain that the key validates
    */
-  public FeeAccount(ChainClient remote, BridgeAddress inbox, RsmId localChain, BridgeAddress key)
-      throws IOException {
-    this.remote = remote;
-    this.inbox = inbox(remote, inbox);
-    this.outbox = remote.load(Outbox::load, callView(this.inbox.outbox()));
+  public FeeAccount(DeployedChain remote, RsmId localChain, BridgeAddress key) throws IOException {
+    this.inbox = remote.inbox();
+    this.outbox = remote.outbox();
     this.localChain = BigInteger.valueOf(localChain.value());
     this.key = key;
-    ContractsVersion version = ContractsVersion.read(remote.web3j(), outbox.getContractAddress());
-    if (version.problem().isPresent()) {
-      throw new IOException(version.problem().get());
-    }
-    this.paysDeliveries = version.has(DELIVERY_FEES);
-  }
-
-  /**
-   * Returns the chains whose validators can earn fees on the given chain, which are the
-   * destinations of its Outbox.
-   */
-  public static List<RsmId> earners(ChainClient chain, BridgeAddress inbox) throws IOException {
-    String outbox = callView(inbox(chain, inbox).outbox());
-    return ContractViews.destinations(chain.load(Outbox::load, outbox)).stream()
-        .map(id -> new RsmId(id.longValueExact()))
-        .toList();
-  }
-
-  private static Inbox inbox(ChainClient chain, BridgeAddress address) throws IOException {
-    if (!chain.hasCode(address.toHex())) {
-      throw new IOException("there is no Inbox at " + address.toHex());
-    }
-    return chain.load(Inbox::load, address.toHex());
-  }
-
-  /**
-   * Returns the newest epoch of the validator's own chain that the remote chain's Inbox has
-   * adopted, or 0 if it has adopted none.
-   */
-  @Override
-  public long newestEpoch() throws IOException {
-    return ContractState.incoming(inbox, localChain).epoch().longValue();
+    this.paysDeliveries = remote.version().has(DELIVERY_FEES);
   }
 
   /**
    * Returns the fees of each epoch in {@code first..last} in which the key has earned any, in
    * order.
    */
-  @Override
   public List<EpochFees> read(long first, long last) throws IOException {
     List<EpochFees> earned = new ArrayList<>();
     for (long done = 0; done <= last - first; done += EPOCHS_AT_ONCE) {
@@ -192,8 +154,7 @@ public final class FeeAccount implements Earnings {
   }
 
   /** Returns the cost of claiming one epoch's fees at the current gas price, in wei. */
-  @Override
-  public BigInteger claimCost() throws IOException {
+  public static BigInteger claimCost(ChainClient remote) throws IOException {
     return remote.feePerGas().multiply(BigInteger.valueOf(CLAIM_GAS));
   }
 
@@ -201,9 +162,7 @@ public final class FeeAccount implements Earnings {
    * Returns a plan with one claim transaction for each epoch. Any account may pay the gas; the fees
    * go to the bridge key's account.
    */
-  @Override
-  public Plan planClaim(AccountKey from, List<EpochFees> epochs) throws IOException {
-    Wallet payer = Wallet.open(remote, from);
+  public Plan planClaim(Wallet payer, List<EpochFees> epochs) throws IOException {
     List<Step> steps = new ArrayList<>();
     for (EpochFees fees : epochs) {
       Step.Check isPaid = () -> read(fees.epoch()).filter(now -> now.due().signum() > 0).isEmpty();

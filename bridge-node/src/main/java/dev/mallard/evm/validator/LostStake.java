@@ -7,7 +7,6 @@ import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.stake.StakeModule;
-import dev.mallard.family.validator.Membership;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -15,8 +14,6 @@ import java.util.Optional;
 
 /** Detects a registered bridge key whose validator has lost its stake in the chain's consensus. */
 public final class LostStake {
-  /** The clause with which commands report this state. */
-  public static final String REASON = Membership.LOST_STAKE;
 
   private LostStake() {}
 

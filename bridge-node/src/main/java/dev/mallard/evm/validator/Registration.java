@@ -18,7 +18,6 @@ import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
 import dev.mallard.family.validator.BondPlan;
 import dev.mallard.family.validator.EpochOutlook;
-import dev.mallard.family.validator.Membership;
 import dev.mallard.family.validator.StakeLimits;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeSigner;
@@ -37,7 +36,7 @@ import org.web3j.protocol.core.RemoteFunctionCall;
  * rotates the key, resigns, and withdraws the bond. If a staking module holds the stake, the owner
  * is the validator's operator in that module, and no native tokens are bonded.
  */
-public final class Registration implements Membership {
+public final class Registration {
   private final StakeRegistry registry;
   private final ChainClient chain;
   private final Operator operator;
@@ -65,7 +64,7 @@ public final class Registration implements Membership {
    * Creates a registration that runs {@code awaitPending} before each payment. Other calls are safe
    * to repeat, and never wait.
    */
-  Registration(
+  public Registration(
       BridgeAddress registry, Operator operator, BridgeAddress key, Step.Task awaitPending) {
     this.awaitPending = awaitPending;
     this.operator = operator;
@@ -84,7 +83,6 @@ public final class Registration implements Membership {
    * @param bond the wanted total bond in wei, including any existing bond; ignored if a staking
    *     module holds the stake
    */
-  @Override
   public Plan planJoin(BridgeSigner signer, Endpoint endpoint, BigInteger bond) throws IOException {
     if (!isRegistered()) {
       if (hasStakingModule()) {
@@ -149,8 +147,8 @@ public final class Registration implements Membership {
     return plan(missing, after(refresh, add, updateEndpoint));
   }
 
-  @Override
-  public Registration withKey(BridgeAddress other) {
+  /** Returns the same owner's membership for another key. */
+  private Registration withKey(BridgeAddress other) {
     return new Registration(
         BridgeAddress.fromHex(registry.getContractAddress()), operator, other, awaitPending);
   }
@@ -191,7 +189,7 @@ public final class Registration implements Membership {
     requireModuleStake(planRefresh());
   }
 
-  @Override
+  /** Returns whether the key has too little stake in a module, and the registry still has more. */
   public boolean hasUnrecordedLoss() throws IOException {
     return hasStakingModule()
         && isListed()
@@ -257,7 +255,6 @@ public final class Registration implements Membership {
    * @throws IOException if the owner needs the administrator's admission, or if another key has
    *     replaced this key
    */
-  @Override
   public BondPlan bondPlan(EpochOutlook outlook, BigInteger bond) throws IOException {
     EpochOutlook.Member own = outlook.member(key).orElseThrow();
     if (isRegistered() && isReplaced()) {
@@ -297,7 +294,6 @@ public final class Registration implements Membership {
    * Returns a plan that removes the key from the validator set at the end of the epoch. The bond
    * stays locked until the unbonding period ends.
    */
-  @Override
   public Plan planLeave() throws IOException {
     requireRegistered();
     Step leave =
@@ -315,7 +311,6 @@ public final class Registration implements Membership {
    *
    * @param next the new key, whose account pays for a heartbeat that it sends itself
    */
-  @Override
   public Plan planKeyRotation(BridgeKey next) throws IOException {
     requireRegistered();
     String successor = next.address().toHex();
@@ -380,7 +375,7 @@ public final class Registration implements Membership {
             : replaced + ": to replace the current key, add --old-key " + current.toHex());
   }
 
-  @Override
+  /** Plans to pay the bond of a key that has left back to its owner. */
   public Plan planWithdrawal() throws IOException {
     Step withdraw =
         new Step(
@@ -398,7 +393,6 @@ public final class Registration implements Membership {
    * Returns a plan that tops up the bridge key's account, which pays for the node's deliveries, to
    * the given balance.
    */
-  @Override
   public Plan planFunding(BigInteger wei) throws IOException {
     String account = key.toHex();
     BigInteger missing = wei.subtract(chain.balance(account)).max(BigInteger.ZERO);
@@ -463,7 +457,7 @@ public final class Registration implements Membership {
     return operator.transaction(registry, value, call);
   }
 
-  @Override
+  /** Returns the registry's minimum bond. */
   public BigInteger bondMin() throws IOException {
     return callView(registry.bondMin());
   }
@@ -472,7 +466,6 @@ public final class Registration implements Membership {
    * Returns whether a staking module holds the stake, in which case nothing is bonded in the
    * registry.
    */
-  @Override
   public boolean hasStakingModule() throws IOException {
     return isNonZero(callView(registry.stakeModule()));
   }
@@ -525,7 +518,6 @@ public final class Registration implements Membership {
    *
    * @throws IOException if another account has registered the key, or the key is tombstoned
    */
-  @Override
   public boolean isRegistered() throws IOException {
     BridgeAddress registrant = callAddressView(registry.ownerOf(key.toHex()));
     if (registrant.equals(BridgeAddress.ZERO)) {

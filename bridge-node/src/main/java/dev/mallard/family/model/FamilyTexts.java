@@ -30,7 +30,8 @@ public record FamilyTexts(
     KEY_ROTATION,
     AUTHORIZATIONS,
     KEY_REUSE_SEARCH,
-    FEE_HISTORY
+    FEE_HISTORY,
+    FEES_WITHOUT_CHAIN_FILE
   }
 
   /** Returns the key of {@code [chain]} that lists the URLs of the operator's chain nodes. */

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * @param hasEqualWeights whether nothing is staked and each validator has a weight of 1, as on QBFT
  * @param isConfirmedByAllChains whether all connected chains have adopted the current validator set
  * @param members the current validators, the candidates, and recent validators whose bond is still
- *     held, sorted by key. The list also has the {@code own} key that was passed to {@link
- *     ValidatorRegistry#outlook}
+ *     held, sorted by key. The list also has the {@code own} key that was passed to {@code
+ *     RegistryPort.outlook}
  * @param formerKeys replaced keys that no longer validate, but whose misbehaviour can still get the
  *     owner's bond slashed
  * @param evidence how long a key stays slashable once no connected chain trusts it

@@ -3,12 +3,14 @@ package dev.mallard.testnet.epochs;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.tx.Signer;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
+import dev.mallard.family.RegistryPlanner;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.model.Access;
 import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.family.validator.Membership;
-import dev.mallard.family.validator.ValidatorRegistry;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.AlgorandSetup;
@@ -30,19 +32,21 @@ final class AlgorandValidatorClient extends ChainValidators {
 
   private final NetworkFolder folder;
   private final BridgeReader reader;
-  private final ValidatorRegistry registry;
+  private final Deployment chain;
+  private final RegistryPlanner owner;
 
   AlgorandValidatorClient(NetworkFolder folder, Side side) throws IOException {
     super(side);
     this.folder = folder;
     this.reader = AlgodChain.reader(side);
     ChainDescriptor file = Families.read(folder.chainFile(side.chainId()));
-    this.registry = Families.of(file).validators().open(file);
+    this.chain = Families.of(file).open(file, Access.COMMAND);
+    this.owner = chain.as(ValidatorKeys.ofTestAccount(0).bridge()).registry();
   }
 
   @Override
   public EpochOutlook outlook() throws IOException {
-    return registry.outlook(Optional.empty());
+    return chain.registry().outlook(Optional.empty());
   }
 
   @Override
@@ -58,13 +62,16 @@ final class AlgorandValidatorClient extends ChainValidators {
   @Override
   public void fund(Node node) throws IOException {
     execute(
-        membership(node).planFunding(UNIT.multiply(BigInteger.valueOf(AlgorandSetup.NODE_FUNDS))));
+        owner.fund(
+            membership(node),
+            UNIT.multiply(BigInteger.valueOf(AlgorandSetup.NODE_FUNDS)),
+            _ -> {}));
   }
 
   @Override
   public void join(Node node, BigInteger stake) throws IOException {
     BridgeKey key = ValidatorKeys.load(folder.node(node.name())).bridge();
-    execute(membership(node).planJoin(key, node.endpoint(), stake.multiply(UNIT)));
+    execute(owner.join(membership(node), key, node.endpoint(), stake.multiply(UNIT), _ -> {}));
   }
 
   @Override
@@ -85,7 +92,7 @@ final class AlgorandValidatorClient extends ChainValidators {
 
   @Override
   public void leave(Node node) throws IOException {
-    execute(membership(node).planLeave());
+    execute(owner.leave(membership(node)));
   }
 
   @Override
@@ -95,7 +102,7 @@ final class AlgorandValidatorClient extends ChainValidators {
       leave(node);
       return false;
     }
-    execute(membership(node).planWithdrawal());
+    execute(owner.withdraw(membership(node)));
     return true;
   }
 
@@ -129,8 +136,7 @@ final class AlgorandValidatorClient extends ChainValidators {
   }
 
   private Membership membership(Node node) throws IOException {
-    return registry.membership(
-        ValidatorKeys.ofTestAccount(0).bridge(), BridgeAddress.fromHex(node.key()));
+    return owner.membership(BridgeAddress.fromHex(node.key()), Optional.empty());
   }
 
   private static void execute(Plan plan) throws IOException {
@@ -139,6 +145,6 @@ final class AlgorandValidatorClient extends ChainValidators {
 
   @Override
   public void close() {
-    registry.close();
+    chain.close();
   }
 }

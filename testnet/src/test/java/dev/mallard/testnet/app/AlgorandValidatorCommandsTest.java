@@ -27,11 +27,13 @@ import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.http.TokenUrl;
 import dev.mallard.config.SecretFile;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
+import dev.mallard.family.RegistryPlanner;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.chain.Plan;
-import dev.mallard.family.validator.ValidatorRegistry;
+import dev.mallard.family.model.Access;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.SignatureSchemes;
@@ -347,11 +349,16 @@ final class AlgorandValidatorCommandsTest {
     startWith(1);
     run("join");
     ChainDescriptor file = Families.read(folder.resolve("algorand.toml"));
-    try (ValidatorRegistry registry = Families.of(file).validators().open(file)) {
+    try (Deployment deployment = Families.of(file).open(file, Access.COMMAND)) {
+      RegistryPlanner owner = deployment.as(open("owner")).registry();
       Plan stale =
-          registry
-              .membership(open("owner"), key.address())
-              .planJoin(open("node"), new Endpoint("127.0.0.1", 7001), BigInteger.valueOf(5 * ALGO))
+          owner
+              .join(
+                  owner.membership(key.address(), Optional.empty()),
+                  open("node"),
+                  new Endpoint("127.0.0.1", 7001),
+                  BigInteger.valueOf(5 * ALGO),
+                  _ -> {})
               .remaining();
       run("join --bond 3");
       IOException refusal = assertThrows(IOException.class, () -> stale.run(_ -> {}));

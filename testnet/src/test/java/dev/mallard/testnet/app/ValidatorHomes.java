@@ -6,10 +6,12 @@ import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
+import dev.mallard.family.RegistryPlanner;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.model.Access;
 import dev.mallard.family.validator.Membership;
-import dev.mallard.family.validator.ValidatorRegistry;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.setup.NodeFolder;
@@ -21,6 +23,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Sets up the folders of validators on chains of any family. */
 final class ValidatorHomes {
@@ -39,12 +42,12 @@ final class ValidatorHomes {
         NodeFolder.configOf(
             local, List.of(remote), Path.of("data"), endpoint, "127.0.0.1", ports.getLast()));
     BigInteger hundred = BigInteger.TEN.pow(Families.of(local).currency().decimals() + 2);
-    try (ValidatorRegistry registry = Families.of(local).validators().open(local)) {
-      Membership member =
-          registry.membership(
-              BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0)), key.address());
-      member.planJoin(key, endpoint, hundred).remaining().run(_ -> {});
-      member.planFunding(hundred).remaining().run(_ -> {});
+    try (Deployment deployment = Families.of(local).open(local, Access.COMMAND)) {
+      RegistryPlanner owner =
+          deployment.as(BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0))).registry();
+      Membership member = owner.membership(key.address(), Optional.empty());
+      owner.join(member, key, endpoint, hundred, _ -> {}).remaining().run(_ -> {});
+      owner.fund(member, hundred, _ -> {}).remaining().run(_ -> {});
     }
     return assertInstanceOf(
             ConfigResult.Valid.class, ConfigFile.read(folder.config(), Map.of(), Map.of()))

@@ -68,7 +68,7 @@ public final class CheckCommand extends BaseCommand {
     int code = ExitCode.CONFIG;
     if (config.isPresent()) {
       json.printText("ok    configuration: " + options.file());
-      rows = isLive ? new LiveCheck(config.get(), dependencies).run() : rows;
+      rows = isLive ? new LiveCheck(config.get(), dependencies, openChains()).run() : rows;
       code = isLive ? show(rows) : ExitCode.OK;
     }
     List<Mistake> errors =

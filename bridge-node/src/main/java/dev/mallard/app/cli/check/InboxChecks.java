@@ -9,8 +9,8 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.chain.Currency;
-import dev.mallard.family.check.Checks;
 import dev.mallard.family.connect.Finding.Code;
+import dev.mallard.family.model.FamilyTexts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -89,12 +89,12 @@ record InboxChecks(
               Code.INBOX,
               part,
               unknown,
-              checks().isEmpty()
+              texts().isEmpty()
                   ? "fix the reported error, or the id of its [[remote]]"
                   : seeEndpoints()
                       + "; if they are ok, the Inbox does not know chain "
                       + source
-                      + (": correct " + checks().orElseThrow().configKey("inbox"))
+                      + (": correct " + texts().orElseThrow().configKey("inbox"))
                       + " or the id of its [[remote]], or wait until the"
                       + " administrators have run `mallard connect`"));
     }
@@ -128,10 +128,10 @@ record InboxChecks(
   }
 
   private String seeEndpoints() {
-    return "see the " + checks().map(Checks::endpointName).orElse("rpc") + " checks above";
+    return "see the " + texts().map(FamilyTexts::endpointName).orElse("rpc") + " checks above";
   }
 
-  private Optional<Checks> checks() {
-    return Families.of(config.chain()).map(Family::checks);
+  private Optional<FamilyTexts> texts() {
+    return Families.of(config.chain()).map(Family::texts);
   }
 }

@@ -1,14 +1,18 @@
 package dev.mallard.app.cli.check;
 
+import dev.mallard.bridge.node.NodeChain;
+import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.spi.HealthCheck;
 import dev.mallard.client.NodeApi;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.family.Chains;
 import dev.mallard.family.ConfiguredChains;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.check.Checks;
 import dev.mallard.family.connect.Finding.Code;
+import dev.mallard.family.model.FamilyTexts;
+import dev.mallard.family.validator.Membership;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.net.PeerProbe;
 import dev.mallard.stake.BridgeAddress;
@@ -30,29 +34,31 @@ import tools.jackson.databind.JsonNode;
 final class LiveCheck {
   private final NodeConfig config;
   private final NodeDependencies dependencies;
+  private final Chains chains;
   private final SetupStage stage;
 
   private final List<CheckRow> rows = new ArrayList<>();
 
-  /** The local family's checks; empty for a chain without contracts. */
-  private final Optional<Checks> checks;
+  /** The local chain's family; empty for a chain without contracts. */
+  private final Optional<Family> family;
 
-  LiveCheck(NodeConfig config, NodeDependencies dependencies) {
-    this(config, dependencies, SetupStage.COMPLETE);
+  LiveCheck(NodeConfig config, NodeDependencies dependencies, Chains chains) {
+    this(config, dependencies, chains, SetupStage.COMPLETE);
   }
 
-  LiveCheck(NodeConfig config, NodeDependencies dependencies, SetupStage stage) {
+  LiveCheck(NodeConfig config, NodeDependencies dependencies, Chains chains, SetupStage stage) {
     this.stage = stage;
     this.config = config;
-    this.checks = Families.of(config.chain()).map(Family::checks);
+    this.chains = chains;
+    this.family = Families.of(config.chain());
     this.dependencies = dependencies;
   }
 
   /** Checks the local chain's RPC endpoints. */
   List<CheckRow> endpoints() {
     List<CheckRow> results = new ArrayList<>();
-    checks.ifPresent(family ->
-        family.checkEndpoints(config.chain()).forEach(found -> results.add(CheckRow.of(found))));
+    family.ifPresent(own ->
+        own.checkEndpoints(config.chain()).forEach(found -> results.add(CheckRow.of(found))));
     for (HealthCheck check : config.chain().familyConfig().liveChecks()) {
       results.add(
           check.ok()
@@ -75,7 +81,7 @@ final class LiveCheck {
                 ConfiguredChains.currency(config.chain(), files),
                 fundWei)
             .run(Optional.of(key)));
-    rows.addAll(new RemoteChecks(config, files, stage).run());
+    rows.addAll(new RemoteChecks(config, files, stage, chains).run());
     for (NodeConfig.Remote remote : config.remotes()) {
       Optional<Registry> _ =
           remote.registry().flatMap(registry -> remoteRegistry(remote, registry));
@@ -94,7 +100,7 @@ final class LiveCheck {
     Optional<Registry> local = localRegistry();
     Optional<BridgeSigner> key = opened.or(this::bridgeKey);
     if (local.isPresent() && key.isPresent()) {
-      rows.add(membership(local.get(), key.get().address()));
+      rows.add(membership(local.get(), key.get().address(), files));
     }
     rows.addAll(
         new InboxChecks(
@@ -104,7 +110,7 @@ final class LiveCheck {
                 ConfiguredChains.currency(config.chain(), files),
                 BigInteger.ZERO)
             .run(key.map(BridgeSigner::address)));
-    rows.addAll(new RemoteChecks(config, files, stage).run());
+    rows.addAll(new RemoteChecks(config, files, stage, chains).run());
     if (local.isPresent() && key.isPresent() && config.net().protection().isEncrypted()) {
       // Peers are checked only if connections are encrypted, because PeerProbe supports only TLS.
 
@@ -131,17 +137,13 @@ final class LiveCheck {
     }
   }
 
-  private CheckRow membership(Registry registry, BridgeAddress own) {
+  private CheckRow membership(Registry registry, BridgeAddress own, List<ChainDescriptor> files) {
     OptionalInt index = registry.table().indexOf(own);
-    Optional<String> lostStake =
-        index.isPresent()
-            ? Optional.empty()
-            : checks.flatMap(family -> family.lostStake(config.chain(), own));
-    if (lostStake.isPresent()) {
+    if (index.isEmpty() && hasLostStake(own, files)) {
       return CheckRow.fail(
           Code.MEMBERSHIP,
           "registry",
-          own + " is not in the StakeRegistry's validator set: " + lostStake.get(),
+          own + " is not in the StakeRegistry's validator set: " + Membership.LOST_STAKE,
           "become an active validator of the chain again, then see `mallard validator status`");
     }
     if (index.isEmpty() && stage.isSetup()) {
@@ -167,7 +169,7 @@ final class LiveCheck {
             "registry",
             own + " is not in the StakeRegistry's validator set",
             "`mallard validator join` and wait for the next epoch, or correct identity.keystore or "
-                + checks.map(family -> family.configKey("registry")).orElse("chain.registry")
+                + family.map(local -> local.texts().configKey("registry")).orElse("chain.registry")
                 + ". A key that has left or was replaced may still run its node");
   }
 
@@ -253,27 +255,34 @@ final class LiveCheck {
                   Code.REGISTRY,
                   "registry",
                   unreadable,
-                  checks
-                      .map(family -> localRemedy(family, unreadable))
+                  family
+                      .map(own -> localRemedy(own.texts(), unreadable))
                       .orElse("fix the reported error, or the settings in [chain]")));
       return Optional.empty();
     }
   }
 
-  private static String localRemedy(Checks family, IOException unreadable) {
-    return family.registryRemedy(
+  private static String localRemedy(FamilyTexts texts, IOException unreadable) {
+    return registryRemedy(
         unreadable,
-        ("see the " + family.endpointName() + " checks above;")
-            + (" if they are ok, correct " + family.configKey("registry")));
+        ("see the " + texts.endpointName() + " checks above;")
+            + (" if they are ok, correct " + texts.configKey("registry")));
   }
 
-  private static String remoteRemedy(NodeConfig.Remote remote, IOException unreadable) {
-    String correction =
-        "correct registry or rpc-urls of its [[remote]], or write contacts ="
-            + " [\"host:port\"] of one of its nodes";
-    return Families.named(remote.family())
-        .map(family -> family.checks().registryRemedy(unreadable, correction))
-        .orElse(correction);
+  /** Returns the advice for a failed read of a registry, given the advice for a wrong setting. */
+  private static String registryRemedy(IOException failure, String correction) {
+    return FailureKind.of(failure) == FailureKind.NO_EPOCH
+        ? "wait until the administrators have run `mallard connect`"
+        : correction;
+  }
+
+  private boolean hasLostStake(BridgeAddress key, List<ChainDescriptor> files) {
+    Optional<NodeChain> local = NodeChain.local(config.chain(), files);
+    try {
+      return local.isPresent() && local.get().openUnchecked(chains).registry().hasLostStake(key);
+    } catch (IOException unreadable) {
+      return false; // The checks of the endpoints report a failing one.
+    }
   }
 
   /**
@@ -294,7 +303,10 @@ final class LiveCheck {
                   Code.REGISTRY,
                   "registry of chain " + remote.id(),
                   unreadable,
-                  remoteRemedy(remote, unreadable)));
+                  registryRemedy(
+                      unreadable,
+                      "correct registry or rpc-urls of its [[remote]], or write contacts ="
+                          + " [\"host:port\"] of one of its nodes")));
       return Optional.empty();
     }
   }

@@ -1,14 +1,15 @@
 package dev.mallard.app.cli.check;
 
+import dev.mallard.bridge.node.NodeChain;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.family.Chains;
 import dev.mallard.family.Deployment;
-import dev.mallard.family.Families;
-import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.check.Checks;
 import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.family.connect.Finding.Code;
+import dev.mallard.family.model.MismatchException;
+import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,6 +24,7 @@ final class RemoteChecks {
   private final NodeConfig config;
   private final List<ChainDescriptor> files;
   private final SetupStage stage;
+  private final Chains chains;
 
   /**
    * The check results. A set removes duplicates, because the local contracts are checked once for
@@ -30,7 +32,8 @@ final class RemoteChecks {
    */
   private final Set<CheckRow> rows = new LinkedHashSet<>();
 
-  RemoteChecks(NodeConfig config, List<ChainDescriptor> files, SetupStage stage) {
+  RemoteChecks(NodeConfig config, List<ChainDescriptor> files, SetupStage stage, Chains chains) {
+    this.chains = chains;
     this.files = files;
     this.stage = stage;
     this.config = config;
@@ -40,7 +43,7 @@ final class RemoteChecks {
     for (NodeConfig.Remote remote : config.remotes()) {
       try {
         compare(remote);
-      } catch (Checks.Mismatch wrong) {
+      } catch (MismatchException wrong) {
         rows.add(
             CheckRow.fail(
                 Code.DEPLOYMENT,
@@ -55,24 +58,34 @@ final class RemoteChecks {
   }
 
   private void compare(NodeConfig.Remote remote) throws IOException {
-    Optional<Family> own = Families.of(config.chain());
+    Optional<NodeChain> own = NodeChain.local(config.chain(), files);
     String manualRemedy = "confirm its validator set with its operators";
     if (own.isEmpty()) {
       notCompared(remote, "this chain has no contracts", manualRemedy);
       return;
     }
 
-    try (Deployment local = own.get().checks().viewLocal(config.chain(), files)) {
-      add(local.check());
-      Optional<Family> family = Families.named(remote.family());
-      if (!remote.hasContracts() || family.isEmpty()) {
-        notCompared(remote, "that chain has no contracts", manualRemedy);
-        return;
-      }
-      try (Deployment other = family.get().checks().viewRemote(remote, files)) {
-        add(Comparison.compare(local, other));
-      }
+    Deployment local = open(own.get(), files, chains);
+    add(local.check());
+    Optional<NodeChain> other = NodeChain.remote(remote, files);
+    if (other.isEmpty()) {
+      notCompared(remote, "that chain has no contracts", manualRemedy);
+      return;
     }
+    add(Comparison.compare(local, open(other.get(), files, chains)));
+  }
+
+  /**
+   * Opens a deployment for a check of all its contracts, and fails if its TokenBridge is unknown.
+   */
+  static Deployment open(NodeChain chain, List<ChainDescriptor> files, Chains chains)
+      throws IOException {
+    Deployment deployment = chain.openUnchecked(chains);
+    if (ChainDescriptor.find(files, chain.id()).isEmpty()
+        && deployment.tokenBridge().address().equals(BridgeAddress.ZERO)) {
+      throw new IOException("no TokenBridge is configured for chain " + chain.id());
+    }
+    return deployment;
   }
 
   private void add(List<Finding> findings) {

@@ -1,10 +1,11 @@
 package dev.mallard.app.cli.check;
 
+import dev.mallard.bridge.node.NodeChain;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.input.Amounts;
+import dev.mallard.family.Chains;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
-import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.Finding.Code;
@@ -28,14 +29,15 @@ public record SetupChecks(
     NodeConfig config,
     List<ChainDescriptor> files,
     BridgeSigner key,
-    NodeDependencies dependencies) {
+    NodeDependencies dependencies,
+    Chains chains) {
   /**
    * Runs the checks that depend neither on the key's registration nor on other nodes.
    *
    * @param fund the balance, in tokens, to which the key's account will be topped up
    */
   public List<CheckRow> beforeJoining(BigDecimal fund) throws IOException {
-    List<CheckRow> endpoints = new LiveCheck(config, dependencies).endpoints();
+    List<CheckRow> endpoints = new LiveCheck(config, dependencies, chains).endpoints();
     if (endpoints.stream().anyMatch(CheckRow::fails)) {
       // On the wrong chain, the missing contracts are only a consequence.
       List<CheckRow> wrongChain =
@@ -43,50 +45,50 @@ public record SetupChecks(
       return wrongChain.isEmpty() ? endpoints : wrongChain;
     }
     BigDecimal spendable =
-        fund.subtract(Families.require(config.chain()).checks().minimumBalance())
+        fund.subtract(Families.require(config.chain()).capabilities().minimumBalance())
             .max(BigDecimal.ZERO);
     List<CheckRow> contracts =
-        new LiveCheck(config, dependencies, readStage())
+        new LiveCheck(config, dependencies, chains, readStage())
             .beforeJoining(key.address(), files, Amounts.toWei(spendable));
     return Stream.concat(endpoints.stream(), contracts.stream()).toList();
   }
 
   /** Runs all checks. The key must be registered. */
   public List<CheckRow> afterJoining() throws IOException, InterruptedException {
-    return new LiveCheck(config, dependencies, readStage()).run(Optional.of(key));
+    return new LiveCheck(config, dependencies, chains, readStage()).run(Optional.of(key));
   }
 
   /** Fails if a chain is unreachable, or does not have the deployment that its file describes. */
   private SetupStage readStage() throws IOException {
     Set<RsmId> withoutEpoch = new HashSet<>();
     Set<RsmId> unconnected = new HashSet<>();
-    try (Deployment local =
-        Families.require(config.chain()).checks().viewLocal(config.chain(), files)) {
-      Comparison.requireNoError(local.check());
-      boolean hasEpoch = false;
-      for (NodeConfig.Remote remote : config.remotes()) {
-        hasEpoch |= hasFinalEpoch(local, remote.id());
-        if (local.inbox().trustedSet(remote.id()).isEmpty()
-            || !local.outbox().isOpenInFinalBlock(remote.id())) {
-          unconnected.add(remote.id());
-        }
-        if (remote.registry().isPresent() && !hasFinalEpoch(remote)) {
-          withoutEpoch.add(remote.id());
-        }
+    Deployment local =
+        RemoteChecks.open(NodeChain.requireLocal(config.chain(), files), files, chains);
+    Comparison.requireNoError(local.check());
+    boolean hasEpoch = false;
+    for (NodeConfig.Remote remote : config.remotes()) {
+      hasEpoch |= hasFinalEpoch(local, remote.id());
+      if (local.inbox().trustedSet(remote.id()).isEmpty()
+          || !local.outbox().isOpenInFinalBlock(remote.id())) {
+        unconnected.add(remote.id());
       }
-      if (!hasEpoch) {
-        withoutEpoch.add(local.id());
+      if (remote.registry().isPresent() && !hasFinalEpoch(remote)) {
+        withoutEpoch.add(remote.id());
       }
+    }
+    if (!hasEpoch) {
+      withoutEpoch.add(local.id());
     }
     return new SetupStage(true, withoutEpoch, unconnected);
   }
 
   private boolean hasFinalEpoch(NodeConfig.Remote remote) throws IOException {
-    Optional<Family> family = Families.named(remote.family());
-    if (family.isEmpty()) {
+    Optional<NodeChain> chain = NodeChain.remote(remote, files);
+    if (chain.isEmpty()) {
       return true;
     }
-    try (Deployment view = family.get().checks().viewRemote(remote, files)) {
+    try {
+      Deployment view = RemoteChecks.open(chain.get(), files, chains);
       Comparison.requireNoError(view.check());
       return hasFinalEpoch(view, config.chain().id());
     } catch (IOException unusable) {

@@ -1,7 +1,8 @@
 package dev.mallard.app.cli.validator;
 
 import dev.mallard.app.cli.CommandSupport;
-import dev.mallard.family.validator.AuthorizationFile;
+import dev.mallard.family.validator.Authorization;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -23,10 +24,17 @@ final class AuthorizationOptions extends CommandSupport {
       description = "The validator's signature of an authorization that another tool has signed.")
   private @Nullable String signature;
 
-  /** Returns the authorization, if one is given. */
-  Optional<AuthorizationFile> file() {
+  /** Fails if the options contradict each other. */
+  void validate() {
     require(signature == null || file != null, "--signature requires --authorization");
-    return Optional.ofNullable(file)
-        .map(path -> new AuthorizationFile(path, Optional.ofNullable(signature)));
+  }
+
+  /** Reads the authorization, if one is given. */
+  Optional<Authorization> read() throws IOException {
+    if (file == null) {
+      return Optional.empty();
+    }
+    Authorization read = Authorization.read(file);
+    return Optional.of(signature == null ? read : read.withSignature(signature));
   }
 }

@@ -10,8 +10,8 @@ import dev.mallard.chain.TextFile;
 import dev.mallard.config.input.PrivateKeys;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.validator.Validators;
-import dev.mallard.family.validator.Validators.Feature;
+import dev.mallard.family.model.FamilyTexts.Feature;
+import dev.mallard.family.validator.Authorization;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -87,9 +88,9 @@ final class AuthorizeCommand extends BaseCommand {
   public Integer call() throws IOException {
     require((keyFile == null) != (validator == null), "give either --key or --validator");
     ChainDescriptor chain = Families.read(chainFile);
-    Validators validators = Families.of(chain).validators();
     // This comes first, because the addresses of such a family may not parse.
-    Optional<String> unsupported = validators.whyUnsupported(Feature.AUTHORIZATIONS);
+    Optional<String> unsupported =
+        Families.of(chain).texts().whyUnsupported(Feature.AUTHORIZATIONS);
     require(unsupported.isEmpty(), unsupported.orElse(""));
     BridgeAddress owner = address("--owner", ownerText);
     require(!owner.equals(BridgeAddress.ZERO), "--owner must not be the zero address");
@@ -102,7 +103,15 @@ final class AuthorizeCommand extends BaseCommand {
     BridgeAddress signer =
         key.map(BridgeKey::address)
             .orElseGet(() -> address("--validator", Objects.requireNonNull(validator)));
-    AtomicFile.write(file, validators.authorization(chain, signer, owner, key));
+    Authorization unsigned =
+        new Authorization(
+            chain.id(),
+            chain.registry(),
+            signer,
+            owner,
+            Instant.now().getEpochSecond(),
+            Optional.empty());
+    AtomicFile.write(file, key.map(unsigned::signedBy).orElse(unsigned).toJson());
     return done(
         file
             + " lets "
@@ -111,8 +120,8 @@ final class AuthorizeCommand extends BaseCommand {
             + signer.toHex()
             + " in the registry "
             + chain.registry().toHex()
-            + " of chain "
-            + chain.id()
+            + " of "
+            + chain.label()
             + (key.isPresent() ? "." : ", once it is signed."),
         "Next, on the bridge machine: mallard validator join --authorization "
             + file

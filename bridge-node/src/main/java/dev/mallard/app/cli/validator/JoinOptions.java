@@ -53,7 +53,7 @@ final class JoinOptions extends CommandSupport {
    * refuse it.
    */
   Plan plan(ValidatorContext context, Path config, Consumer<String> notes) throws IOException {
-    context.registry().requireUsable(notes);
+    context.chain().requireUsable(notes);
     Endpoint endpoint =
         context
             .node()
@@ -68,8 +68,10 @@ final class JoinOptions extends CommandSupport {
       notes.accept(
           "A bond stays locked until the validator has left and its unbonding period has ended. Until then, it can be slashed if the bridge key signs a false or conflicting attestation.");
     }
-    Plan registration = context.membership().planJoin(context.key(), endpoint, allowed);
-    Plan funding = context.membership().planFunding(context.toUnits("--fund", fund));
+    Plan registration =
+        context.planner().join(context.membership(), context.key(), endpoint, allowed, notes);
+    Plan funding =
+        context.planner().fund(context.membership(), context.toUnits("--fund", fund), notes);
     return registration.remaining().and(funding.remaining());
   }
 
@@ -81,12 +83,12 @@ final class JoinOptions extends CommandSupport {
   private BigInteger allowedBond(
       ValidatorContext context, BigInteger wanted, Consumer<String> notes) throws IOException {
     EpochOutlook outlook = context.outlook();
-    BondPlan plan = context.membership().bondPlan(outlook, wanted);
+    BondPlan plan = context.planner().bondPlan(context.membership(), outlook, wanted);
     EpochOutlook.Member own = outlook.member(context.key().address()).orElseThrow();
     if (wanted.compareTo(own.bonded()) < 0) {
       warnOfUnused(
           "below the current bond of "
-              + context.registry().currency().exact(own.bonded())
+              + context.currency().exact(own.bonded())
               + ", which cannot be lowered",
           "--bond");
     }
@@ -95,7 +97,7 @@ final class JoinOptions extends CommandSupport {
   }
 
   private BigInteger wantedBond(ValidatorContext context) throws IOException {
-    if (context.membership().hasStakingModule()) {
+    if (context.chain().registry().hasStakingModule()) {
       if (bond.isPresent()) {
         throw new IOException(
             "--bond: validators of this chain have their weight in its consensus, and post no bond:"
@@ -103,14 +105,14 @@ final class JoinOptions extends CommandSupport {
       }
       return BigInteger.ZERO;
     }
-    BigInteger minimum = context.membership().bondMin();
+    BigInteger minimum = context.chain().registry().bondMin();
     BigInteger given = bond.map(amount -> context.toUnits("--bond", amount)).orElse(minimum);
     if (given.compareTo(minimum) < 0) {
       throw new IOException(
           "--bond "
-              + Amounts.format(given, context.registry().currency().decimals())
+              + Amounts.format(given, context.currency().decimals())
               + " is below the registry's minimum bond, "
-              + context.registry().currency().exact(minimum));
+              + context.currency().exact(minimum));
     }
     return given;
   }

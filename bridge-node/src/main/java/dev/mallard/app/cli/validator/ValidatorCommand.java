@@ -7,14 +7,15 @@ import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.Terminal;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.app.cli.check.NodeDependencies;
+import dev.mallard.bridge.node.NodeChain;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.family.ConfiguredChains;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
+import dev.mallard.family.RegistryPlanner;
 import dev.mallard.family.chain.Plan;
-import dev.mallard.family.validator.AuthorizationFile;
 import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.family.validator.Membership;
-import dev.mallard.family.validator.ValidatorRegistry;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.keys.SignatureSchemes;
@@ -85,7 +86,7 @@ public final class ValidatorCommand extends CommandGroup {
     return change(
         config,
         options,
-        authorization.file(),
+        Optional.of(authorization),
         Optional.empty(),
         context -> List.of(join.plan(context, config.file(), this::println)));
   }
@@ -107,7 +108,7 @@ public final class ValidatorCommand extends CommandGroup {
         Optional.empty(),
         Optional.empty(),
         context -> {
-          Plan leaving = context.membership().planLeave();
+          Plan leaving = context.planner().leave(context.membership());
           EpochOutlook outlook = context.outlook();
           new StakeLimitsText(outlook)
               .exitWarning(outlook.member(context.key().address()).orElseThrow())
@@ -169,20 +170,23 @@ public final class ValidatorCommand extends CommandGroup {
     return change(
         config,
         options,
-        authorization.file(),
+        Optional.of(authorization),
         oldKey,
         context -> {
-          Plan replacement = context.membership().planKeyRotation(next);
-          if (fund.signum() == 0 && context.registry().balance(next.address()).lacksFunds()) {
+          Plan replacement = context.planner().rotateKey(context.membership(), next);
+          if (fund.signum() == 0
+              && context.chain().registry().balance(next.address()).lacksFunds()) {
             throw new IOException(
                 "account " + account + " of the new key has no funds for gas: add --fund 1");
           }
           context.requireUnused(next.address(), isUnused);
           return List.of(
               context
-                  .membership()
-                  .withKey(next.address())
-                  .planFunding(context.toUnits("--fund", fund)),
+                  .planner()
+                  .fund(
+                      context.membership().withKey(next.address()),
+                      context.toUnits("--fund", fund),
+                      this::println),
               replacement);
         },
         "From the next epoch on " + account + " validates in its place. Start that key's node now.",
@@ -221,7 +225,7 @@ public final class ValidatorCommand extends CommandGroup {
                         .map(end -> ", or repeat `mallard validator leave` now to end it at " + end)
                         .orElse(""));
           }
-          return List.of(context.membership().planWithdrawal());
+          return List.of(context.planner().withdraw(context.membership()));
         });
   }
 
@@ -241,11 +245,12 @@ public final class ValidatorCommand extends CommandGroup {
   private int change(
       ConfigOptions config,
       TransactionOptions options,
-      Optional<AuthorizationFile> authorization,
+      Optional<AuthorizationOptions> authorization,
       Optional<BridgeAddress> otherKey,
       Change change,
       String... extraLines)
       throws IOException {
+    authorization.ifPresent(AuthorizationOptions::validate);
     Optional<NodeConfig> read = config.load();
     if (read.isEmpty()) {
       return ExitCode.CONFIG;
@@ -253,27 +258,26 @@ public final class ValidatorCommand extends CommandGroup {
     NodeConfig node = read.get();
     ValidatorContext.requireFeatures(command(), Families.require(node.chain()));
     BridgeSigner key = node.identity().key().open(SignatureSchemes.fastest());
-    try (ValidatorRegistry registry =
-        Families.require(node.chain())
-            .validators()
-            .open(node.chain(), ConfiguredChains.read(node))) {
-      BridgeAddress subject = otherKey.orElse(key.address());
-      Membership membership =
-          registry.membership(options.openAccount(), subject, authorization, this::println);
-      ValidatorContext context =
-          new ValidatorContext(command(), node, registry, membership, key, subject);
-      TransactionOptions.Result result = options.execute(change.plans(context));
-      if (result.isDone()) {
-        EpochOutlook outlook = context.outlook();
-        context.advice(outlook).forEach(this::println);
-        if (outlook.member(subject).orElseThrow().isListed()) {
-          println(
-              context.describeBalance(),
-              "Next: mallard check --live, until only peer checks fail; then mallard run");
-        }
-        println(extraLines);
+    Deployment chain =
+        NodeChain.requireLocal(node.chain(), ConfiguredChains.read(node)).open(openChains());
+    BridgeAddress subject = otherKey.orElse(key.address());
+    RegistryPlanner planner = ValidatorContext.plannerOf(chain, options.openAccount());
+    Membership membership =
+        planner.membership(
+            subject, authorization.isPresent() ? authorization.get().read() : Optional.empty());
+    ValidatorContext context =
+        new ValidatorContext(command(), node, chain, planner, membership, key);
+    TransactionOptions.Result result = options.execute(change.plans(context));
+    if (result.isDone()) {
+      EpochOutlook outlook = context.outlook();
+      context.advice(outlook).forEach(this::println);
+      if (outlook.member(subject).orElseThrow().isListed()) {
+        println(
+            context.describeBalance(),
+            "Next: mallard check --live, until only peer checks fail; then mallard run");
       }
-      return result.exitCode();
+      println(extraLines);
     }
+    return result.exitCode();
   }
 }

@@ -2,12 +2,16 @@ package dev.mallard.app.cli.validator;
 
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.input.Amounts;
-import dev.mallard.family.Families;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.Family;
+import dev.mallard.family.RegistryPlanner;
+import dev.mallard.family.chain.Currency;
+import dev.mallard.family.model.AccountAddress;
+import dev.mallard.family.model.FamilyTexts.Feature;
+import dev.mallard.family.model.KeyBalance;
 import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.family.validator.Membership;
-import dev.mallard.family.validator.ValidatorRegistry;
-import dev.mallard.family.validator.Validators;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -23,31 +27,47 @@ import picocli.CommandLine.ParameterException;
  * A node's configuration and bridge key, a connection to its chain's registry, and the membership
  * that a command changes.
  *
- * @param subject the bridge key whose membership changes; usually the node's own
+ * @param membership usually the node's own
  */
 record ValidatorContext(
     CommandLine command,
     NodeConfig node,
-    ValidatorRegistry registry,
+    Deployment chain,
+    RegistryPlanner planner,
     Membership membership,
-    BridgeSigner key,
-    BridgeAddress subject) {
+    BridgeSigner key) {
   /** Makes it a usage error to give an option that needs a feature which the family lacks. */
   static void requireFeatures(CommandLine command, Family family) {
     for (var option :
         List.of(
-            Map.entry("--new-key", Validators.Feature.KEY_ROTATION),
-            Map.entry("--authorization", Validators.Feature.AUTHORIZATIONS),
-            Map.entry("--unused-key", Validators.Feature.KEY_REUSE_SEARCH))) {
-      Optional<String> unsupported = family.validators().whyUnsupported(option.getValue());
+            Map.entry("--new-key", Feature.KEY_ROTATION),
+            Map.entry("--authorization", Feature.AUTHORIZATIONS),
+            Map.entry("--unused-key", Feature.KEY_REUSE_SEARCH))) {
+      Optional<String> unsupported = family.texts().whyUnsupported(option.getValue());
       if (command.getParseResult().hasMatchedOption(option.getKey()) && unsupported.isPresent()) {
         throw new ParameterException(command, option.getKey() + ": " + unsupported.get());
       }
     }
   }
 
+  /**
+   * Returns an owner's planner, or fails with the reason why the owner has no account on the chain.
+   */
+  static RegistryPlanner plannerOf(Deployment chain, AccountKey owner) throws IOException {
+    AccountAddress _ = chain.family().requireAccountOf(owner);
+    return chain.as(owner).registry();
+  }
+
+  BridgeAddress subject() {
+    return membership.key();
+  }
+
+  Currency currency() {
+    return chain.family().currency(chain.file());
+  }
+
   EpochOutlook outlook() throws IOException {
-    return registry.outlook(Optional.of(subject));
+    return chain.registry().outlook(Optional.of(subject()));
   }
 
   /**
@@ -58,14 +78,14 @@ record ValidatorContext(
    * unused.
    */
   void requireUnused(BridgeAddress candidate, boolean isDeclaredUnused) throws IOException {
-    if (!isDeclaredUnused && !membership.withKey(candidate).isRegistered()) {
-      registry.requireUnused(candidate, command.getErr()::println);
+    if (!isDeclaredUnused) {
+      planner.requireUnused(membership.withKey(candidate), command.getErr()::println);
     }
   }
 
   BigInteger toUnits(String option, BigDecimal amount) {
     try {
-      return Amounts.units(amount, registry.currency().decimals());
+      return Amounts.units(amount, currency().decimals());
     } catch (IllegalArgumentException invalid) {
       throw new ParameterException(
           command, option + " " + amount.toPlainString() + ": " + invalid.getMessage(), invalid);
@@ -74,21 +94,25 @@ record ValidatorContext(
 
   /** Returns the membership's state, and what the node's operator should do. */
   List<String> advice(EpochOutlook outlook) throws IOException {
-    return membership.hasUnrecordedLoss()
+    return planner.hasUnrecordedLoss(membership)
         ? List.of(
-            "The node of " + subject.toHex() + " will be left out: " + Membership.LOST_STAKE + ".",
+            "The node of "
+                + subject().toHex()
+                + " will be left out: "
+                + Membership.LOST_STAKE
+                + ".",
             "Keep it running until `mallard validator status` says that it may be stopped.")
-        : new ValidatorText(outlook).advice(subject, 0);
+        : new ValidatorText(outlook).advice(subject(), 0);
   }
 
   String describeBalance() throws IOException {
-    ValidatorRegistry.KeyBalance balance = registry.balance(subject);
-    String account = Families.require(node.chain()).notation().account(subject);
+    KeyBalance balance = chain.registry().balance(subject());
+    String account = chain.family().notation().account(subject());
     return "Its deliveries are paid by its account"
-        + (account.equals(subject.toHex()) ? "" : " " + account)
-        + (", which has " + registry.currency().balance(balance.spendable()))
+        + (account.equals(subject().toHex()) ? "" : " " + account)
+        + (", which has " + currency().balance(balance.spendable()))
         + (balance.locked().signum() > 0
-            ? " above its minimum balance of " + registry.currency().exact(balance.locked())
+            ? " above its minimum balance of " + currency().exact(balance.locked())
             : "")
         + (balance.lacksFunds() ? ": send it some, or run this again with --fund 1." : ".");
   }

@@ -7,13 +7,15 @@ import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.bridge.node.NodeChain;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.family.ConfiguredChains;
+import dev.mallard.family.Deployment;
+import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Currency;
-import dev.mallard.family.validator.Earnings;
+import dev.mallard.family.model.FamilyTexts.Feature;
 import dev.mallard.family.validator.EpochFees;
-import dev.mallard.family.validator.FeeLedger;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
@@ -82,6 +84,7 @@ final class ValidatorFeesCommand extends BaseCommand {
   private final List<String> errors = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
 
+  private final List<ChainDescriptor> files = new ArrayList<>();
   private Optional<AccountKey> payer = Optional.empty();
 
   record Report(
@@ -148,15 +151,23 @@ final class ValidatorFeesCommand extends BaseCommand {
   private int processFromConfig(NodeConfig node, BridgeAddress key) throws IOException {
     List<ChainDescriptor> chosen = bridge.isChosen() ? bridge.findDescriptors() : List.of();
     List<ChainDescriptor> configured = ConfiguredChains.read(node);
-    List<FeeChain> chains = new ArrayList<>();
+    files.addAll(chosen);
+    files.addAll(configured);
+    List<NodeChain> chains = new ArrayList<>();
     for (NodeConfig.Remote remote : node.remotes()) {
       if (!remote.hasContracts()) {
         note("Chain " + remote.id() + " has no contracts, and pays no fees.");
       } else {
-        chains.add(FeeChain.of(remote, chosen, configured));
+        chains.add(
+            ChainDescriptor.find(chosen, remote.id())
+                .map(NodeChain::of)
+                .or(() -> NodeChain.remote(remote, configured))
+                .orElseThrow(() ->
+                    new IOException(
+                        "this command does not support the family of chain " + remote.id())));
       }
     }
-    return processChains(chains, key, (chain, ledger) -> List.of(node.chain().id()));
+    return processChains(chains, key, Optional.of(node.chain().id()));
   }
 
   /**
@@ -165,51 +176,63 @@ final class ValidatorFeesCommand extends BaseCommand {
    * Outbox is queried once for every chain connected to it.
    */
   private int processFromChainFiles(BridgeAddress key) throws IOException {
-    List<FeeChain> chains = bridge.findDescriptors().stream().map(FeeChain::of).toList();
+    files.addAll(bridge.findDescriptors());
+    List<NodeChain> chains = files.stream().map(NodeChain::of).toList();
     if (chains.isEmpty()) {
       throw new IOException("fees are held on the remote chain: give its file with --chain");
     }
-    return processChains(
-        chains,
-        key,
-        (chain, ledger) -> {
-          List<RsmId> validatorChains = ledger.earners();
-          if (validatorChains.isEmpty()) {
-            note("Chain " + chain.id() + " is not connected to any chain.");
-          }
-          for (RsmId other : validatorChains) {
-            if (chains.stream().noneMatch(given -> given.id().equals(other))) {
-              note("Fees held on chain " + other + " are not shown: add its file with --chain.");
-            }
-          }
-          return validatorChains;
-        });
+    return processChains(chains, key, Optional.empty());
   }
 
-  /** Lists the chains whose validators can earn fees from a given chain's Outbox. */
-  @FunctionalInterface
-  private interface ValidatorChains {
-    List<RsmId> on(FeeChain chain, FeeLedger ledger) throws IOException;
+  /** Lists the chains whose validators can earn fees from a chain's Outbox. */
+  private List<RsmId> earners(Deployment chain, List<NodeChain> given) throws IOException {
+    List<RsmId> earners =
+        chain.outbox().destinations().stream().map(id -> new RsmId(id.longValueExact())).toList();
+    if (earners.isEmpty()) {
+      note(ValidatorText.title(chain.file()) + " is not connected to any chain.");
+    }
+    for (RsmId other : earners) {
+      if (given.stream().noneMatch(each -> each.id().equals(other))) {
+        note("Fees held on chain " + other + " are not shown: add its file with --chain.");
+      }
+    }
+    return earners;
   }
 
-  private int processChains(
-      List<FeeChain> chains, BridgeAddress key, ValidatorChains validatorChains)
+  private Deployment open(NodeChain chain) throws IOException {
+    if (chain.endpoints().isEmpty()) {
+      throw new IOException("no RPC endpoint is configured: give the chain's file with --chain");
+    }
+    Optional<String> needsFile =
+        chain.family().texts().whyUnsupported(Feature.FEES_WITHOUT_CHAIN_FILE);
+    if (chain.file().isEmpty() && needsFile.isPresent()) {
+      throw new IOException(needsFile.get());
+    }
+    return chain.open(openChains());
+  }
+
+  private static Optional<String> whyNoHistory(Family family) {
+    return family.texts().whyUnsupported(Feature.FEE_HISTORY);
+  }
+
+  private int processChains(List<NodeChain> chains, BridgeAddress key, Optional<RsmId> own)
       throws IOException {
     checkToEpoch(chains);
     payer = claims ? Optional.of(options.openAccount()) : Optional.empty();
     report("Fees of bridge key " + key.toHex() + ", in the paying chain's native tokens.");
     boolean isComplete = true;
-    for (FeeChain chain : chains) {
+    for (NodeChain chain : chains) {
       report("");
-      try (FeeLedger ledger = chain.connect()) {
-        for (RsmId validatorChain : validatorChains.on(chain, ledger)) {
-          isComplete &=
-              showAndClaim(chain, validatorChain, key, ledger.earnings(validatorChain, key));
+      try {
+        Deployment paying = open(chain);
+        for (RsmId validatorChain :
+            own.isPresent() ? List.of(own.get()) : earners(paying, chains)) {
+          isComplete &= showAndClaim(paying, validatorChain, key);
         }
       } catch (IOException failed) {
         isComplete = false;
         errors.add("chain " + chain.id() + ": " + failed.getMessage());
-        err().println("chain " + chain.id() + ": " + failed.getMessage());
+        err().println(chain.label() + ": " + failed.getMessage());
       }
     }
     json.print(new Report(isComplete, key, accounts, notes, errors));
@@ -220,22 +243,30 @@ final class ValidatorFeesCommand extends BaseCommand {
    * Shows the fees that one chain holds for a validator of {@code validatorChain} and, with {@code
    * --claim}, claims the unpaid ones. Returns false if the user declined to send the transactions.
    */
-  private boolean showAndClaim(
-      FeeChain chain, RsmId validatorChain, BridgeAddress key, Earnings account)
+  private boolean showAndClaim(Deployment chain, RsmId validatorChain, BridgeAddress key)
       throws IOException {
-    String title = "On chain " + chain.id() + ", as a validator of chain " + validatorChain;
-    boolean hasHistory = chain.whyNoHistory().isEmpty();
-    long last = hasHistory && toEpoch.isPresent() ? toEpoch.get() : account.newestEpoch();
+    String title =
+        "On "
+            + chain.label()
+            + ", as a validator of "
+            + ChainDescriptor.find(files, validatorChain)
+                .map(ChainDescriptor::label)
+                .orElse("chain " + validatorChain);
+    boolean hasHistory = whyNoHistory(chain.family()).isEmpty();
+    long last =
+        hasHistory && toEpoch.isPresent()
+            ? toEpoch.get()
+            : chain.inbox().stream(validatorChain).epoch().longValue();
     if (last <= 0) {
       note(title + ": the chains are not connected.");
       return true;
     }
     long first = hasHistory ? Math.max(1, last - EPOCHS_MAX + 1) : last;
-    Currency currency = chain.currency();
+    Currency currency = chain.family().currency(chain.file());
     Optional<String> payee =
         Optional.of(chain.family().notation().account(key))
             .filter(address -> !address.equals(key.toHex()));
-    List<EpochFees> earned = account.read(first, last);
+    List<EpochFees> earned = chain.outbox().fees(validatorChain, key, first, last);
     List<Earned> rows = earned.stream().map(Earned::of).toList();
     accounts.add(
         new Account(
@@ -258,7 +289,8 @@ final class ValidatorFeesCommand extends BaseCommand {
         report("Amounts are in " + currency.label() + ".");
       }
       payee.ifPresent(address -> report("Claims pay " + currency.label() + " to " + address + "."));
-      chain.whyNoHistory().ifPresent(why -> note("Chain " + chain.id() + ": " + why + "."));
+      whyNoHistory(chain.family())
+          .ifPresent(why -> note(ValidatorText.title(chain.file()) + ": " + why + "."));
     }
     if (hasHistory && first > 1) {
       report("Older epochs were not read: add --to-epoch " + (first - 1) + " for them.");
@@ -271,18 +303,18 @@ final class ValidatorFeesCommand extends BaseCommand {
       report("To claim what is due, add --claim --key FILE.");
       return true;
     }
-    return claim(chain, account, due, payer.get());
+    return claim(chain, validatorChain, key, due, payer.get());
   }
 
   /** Refuses {@code --to-epoch} if no chain keeps earlier epochs, and warns if only some do. */
-  private void checkToEpoch(List<FeeChain> chains) {
-    List<FeeChain> without =
-        chains.stream().filter(chain -> chain.whyNoHistory().isPresent()).toList();
-    for (FeeChain chain : without) {
+  private void checkToEpoch(List<NodeChain> chains) {
+    List<NodeChain> without =
+        chains.stream().filter(chain -> whyNoHistory(chain.family()).isPresent()).toList();
+    for (NodeChain chain : without) {
       require(
           toEpoch.isEmpty() || without.size() < chains.size(),
-          "--to-epoch: " + chain.whyNoHistory().orElseThrow());
-      warnOfUnused("on chain " + chain.id() + ", which keeps no earlier epochs", "--to-epoch");
+          "--to-epoch: " + whyNoHistory(chain.family()).orElseThrow());
+      warnOfUnused("on " + chain.label() + ", which keeps no earlier epochs", "--to-epoch");
     }
   }
 
@@ -290,10 +322,15 @@ final class ValidatorFeesCommand extends BaseCommand {
     return epochs.stream().map(EpochFees::due).reduce(BigInteger.ZERO, BigInteger::add);
   }
 
-  private boolean claim(FeeChain chain, Earnings account, List<EpochFees> due, AccountKey from)
+  private boolean claim(
+      Deployment chain,
+      RsmId validatorChain,
+      BridgeAddress key,
+      List<EpochFees> due,
+      AccountKey from)
       throws IOException {
-    Currency currency = chain.currency();
-    BigInteger minimum = includesSmall ? BigInteger.ZERO : account.claimCost();
+    Currency currency = chain.family().currency(chain.file());
+    BigInteger minimum = includesSmall ? BigInteger.ZERO : chain.outbox().feeClaimCost();
     List<EpochFees> small = due.stream().filter(fees -> fees.due().compareTo(minimum) < 0).toList();
     List<EpochFees> worthwhile = due.stream().filter(fees -> !small.contains(fees)).toList();
     if (!small.isEmpty()) {
@@ -309,14 +346,15 @@ final class ValidatorFeesCommand extends BaseCommand {
     if (worthwhile.isEmpty()) {
       return true;
     }
-    TransactionOptions.Result result = options.execute(account.planClaim(from, worthwhile));
+    TransactionOptions.Result result =
+        options.execute(chain.as(from).outbox().claimFees(validatorChain, key, worthwhile));
     if (result.isDone()) {
       accounts.add(accounts.removeLast().withClaimed(due(worthwhile)));
       report(
           "Claimed "
               + currency.labelled(new FeesText(currency).sum(worthwhile, EpochFees::due))
-              + " for the bridge key's account on chain "
-              + chain.id()
+              + " for the bridge key's account on "
+              + chain.label()
               + ".");
     }
     return result != TransactionOptions.Result.REFUSED;

@@ -11,16 +11,17 @@ import dev.mallard.app.cli.check.CheckRow;
 import dev.mallard.app.cli.check.NodeDependencies;
 import dev.mallard.app.cli.check.SetupChecks;
 import dev.mallard.app.cli.node.InitOptions;
+import dev.mallard.bridge.node.NodeChain;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.SecretFile;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
+import dev.mallard.family.RegistryPlanner;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.validator.AuthorizationFile;
 import dev.mallard.family.validator.Membership;
-import dev.mallard.family.validator.ValidatorRegistry;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.BridgeSigner;
@@ -89,7 +90,7 @@ final class ValidatorSetupCommand extends BaseCommand {
     InitOptions.NodeFiles files = init.read();
     Family family = Families.of(files.local());
     ValidatorContext.requireFeatures(command(), family);
-    Optional<AuthorizationFile> authorized = authorization.file();
+    authorization.validate();
     AccountKey owner = transactions.openAccount();
     Path path = files.folder().config();
     Optional<ConfigUpdate> update =
@@ -102,7 +103,8 @@ final class ValidatorSetupCommand extends BaseCommand {
     say("Checking the bridge key, the RPC endpoints and the contracts...");
     BridgeSigner key = dependencies.bridgeKey(node);
     List<CheckRow> checks =
-        new SetupChecks(node, files.chains(), key, dependencies).beforeJoining(join.fund());
+        new SetupChecks(node, files.chains(), key, dependencies, openChains())
+            .beforeJoining(join.fund());
     // Warnings about the contracts matter most before a bond is posted.
     show(checks.stream().filter(row -> !row.remedy().isEmpty()).toList());
     if (checks.stream().anyMatch(CheckRow::fails)) {
@@ -110,22 +112,21 @@ final class ValidatorSetupCommand extends BaseCommand {
           "Nothing was sent. Correct the options, such as --rpc, --chain or --fund, and repeat the command.");
       return finish(new Report(false, false, key.address(), path.toString(), checks));
     }
-    try (ValidatorRegistry registry = family.validators().open(node.chain(), files.chains())) {
-      Membership membership = registry.membership(owner, key.address(), authorized, this::say);
-      ValidatorContext context =
-          new ValidatorContext(command(), node, registry, membership, key, key.address());
-      TransactionOptions.Result result =
-          transactions.execute(
-              join.plan(context, path, this::say).after(() -> save(files, update)));
-      if (!result.isDone() || transactions.isDryRun()) {
-        say("Nothing was sent, and " + path + " was not written.");
-        return finish(
-            new Report(
-                result.exitCode() == ExitCode.OK, false, key.address(), path.toString(), checks));
-      }
-      save(files, update);
-      return verify(files, context);
+    Deployment chain = NodeChain.requireLocal(node.chain(), files.chains()).open(openChains());
+    RegistryPlanner planner = ValidatorContext.plannerOf(chain, owner);
+    Membership membership = planner.membership(key.address(), authorization.read());
+    ValidatorContext context =
+        new ValidatorContext(command(), node, chain, planner, membership, key);
+    TransactionOptions.Result result =
+        transactions.execute(join.plan(context, path, this::say).after(() -> save(files, update)));
+    if (!result.isDone() || transactions.isDryRun()) {
+      say("Nothing was sent, and " + path + " was not written.");
+      return finish(
+          new Report(
+              result.exitCode() == ExitCode.OK, false, key.address(), path.toString(), checks));
     }
+    save(files, update);
+    return verify(files, context);
   }
 
   /** Returns the configuration that the node will have, or prints its errors and returns empty. */
@@ -206,10 +207,12 @@ final class ValidatorSetupCommand extends BaseCommand {
       throws IOException, InterruptedException {
     Path path = files.folder().config();
     List<CheckRow> checks =
-        new SetupChecks(load(path), files.chains(), context.key(), dependencies).afterJoining();
+        new SetupChecks(load(path), files.chains(), context.key(), dependencies, openChains())
+            .afterJoining();
     show(checks);
     boolean isOk =
-        checks.stream().noneMatch(CheckRow::fails) && !context.membership().hasUnrecordedLoss();
+        checks.stream().noneMatch(CheckRow::fails)
+            && !context.planner().hasUnrecordedLoss(context.membership());
     if (checks.stream().anyMatch(row -> row.result() == CheckRow.Result.PENDING)) {
       say(
           "The node can start before `mallard connect` has finished. Once both have happened, repeat the pending checks with `mallard check --live`.");

@@ -5,15 +5,14 @@ import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ConfigOptions;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
+import dev.mallard.bridge.node.NodeChain;
 import dev.mallard.client.NodeApi;
 import dev.mallard.client.NodeFigures;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.family.ConfiguredChains;
-import dev.mallard.family.Families;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.validator.EpochOutlook;
-import dev.mallard.family.validator.ValidatorRegistry;
-import dev.mallard.family.validator.Validators;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -75,7 +74,7 @@ final class ValidatorStatusCommand extends BaseCommand {
         if (!chain.equals(chains.getFirst())) {
           json.printText("");
         }
-        show(Families.of(chain).validators().open(chain), Optional.empty());
+        show(openChains().open(chain), Optional.empty());
       }
     }
     json.print(new Report(sets, own));
@@ -84,9 +83,8 @@ final class ValidatorStatusCommand extends BaseCommand {
 
   private OwnNode showOwn(NodeConfig node) throws IOException {
     BridgeAddress key = node.identity().key().open(SignatureSchemes.fastest()).address();
-    Validators validators = Families.require(node.chain()).validators();
-    EpochOutlook outlook =
-        show(validators.open(node.chain(), ConfiguredChains.read(node)), Optional.of(key));
+    NodeChain chain = NodeChain.requireLocal(node.chain(), ConfiguredChains.read(node));
+    EpochOutlook outlook = show(chain.open(openChains()), Optional.of(key));
     json.printText("");
     long held = unexecutedBundles(node);
     List<String> advice = new ValidatorText(outlook).advice(key, held);
@@ -94,17 +92,15 @@ final class ValidatorStatusCommand extends BaseCommand {
     return new OwnNode(key, outlook.member(key).orElseThrow().hasLeft() && held == 0, advice);
   }
 
-  /** Prints the registry's validator set, and closes the registry. */
-  private EpochOutlook show(ValidatorRegistry registry, Optional<BridgeAddress> own)
-      throws IOException {
-    try (registry) {
-      EpochOutlook outlook = registry.outlook(own);
-      sets.add(ValidatorJson.of(outlook));
-      ValidatorText text = new ValidatorText(outlook);
-      text.lines().forEach(json::printText);
-      text.warnings().forEach(err()::println);
-      return outlook;
-    }
+  /** Prints a chain's validator set. */
+  private EpochOutlook show(Deployment chain, Optional<BridgeAddress> own) throws IOException {
+
+    EpochOutlook outlook = chain.registry().outlook(own);
+    sets.add(ValidatorJson.of(outlook));
+    ValidatorText text = new ValidatorText(outlook);
+    text.lines(chain.file()).forEach(json::printText);
+    text.warnings(chain.file()).forEach(err()::println);
+    return outlook;
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.mallard.app.cli.validator;
 
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.family.validator.EpochOutlook.Member;
@@ -30,31 +31,25 @@ final class ValidatorText {
   }
 
   /** Returns a warning for each known weakness of the contracts' version, and for omissions. */
-  List<String> warnings() {
+  List<String> warnings(ChainDescriptor chain) {
     String prefix =
-        "Warning: chain "
-            + outlook.chain()
-            + " has contracts version "
-            + outlook.traits().version()
-            + ": ";
+        "Warning: " + chain.label() + " has contracts version " + outlook.traits().version() + ": ";
     return Stream.concat(
             outlook.traits().weaknesses().stream().map(weakness -> prefix + weakness),
             outlook.omission().stream().map(omission -> "Warning: " + omission))
         .toList();
   }
 
-  List<String> lines() {
+  List<String> lines(ChainDescriptor chain) {
     List<String> lines = new ArrayList<>();
     if (outlook.epoch() == 0) {
       lines.add(
-          "Chain "
-              + outlook.chain()
+          title(chain)
               + ": the first epoch has not begun. `mallard connect` starts it with the registered"
               + " validators.");
     } else {
       lines.add(
-          "Chain "
-              + outlook.chain()
+          title(chain)
               + ", epoch "
               + outlook.epoch()
               + ", "
@@ -82,6 +77,11 @@ final class ValidatorText {
       liability(former).ifPresent(lines::add);
     }
     return lines;
+  }
+
+  /** Names a chain at the start of a sentence. */
+  static String title(ChainDescriptor chain) {
+    return chain.listing().name().isPresent() ? chain.label() : chain.name();
   }
 
   private String age() {

@@ -18,7 +18,9 @@ import dev.mallard.chain.spi.NodeContext;
 import dev.mallard.chain.spi.NodeService;
 import dev.mallard.config.KeyLocation;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.family.Chains;
 import dev.mallard.family.connect.Finding.Code;
+import dev.mallard.family.model.Access;
 import dev.mallard.fixture.TestPorts;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeSigner;
@@ -80,7 +82,10 @@ final class PluginFamilyTest {
 
   @Test
   void aPluginsChecksAppearInTheLiveCheck() throws Exception {
-    List<CheckRow> rows = new LiveCheck(config(), FakeNodeDependencies.withRegisteredKey()).run();
+    List<CheckRow> rows =
+        new LiveCheck(
+                config(), FakeNodeDependencies.withRegisteredKey(), new Chains(Access.COMMAND))
+            .run();
     assertTrue(
         rows.contains(CheckRow.fail(Code.CONNECTOR, "licence", "expired", "renew it")),
         rows::toString);

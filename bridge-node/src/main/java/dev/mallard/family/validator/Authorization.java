@@ -1,4 +1,4 @@
-package dev.mallard.evm.validator;
+package dev.mallard.family.validator;
 
 import dev.mallard.c3b.stream.Signature;
 import dev.mallard.chain.KeccakAccumulator;
