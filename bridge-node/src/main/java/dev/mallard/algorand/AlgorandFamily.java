@@ -14,7 +14,6 @@ import dev.mallard.algorand.node.AlgorandNodeFeeds;
 import dev.mallard.algorand.pause.AlgorandPauses;
 import dev.mallard.algorand.port.AlgorandDeployment;
 import dev.mallard.algorand.port.AlgorandNetwork;
-import dev.mallard.algorand.price.AlgorandPriceView;
 import dev.mallard.algorand.transfer.AlgorandTransfers;
 import dev.mallard.chain.algorand.AlgorandNotation;
 import dev.mallard.chain.algorand.AlgorandProvider;
@@ -42,7 +41,6 @@ import dev.mallard.family.model.FamilyTexts;
 import dev.mallard.family.model.MismatchException;
 import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.pause.Pauses;
-import dev.mallard.family.price.Prices;
 import dev.mallard.family.transfer.Transfers;
 import dev.mallard.keys.AccountKey;
 import java.io.IOException;
@@ -182,11 +180,6 @@ public final class AlgorandFamily implements Family {
   @Override
   public Pauses pauses() {
     return new AlgorandPauses();
-  }
-
-  @Override
-  public Prices prices() {
-    return AlgorandPriceView::of;
   }
 
   @Override

@@ -8,7 +8,6 @@ import dev.mallard.config.TomlFields;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.admin.EvmPauses;
-import dev.mallard.evm.admin.EvmPriceView;
 import dev.mallard.evm.audit.EvmAuditedChain;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.check.RpcChecks;
@@ -40,7 +39,6 @@ import dev.mallard.family.model.FamilyTexts;
 import dev.mallard.family.model.MismatchException;
 import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.pause.Pauses;
-import dev.mallard.family.price.Prices;
 import dev.mallard.family.transfer.Transfers;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.provider.EvmChain;
@@ -223,11 +221,6 @@ public final class EvmFamily implements Family {
   @Override
   public Pauses pauses() {
     return new EvmPauses();
-  }
-
-  @Override
-  public Prices prices() {
-    return EvmPriceView::read;
   }
 
   @Override

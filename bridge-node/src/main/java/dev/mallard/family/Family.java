@@ -16,7 +16,6 @@ import dev.mallard.family.model.Capabilities;
 import dev.mallard.family.model.FamilyTexts;
 import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.pause.Pauses;
-import dev.mallard.family.price.Prices;
 import dev.mallard.family.transfer.Transfers;
 import dev.mallard.keys.AccountKey;
 import java.io.IOException;
@@ -114,9 +113,6 @@ public interface Family {
 
   /** Returns the operations for the guardian's pause. */
   Pauses pauses();
-
-  /** Returns the operations for reading and changing the price of messages. */
-  Prices prices();
 
   /** Returns the operations for auditing a connection. */
   Audits audits();

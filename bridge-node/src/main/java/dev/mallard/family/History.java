@@ -5,6 +5,7 @@ import dev.mallard.family.message.Arrival;
 import dev.mallard.family.message.ChainLocation;
 import dev.mallard.family.message.ClaimState;
 import dev.mallard.family.message.Lookup;
+import dev.mallard.family.model.DeliveryCosts;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -40,4 +41,7 @@ public interface History {
   default Optional<String> gatewayFailure(MessageId id, long fromBlock) throws IOException {
     return Optional.empty();
   }
+
+  /** Measures the validators' newest deliveries from a chain, within the newest {@code blocks}. */
+  DeliveryCosts deliveryCosts(RsmId source, int deliveriesMax, long blocks) throws IOException;
 }

@@ -1,6 +1,10 @@
 package dev.mallard.family;
 
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.model.PriceTerms;
+import dev.mallard.family.price.PriceCall;
+import dev.mallard.family.price.PriceSchedule;
 import dev.mallard.family.validator.EpochFees;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -27,5 +31,9 @@ public interface OutboxPlanner {
 
   /** Plans to pay the epochs' fees to the bridge key's account. */
   Plan claimFees(RsmId validatorChain, BridgeAddress key, List<EpochFees> epochs)
+      throws IOException;
+
+  /** Returns the administrator's call for a step that was scheduled from the given terms. */
+  PriceCall changePrice(ChainDescriptor destination, PriceTerms terms, PriceSchedule.Step step)
       throws IOException;
 }

@@ -4,7 +4,10 @@ import dev.mallard.family.connect.Candidates;
 import dev.mallard.family.connect.SourceLimits;
 import dev.mallard.family.model.Opening;
 import dev.mallard.family.model.PriceState;
+import dev.mallard.family.model.PriceTerms;
 import dev.mallard.family.model.StreamPosition;
+import dev.mallard.family.price.PriceCall;
+import dev.mallard.family.price.PriceSchedule;
 import dev.mallard.family.validator.EpochFees;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -59,4 +62,23 @@ public interface OutboxPort {
 
   /** Estimates the cost of claiming one epoch's fees, in the smallest unit. */
   BigInteger feeClaimCost() throws IOException;
+
+  /** Returns the terms of the stream to a chain, or empty if it has no price yet. May read logs. */
+  Optional<PriceTerms> priceTerms(RsmId destination) throws IOException;
+
+  /**
+   * Returns whether a disturbance that the terms do not show prevents a step's move of the price
+   * range.
+   */
+  default boolean isMoveRefused(RsmId destination, PriceSchedule.Step step) throws IOException {
+    return false;
+  }
+
+  /** Returns the council's open proposals for a stream's price, which may take many requests. */
+  default List<PriceCall.Proposal> priceProposals(RsmId destination) throws IOException {
+    return List.of();
+  }
+
+  /** Returns whether this chain has announced a replacement of another's validator set. */
+  boolean isAnnounced(RsmId remote) throws IOException;
 }

@@ -1,7 +1,7 @@
 package dev.mallard.algorand.node;
 
 import dev.mallard.algorand.client.AlgorandChain;
-import dev.mallard.algorand.price.AlgorandPriceView;
+import dev.mallard.algorand.price.StreamTerms;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.guide.Governance;
@@ -95,7 +95,7 @@ public final class GovernanceNotices {
                 ("payouts from chain " + remote + " and deposits to it are paused until " + end)
                     + " by the administrator, who can prolong that"))
         .ifPresent(notices::add);
-    notices.addAll(AlgorandPriceView.notices(chain, remote, state.outgoing(), state.blockTime()));
+    notices.addAll(StreamTerms.notices(chain, remote, state.outgoing(), state.blockTime()));
     return notices;
   }
 

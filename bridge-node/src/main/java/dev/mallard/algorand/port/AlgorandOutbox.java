@@ -3,6 +3,7 @@ package dev.mallard.algorand.port;
 import static dev.mallard.algorand.port.AlgorandDeployment.unsigned;
 
 import dev.mallard.algorand.connect.AlgorandPrices;
+import dev.mallard.algorand.price.StreamTerms;
 import dev.mallard.algorand.validator.AlgorandEarnings;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
@@ -15,12 +16,14 @@ import dev.mallard.family.connect.Candidates;
 import dev.mallard.family.connect.SourceLimits;
 import dev.mallard.family.model.Opening;
 import dev.mallard.family.model.PriceState;
+import dev.mallard.family.model.PriceTerms;
 import dev.mallard.family.model.StreamPosition;
 import dev.mallard.family.validator.EpochFees;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -126,5 +129,18 @@ record AlgorandOutbox(AlgorandDeployment deployment) implements OutboxPort {
 
   private Optional<StreamBox> box(RsmId destination) throws IOException {
     return deployment.chain().reader().stream(destination).map(At::value);
+  }
+
+  @Override
+  public Optional<PriceTerms> priceTerms(RsmId destination) throws IOException {
+    Optional<At<StreamBox>> stream = deployment.chain().reader().stream(destination);
+    Instant now = deployment.time();
+    return stream.map(
+        box -> StreamTerms.of(deployment.id(), destination, box.value(), box.round(), now));
+  }
+
+  @Override
+  public boolean isAnnounced(RsmId remote) throws IOException {
+    return box(remote).filter(StreamBox::isAnnounced).isPresent();
   }
 }

@@ -1,5 +1,8 @@
 package dev.mallard.algorand.port;
 
+import dev.mallard.algorand.account.AlgorandAccounts;
+import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.client.AlgorandChange;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.algorand.connect.AlgorandPrices;
 import dev.mallard.algorand.connect.SetupSteps;
@@ -7,12 +10,17 @@ import dev.mallard.algorand.replace.AlgorandReplacement;
 import dev.mallard.algorand.validator.AlgorandEarnings;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.OutboxClient;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.OutboxPlanner;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
 import dev.mallard.family.connect.MessagePrice;
 import dev.mallard.family.connect.SourceLimits;
+import dev.mallard.family.model.PriceTerms;
+import dev.mallard.family.price.PriceCall;
+import dev.mallard.family.price.PriceSchedule;
 import dev.mallard.family.register.PermanentEffects;
 import dev.mallard.family.validator.EpochFees;
 import dev.mallard.stake.BridgeAddress;
@@ -24,6 +32,9 @@ import java.util.List;
 /** Plans calls of the Outbox of an Algorand network. */
 record AlgorandOutboxPlanner(AlgorandDeployment deployment, AlgorandWallet wallet)
     implements OutboxPlanner {
+  /** The call, and two calls that add budget for a move of the range. */
+  private static final int PRICE_TRANSACTIONS = 3;
+
   @Override
   public Plan open(Deployment remote, BigInteger weiPerGas) throws IOException {
     SetupSteps setup = new SetupSteps(deployment.chain(), wallet);
@@ -84,5 +95,31 @@ record AlgorandOutboxPlanner(AlgorandDeployment deployment, AlgorandWallet walle
   public Plan claimFees(RsmId validatorChain, BridgeAddress key, List<EpochFees> epochs)
       throws IOException {
     return new AlgorandEarnings(deployment.chain(), validatorChain, key).planClaim(wallet, epochs);
+  }
+
+  @Override
+  public PriceCall changePrice(
+      ChainDescriptor destination, PriceTerms terms, PriceSchedule.Step step) throws IOException {
+    AlgorandChain chain = deployment.chain();
+    long price = AlgorandPrices.price(step.price().weiPerGas());
+    String description =
+        ("set the price of messages to "
+                + destination.label()
+                + " to "
+                + AlgorandAccounts.algo(price)
+                + " for a million gas")
+            + (step.movesRange() ? ", which moves the price range: notices restart" : "");
+    Transaction call = chain.apps().outbox().setPrice(wallet.signer(), destination.id(), price);
+    Step.Check isDone =
+        () ->
+            chain.reader().stream(destination.id())
+                .filter(box -> box.value().price() == price)
+                .isPresent();
+    long cost = PRICE_TRANSACTIONS * chain.algod().transactionParams().minFee();
+    Step send =
+        new Step(description, cost, isDone, () -> wallet.execute(chain.apps(), List.of(call)));
+    return new PriceCall(
+        new AlgorandChange(chain, chain.file().outbox(), wallet, send, /* needsAdmin= */ true),
+        List.of());
   }
 }

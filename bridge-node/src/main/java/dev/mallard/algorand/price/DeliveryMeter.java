@@ -1,23 +1,36 @@
 package dev.mallard.algorand.price;
 
+import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.app.AppEvent;
+import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.family.model.DeliveryCosts;
 import dev.mallard.family.price.DeliveryTotals;
-import dev.mallard.family.price.PriceView;
+import dev.mallard.family.price.FeeShare;
 import dev.mallard.stake.RsmId;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Adds up the deliveries of one stream from blocks that it gets newest first. A delivery is one
  * accepted certificate with the calls that settled its entries, which may be in later blocks.
  */
-final class DeliveryMeter {
+public final class DeliveryMeter {
+  /** Algod has no index of logs, and keeps this many blocks unless it is archival. */
+  private static final long BLOCKS_MAX = 1_000;
+
   private final RsmId source;
   private final BigInteger gasPrice;
   private final int deliveriesMax;
@@ -26,7 +39,7 @@ final class DeliveryMeter {
   /** The settled entries whose certificate has not been seen yet, by index. */
   private final NavigableMap<Long, DeliveryTotals> settled = new TreeMap<>();
 
-  DeliveryMeter(RsmId source, BigInteger gasPrice, int deliveriesMax) {
+  public DeliveryMeter(RsmId source, BigInteger gasPrice, int deliveriesMax) {
     this.source = source;
     this.gasPrice = gasPrice;
     this.deliveriesMax = deliveriesMax;
@@ -57,8 +70,8 @@ final class DeliveryMeter {
     }
   }
 
-  PriceView.Deliveries totals() {
-    return new PriceView.Deliveries(sum(true), sum(false));
+  DeliveryCosts totals() {
+    return new DeliveryCosts(sum(true), sum(false), gasPrice, FeeShare.MOST);
   }
 
   /** The call that accepts a new validator set may also settle it. Its gas counts only once. */
@@ -89,5 +102,32 @@ final class DeliveryMeter {
   private DeliveryTotals sum(boolean hasMessages) {
     return DeliveryTotals.sum(
         deliveries.stream().filter(one -> (one.messages() > 0) == hasMessages).toList());
+  }
+
+  /** Measures the deliveries of a validator set within the newest {@code blocks}. */
+  public DeliveryCosts measure(AlgorandChain chain, Optional<NamedTable> set, long blocks)
+      throws IOException {
+    Set<Address> validators = accountsOf(set);
+    long last = chain.algod().status().lastRound();
+    long first = Math.max(chain.file().deploymentBlock(), last - Math.min(blocks, BLOCKS_MAX) + 1);
+    for (long round = last; round >= first && !isFull(); round--) {
+      try {
+        addOlderBlock(InboxCall.in(chain.algod().block(round), chain.apps(), validators));
+      } catch (AlgodException.NotFound pruned) {
+        break;
+      } catch (IllegalArgumentException malformed) {
+        throw new IOException(
+            "round " + round + " of " + chain.file().label() + " has a malformed call", malformed);
+      }
+    }
+    return totals();
+  }
+
+  /** Other accounts could distort the result with needlessly expensive deliveries. */
+  private static Set<Address> accountsOf(Optional<NamedTable> set) {
+    return set.map(NamedTable::table).stream()
+        .flatMap(table -> IntStream.range(0, table.size()).mapToObj(table::keyOf))
+        .map(BridgeKeyAccount::address)
+        .collect(Collectors.toSet());
   }
 }

@@ -125,7 +125,8 @@ public final class CouncilClient {
    * Returns a client of the council at an administrator's address, or empty if the administrator is
    * not a council.
    */
-  static Optional<CouncilClient> at(DeployedChain deployment, String admin) throws IOException {
+  public static Optional<CouncilClient> at(DeployedChain deployment, String admin)
+      throws IOException {
     return deployment.council(admin).map(council -> new CouncilClient(deployment, council));
   }
 

@@ -4,21 +4,26 @@ import static dev.mallard.evm.port.EvmDeployment.number;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.gateway.GatewayContract;
 import dev.mallard.evm.gateway.GatewayMessages;
 import dev.mallard.evm.message.CancelledMessage;
 import dev.mallard.evm.message.EvmMessageReader;
+import dev.mallard.evm.price.OutboxTerms;
+import dev.mallard.evm.price.RecentDeliveries;
 import dev.mallard.family.History;
 import dev.mallard.family.message.Arrival;
 import dev.mallard.family.message.ChainLocation;
 import dev.mallard.family.message.ClaimState;
 import dev.mallard.family.message.Lookup;
+import dev.mallard.family.model.DeliveryCosts;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
+import org.web3j.protocol.core.methods.response.EthGasPrice;
 
 /** Reads the logs and past blocks of an EVM chain. */
 record EvmHistory(DeployedChain chain) implements History {
@@ -51,5 +56,22 @@ record EvmHistory(DeployedChain chain) implements History {
   @Override
   public Optional<String> gatewayFailure(MessageId id, long fromBlock) throws IOException {
     return new GatewayMessages(GatewayContract.open(chain)).failure(id, fromBlock);
+  }
+
+  @Override
+  public DeliveryCosts deliveryCosts(RsmId source, int deliveriesMax, long blocks)
+      throws IOException {
+    PinnedChain pinned = PinnedChain.newest(chain.file(), chain.chain(), chain.version());
+    RecentDeliveries recent = new RecentDeliveries(source, deliveriesMax, blocks);
+    recent.update(pinned);
+    EthGasPrice price = chain.chain().web3j().ethGasPrice().send();
+    if (price.hasError() || price.getResult() == null) {
+      throw new IOException(chain.file().label() + " did not return its gas price");
+    }
+    return new DeliveryCosts(
+        recent.withMessages(),
+        recent.withoutMessages(),
+        price.getGasPrice(),
+        OutboxTerms.share(pinned.version()));
   }
 }

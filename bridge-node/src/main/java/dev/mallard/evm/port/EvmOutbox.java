@@ -1,16 +1,21 @@
 package dev.mallard.evm.port;
 
+import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.evm.client.ContractViews.callAddressView;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.callViewIfImplemented;
 import static dev.mallard.evm.port.EvmDeployment.number;
 
 import dev.mallard.chain.evm.ContractsFeature;
+import dev.mallard.evm.admin.CouncilClient;
+import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.deploy.ChainCapacity;
 import dev.mallard.evm.price.MessageGas;
+import dev.mallard.evm.price.OutboxTerms;
 import dev.mallard.evm.validator.FeeAccount;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.OutboxPort;
@@ -18,7 +23,10 @@ import dev.mallard.family.connect.Candidates;
 import dev.mallard.family.connect.SourceLimits;
 import dev.mallard.family.model.Opening;
 import dev.mallard.family.model.PriceState;
+import dev.mallard.family.model.PriceTerms;
 import dev.mallard.family.model.StreamPosition;
+import dev.mallard.family.price.PriceCall;
+import dev.mallard.family.price.PriceSchedule;
 import dev.mallard.family.validator.EpochFees;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -115,5 +123,42 @@ record EvmOutbox(DeployedChain chain) implements OutboxPort {
   @Override
   public BigInteger feeClaimCost() throws IOException {
     return FeeAccount.claimCost(chain.chain());
+  }
+
+  @Override
+  public Optional<PriceTerms> priceTerms(RsmId destination) throws IOException {
+    return OutboxTerms.read(
+        PinnedChain.newest(chain.file(), chain.chain(), chain.version()), destination);
+  }
+
+  @Override
+  public boolean isMoveRefused(RsmId destination, PriceSchedule.Step step) throws IOException {
+    if (!step.movesRange()
+        || step.notBefore().isAfter(ChainTime.instant(ChainTime.newest(chain.chain())))) {
+      return false;
+    }
+    String data =
+        OutboxTerms.setPrice(chain.outbox(), number(destination), step.price())
+            .encodeFunctionCall();
+    String admin = callView(chain.outbox().admin());
+    return chain.chain().revertReason(admin, chain.file().outbox().toHex(), data).isPresent();
+  }
+
+  @Override
+  public List<PriceCall.Proposal> priceProposals(RsmId destination) throws IOException {
+    Optional<CouncilClient> council = CouncilClient.at(chain, callView(chain.outbox().admin()));
+    if (council.isEmpty()) {
+      return List.of();
+    }
+    return council.get().proposals().stream()
+        .filter(proposal -> !proposal.isMade() && proposal.setsPriceTo(destination))
+        .map(proposal -> new PriceCall.Proposal(proposal.id(), proposal.text()))
+        .toList();
+  }
+
+  @Override
+  public boolean isAnnounced(RsmId remote) throws IOException {
+    return chain.version().has(NOTICE)
+        && ContractState.replacementOf(chain.outbox(), number(remote)).announcedAt().signum() != 0;
   }
 }

@@ -1,22 +1,39 @@
 package dev.mallard.evm.port;
 
+import static dev.mallard.evm.port.EvmDeployment.number;
+
+import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.admin.AdminCalls;
+import dev.mallard.evm.admin.AdminChange;
 import dev.mallard.evm.admin.ChainConnection;
 import dev.mallard.evm.admin.CouncilCall;
+import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.EventQuery;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.price.OutboxTerms;
+import dev.mallard.evm.price.PriceHistory;
 import dev.mallard.evm.validator.FeeAccount;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.OutboxPlanner;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
+import dev.mallard.family.model.PriceTerms;
+import dev.mallard.family.price.PriceCall;
+import dev.mallard.family.price.PriceSchedule;
 import dev.mallard.family.validator.EpochFees;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Optional;
 
 /** Plans calls of the Outbox of an EVM chain. */
 record EvmOutboxPlanner(WritableChain chain) implements OutboxPlanner {
+  private static final long PRICE_STEP_GAS = 100_000;
+  private static final long RANGE_MOVE_GAS = 200_000;
+
   @Override
   public Plan open(Deployment remote, BigInteger weiPerGas) throws IOException {
     return new ChainConnection(chain, remote.id()).planOpening(remote);
@@ -44,5 +61,34 @@ record EvmOutboxPlanner(WritableChain chain) implements OutboxPlanner {
   public Plan claimFees(RsmId validatorChain, BridgeAddress key, List<EpochFees> epochs)
       throws IOException {
     return new FeeAccount(chain, validatorChain, key).planClaim(chain.wallet(), epochs);
+  }
+
+  /**
+   * A change is simulated at the newest block, which on an idle chain may be too old to allow it.
+   */
+  @Override
+  public PriceCall changePrice(
+      ChainDescriptor destination, PriceTerms terms, PriceSchedule.Step step) throws IOException {
+    EventQuery later =
+        chain
+            .events(chain.outbox(), Outbox.PRICESET_EVENT, number(destination.id()))
+            .since(terms.block() + 1);
+    String description =
+        ("set the price of messages to " + destination.label() + " to " + step.price().text())
+            + (step.movesRange()
+                ? ", which moves the price range: holders are warned, and notices restart"
+                : "");
+    AdminChange change =
+        new AdminChange(
+            chain,
+            "Outbox",
+            OutboxTerms.setPrice(chain.outbox(), number(destination.id()), step.price()),
+            description,
+            step.movesRange() ? RANGE_MOVE_GAS : PRICE_STEP_GAS,
+            () -> later.newest().map(PriceHistory::priceIn).equals(Optional.of(step.price())));
+    Step block =
+        ChainTime.planBlockAt(
+            chain.wallet(), BigInteger.valueOf(step.notBefore().getEpochSecond()));
+    return new PriceCall(change, List.of(chain.plan(List.of(block))));
   }
 }

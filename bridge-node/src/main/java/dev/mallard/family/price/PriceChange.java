@@ -18,19 +18,25 @@ public record PriceChange(StreamPrice stream, PriceSchedule schedule, boolean is
    * refuses it, the schedule is postponed.
    */
   public static PriceChange plan(StreamPrice stream, Price wanted) throws IOException {
-    PriceSchedule schedule = schedule(stream, stream.bounds(), wanted);
+    PriceSchedule schedule = schedule(stream, stream.terms().bounds(), wanted);
     if (schedule.steps().isEmpty()
-        || !stream.source().isMoveRefused(stream.destination().id(), schedule.steps().getFirst())) {
+        || !stream
+            .source()
+            .outbox()
+            .isMoveRefused(stream.destination().id(), schedule.steps().getFirst())) {
       return new PriceChange(stream, schedule, false);
     }
     PriceBounds held =
         new PriceBounds(
-            stream.bounds().range(), stream.bounds().setAt(), Optional.of(stream.now()));
+            stream.terms().bounds().range(),
+            stream.terms().bounds().setAt(),
+            Optional.of(stream.terms().now()));
     return new PriceChange(stream, schedule(stream, held, wanted), true);
   }
 
   private static PriceSchedule schedule(StreamPrice stream, PriceBounds bounds, Price wanted) {
-    return PriceSchedule.plan(stream.price(), bounds, stream.stage(), wanted, stream.now());
+    return PriceSchedule.plan(
+        stream.price(), bounds, stream.terms().stage(), wanted, stream.terms().now());
   }
 
   /**
@@ -40,6 +46,6 @@ public record PriceChange(StreamPrice stream, PriceSchedule schedule, boolean is
   public Optional<PriceSchedule.Step> dueStep() {
     return schedule.steps().stream()
         .findFirst()
-        .filter(step -> schedule.isReachable() && !step.notBefore().isAfter(stream.now()));
+        .filter(step -> schedule.isReachable() && !step.notBefore().isAfter(stream.terms().now()));
   }
 }

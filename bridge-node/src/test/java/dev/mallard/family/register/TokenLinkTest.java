@@ -155,7 +155,11 @@ final class TokenLinkTest {
     TokenLink link = new TokenLink(wide.planner(), narrow.planner(), limits);
     List<String> lines = new ArrayList<>(link.chooseLimits());
     for (FakeTokens chain : List.of(wide, narrow)) {
-      link.planBinding(chain.id()).stream().reduce(Plan::and).orElseThrow().run(lines::add);
+      link.planBinding(chain.id()).stream()
+          .reduce(Plan::and)
+          .orElseThrow()
+          .remaining()
+          .run(lines::add);
     }
     return String.join("\n", lines);
   }

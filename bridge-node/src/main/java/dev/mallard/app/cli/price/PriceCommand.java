@@ -10,14 +10,11 @@ import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.family.Deployment;
-import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.MessagePrice;
-import dev.mallard.family.model.Access;
 import dev.mallard.family.price.Price;
 import dev.mallard.family.price.PriceChange;
-import dev.mallard.family.price.PriceView;
 import dev.mallard.family.price.StreamPrice;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -107,22 +104,21 @@ public final class PriceCommand extends BaseCommand {
     if (from != null) {
       ChainDescriptor _ = new TokenChoice(this).chain("--from", from, chains);
     }
-    try (Deployment first = view(chains.getFirst());
-        Deployment second = view(chains.getLast())) {
-      Comparison.requireNoError(Comparison.compareBindings(first, second));
-      List<PriceJson.Findings> directions = read(prices(first), prices(second));
-      PrintWriter text = isSet ? options.progressWriter() : json.text();
-      PriceText.lines(directions, isSet).forEach(text::println);
-      if (!isSet) {
-        json.print(PriceJson.of(directions, List.of()));
-        return ExitCode.OK;
-      }
-      PriceUpdater updater = new PriceUpdater(options, options.openAccount(), isDerived());
-      int exitCode =
-          updater.execute(directions.stream().flatMap(one -> one.change().stream()).toList());
-      json.print(PriceJson.of(directions, updater.calls()));
-      return exitCode;
+    Deployment first = openChains().openUnchecked(chains.getFirst());
+    Deployment second = openChains().openUnchecked(chains.getLast());
+    Comparison.requireNoError(Comparison.compareBindings(first, second));
+    List<PriceJson.Findings> directions = read(first, second);
+    PrintWriter text = isSet ? options.progressWriter() : json.text();
+    PriceText.lines(directions, isSet).forEach(text::println);
+    if (!isSet) {
+      json.print(PriceJson.of(directions, List.of()));
+      return ExitCode.OK;
     }
+    PriceUpdater updater = new PriceUpdater(options, options.openAccount(), isDerived());
+    int exitCode =
+        updater.execute(directions.stream().flatMap(one -> one.change().stream()).toList());
+    json.print(PriceJson.of(directions, updater.calls()));
+    return exitCode;
   }
 
   private void checkOptions() {
@@ -162,17 +158,9 @@ public final class PriceCommand extends BaseCommand {
     return coinValue != null && weiPerGas == null;
   }
 
-  private static Deployment view(ChainDescriptor file) throws IOException {
-    return Families.of(file).open(file, Access.COMMAND);
-  }
-
-  private static PriceView prices(Deployment chain) throws IOException {
-    return Families.of(chain.file()).prices().read(chain);
-  }
-
-  private List<PriceJson.Findings> read(PriceView first, PriceView second) throws IOException {
+  private List<PriceJson.Findings> read(Deployment first, Deployment second) throws IOException {
     List<PriceJson.Findings> directions = new ArrayList<>();
-    for (PriceView source : List.of(first, second)) {
+    for (Deployment source : List.of(first, second)) {
       if (from != null && source.id().value() != from) {
         continue;
       }
@@ -192,11 +180,11 @@ public final class PriceCommand extends BaseCommand {
 
   private Price targetPrice(StreamPrice stream, Optional<BigDecimal> rate, boolean isFirst)
       throws IOException {
-    long gas = messageGas == null ? stream.usualMessageGas() : messageGas;
+    long gas = messageGas == null ? stream.terms().usualMessageGas() : messageGas;
     require(
         !stream.rules().isMessageGasFixed() || gas == stream.price().messageGas(),
-        ("--message-gas: chain "
-                + stream.source().id()
+        ("--message-gas: "
+                + stream.source().label()
                 + " has fixed it at "
                 + stream.price().messageGas())
             + ": omit it, or name the other chain with --from");
@@ -207,23 +195,21 @@ public final class PriceCommand extends BaseCommand {
               ? new MessagePrice(new BigDecimal(weiPerGas), coinValue).onSecond()
               : weiPerGas;
     } else if (rate.isPresent()) {
-      BigInteger destinationWei = stream.destination().chain().inbox().gasCosts().weiPerGas();
+      BigInteger destinationWei = stream.destination().inbox().gasCosts().weiPerGas();
       wei =
           MessagePrice.covering(
-                  stream.source().chain().inbox().gasCosts().weiPerGas(),
-                  destinationWei,
-                  rate.get())
+                  stream.source().inbox().gasCosts().weiPerGas(), destinationWei, rate.get())
               .onFirst()
               .max(stream.breakEvenWei(gas, rate.get(), destinationWei));
     }
     require(
         wei.compareTo(stream.rules().max()) <= 0,
-        (wei + " wei per gas is more than the Outbox of chain " + stream.source().id())
+        (wei + " wei per gas is more than the Outbox of " + stream.source().label())
             + " can charge: check --coin-value and --wei-per-gas");
     BigInteger least = stream.weiPerGasMin(rate);
     require(
         wei.compareTo(least.min(stream.price().weiPerGas())) >= 0,
-        (wei + " wei per gas on chain " + stream.source().id() + " does not cover the minimum")
+        (wei + " wei per gas on " + stream.source().label() + " does not cover the minimum")
             + " transaction fees, so senders could drain the validators' accounts and block the stream:"
             + (" give at least " + least + ", or only --coin-value"));
     return new Price(stream.rules().roundUp(wei), gas);

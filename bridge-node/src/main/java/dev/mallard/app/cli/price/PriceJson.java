@@ -87,19 +87,19 @@ record PriceJson(List<Direction> directions, List<Call> calls) {
         stream.source().id(),
         stream.destination().id(),
         stream.price(),
-        stream.bounds().setAt(),
-        stream.bounds().range().weiPerGas(),
-        stream.usualMessageGas(),
-        stream.gasPrice(),
+        stream.terms().bounds().setAt(),
+        stream.terms().bounds().range().weiPerGas(),
+        stream.terms().usualMessageGas(),
+        stream.costs().gasPrice(),
         stream.share().fraction(),
         found.rate().map(BigDecimal::toPlainString),
         stream.measured(),
-        stream.receipts(),
+        stream.costs().withoutMessages(),
         Optional.of(comparison(stream.past(), found.rate()))
             .filter(any -> stream.measured().deliveries() > 0),
         comparison(stream.current(), found.rate()),
         stream.hasLowestPrice(),
-        GovernanceJson.notices(stream.notices()),
+        GovernanceJson.notices(stream.terms().notices()),
         found.change().map(PriceJson::schedule));
   }
 

@@ -1,6 +1,7 @@
 package dev.mallard.app.cli.price;
 
 import dev.mallard.config.input.Amounts;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.connect.MessagePrice;
 import dev.mallard.family.price.Coverage;
@@ -8,7 +9,6 @@ import dev.mallard.family.price.DeliveryTotals;
 import dev.mallard.family.price.PriceChange;
 import dev.mallard.family.price.PriceRange;
 import dev.mallard.family.price.PriceSchedule;
-import dev.mallard.family.price.PriceView;
 import dev.mallard.family.price.StreamPrice;
 import dev.mallard.text.TextTable;
 import java.math.BigDecimal;
@@ -31,8 +31,8 @@ final class PriceText {
   private PriceText(PriceJson.Findings found) {
     this.stream = found.stream();
     this.rate = found.rate();
-    this.source = "chain " + stream.source().id();
-    this.destination = "chain " + stream.destination().id();
+    this.source = stream.source().label();
+    this.destination = stream.destination().label();
   }
 
   /**
@@ -65,15 +65,15 @@ final class PriceText {
   }
 
   private void price() {
-    PriceRange.Interval range = stream.bounds().range().weiPerGas();
+    PriceRange.Interval range = stream.terms().bounds().range().weiPerGas();
     lines.add(("From " + stream.source().label()) + (" to " + stream.destination().label()));
-    lines.add("  price: " + stream.price().text() + ", set at " + stream.bounds().setAt());
+    lines.add("  price: " + stream.price().text() + ", set at " + stream.terms().bounds().setAt());
     lines.add(
         ("  range: " + Amounts.gwei(range.min()) + " to " + Amounts.gwei(range.max()) + " per gas")
             + (stream.rules().isMessageGasFixed()
                 ? "; the messageGas is fixed"
-                : "; the validator sets need a messageGas of " + stream.usualMessageGas()));
-    String unit = stream.source().nativeUnit();
+                : "; the validator sets need a messageGas of " + stream.terms().usualMessageGas()));
+    String unit = unit(stream.source()).label();
     lines.add(
         ("  a message with " + MessagePrice.EXAMPLE_GAS + " gas pays about ")
             + MessagePrice.exampleFee(stream.price().weiPerGas(), stream.price().messageGas())
@@ -82,9 +82,9 @@ final class PriceText {
         "  gas on "
             + destination
             + " now costs "
-            + Amounts.gwei(stream.gasPrice())
+            + Amounts.gwei(stream.costs().gasPrice())
             + " of that chain's native token");
-    stream.notices().forEach(notice -> lines.add("  Warning: " + notice.text() + "."));
+    stream.terms().notices().forEach(notice -> lines.add("  Warning: " + notice.text() + "."));
     if (stream.hasLowestPrice()) {
       lines.add(
           "  A replacement is announced. While its notice runs, transfers pay the lowest price that"
@@ -109,7 +109,7 @@ final class PriceText {
       table.lines().forEach(line -> lines.add("    " + line));
       lines.add("    earned by " + stream.share().earners());
     }
-    DeliveryTotals receipts = stream.receipts();
+    DeliveryTotals receipts = stream.costs().withoutMessages();
     if (receipts.deliveries() > 0) {
       lines.add(
           "  not counted: deliveries of only receipts or validator sets, which pay no fee: "
@@ -183,12 +183,12 @@ final class PriceText {
   }
 
   /** Returns the unit of a chain's prices, which have 18 decimals on every family. */
-  private static Currency unit(PriceView chain) {
-    return new Currency(chain.nativeUnit(), Amounts.NATIVE_DECIMALS);
+  private static Currency unit(Deployment chain) {
+    return new Currency(chain.family().currency(chain.file()).label(), Amounts.NATIVE_DECIMALS);
   }
 
   private String when(PriceSchedule.Step step) {
     Instant time = step.notBefore();
-    return time.isAfter(stream.now()) ? time.toString() : "now";
+    return time.isAfter(stream.terms().now()) ? time.toString() : "now";
   }
 }

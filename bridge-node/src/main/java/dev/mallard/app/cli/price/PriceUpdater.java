@@ -3,7 +3,6 @@ package dev.mallard.app.cli.price;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.family.Deployment;
-import dev.mallard.family.Families;
 import dev.mallard.family.chain.Change;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.price.Price;
@@ -39,12 +38,12 @@ final class PriceUpdater {
    * price changes.
    */
   private record DueStep(PriceChange change, PriceSchedule.Step step, PriceCall priceCall) {
-    Change call() {
+    Change action() {
       return priceCall.change();
     }
 
     Deployment source() {
-      return change.stream().source().chain();
+      return change.stream().source();
     }
   }
 
@@ -82,7 +81,11 @@ final class PriceUpdater {
             new DueStep(
                 change,
                 step.get(),
-                stream.source().call(key, stream.destination().chain().file(), step.get())));
+                stream
+                    .source()
+                    .as(key)
+                    .outbox()
+                    .changePrice(stream.destination().file(), stream.terms(), step.get())));
       }
     }
     if (due.isEmpty()) {
@@ -103,7 +106,7 @@ final class PriceUpdater {
     boolean canParticipate = false;
     for (DueStep one : due) {
       plan(one).ifPresent(plan -> plans.put(one.source().id(), plan));
-      canParticipate |= plans.containsKey(one.source().id()) || one.call().hasRole();
+      canParticipate |= plans.containsKey(one.source().id()) || one.action().hasRole();
     }
     end = options.execute(List.copyOf(plans.values()));
     for (DueStep one : due) {
@@ -121,13 +124,14 @@ final class PriceUpdater {
    * price, so no proposal would gather enough approvals.
    */
   private void refuseCompetingProposal(DueStep due) throws IOException {
-    if (!isDerived || !due.call().hasRole() || due.call().status().proposal().isPresent()) {
+    if (!isDerived || !due.action().hasRole() || due.action().status().proposal().isPresent()) {
       return;
     }
-    List<PriceCall.Proposal> open = due.priceCall().proposals().open();
+    List<PriceCall.Proposal> open =
+        due.source().outbox().priceProposals(due.change().stream().destination().id());
     if (!open.isEmpty()) {
       throw new IOException(
-          ("proposal " + open.getFirst().id() + " on chain " + due.source().id() + " is open: ")
+          ("proposal " + open.getFirst().id() + " on " + due.source().label() + " is open: ")
               + (open.getFirst().text() + ". To approve it, give its last two values with --from ")
               + (due.source().id()
                   + " --wei-per-gas N --message-gas N; other values make a new one"));
@@ -143,7 +147,7 @@ final class PriceUpdater {
   private static List<Plan> blocksOnIdleChains(List<DueStep> due) throws IOException {
     List<Plan> plans = new ArrayList<>();
     for (DueStep one : due) {
-      if (one.call().hasRole()) {
+      if (one.action().hasRole()) {
         plans.addAll(one.priceCall().preparation());
       }
     }
@@ -152,18 +156,18 @@ final class PriceUpdater {
 
   /** Returns what the account can send for a step at the newest block, if anything. */
   private Optional<Plan> plan(DueStep due) throws IOException {
-    boolean hasAccount = Families.of(due.source().file()).accountOf(key).isPresent();
+    boolean hasAccount = due.source().family().accountOf(key).isPresent();
     if (!hasAccount
         || due.source().time().getEpochSecond() < due.step().notBefore().getEpochSecond()) {
       return Optional.empty();
     }
-    return Optional.of(due.call().plan()).filter(plan -> !plan.descriptions().isEmpty());
+    return Optional.of(due.action().plan()).filter(plan -> !plan.descriptions().isEmpty());
   }
 
   private void report(DueStep due, boolean isOnlyPlanned) throws IOException {
-    Change call = due.call();
-    Change.Status status = call.status();
-    String chain = call.call().chain().label();
+    Change.Call call = due.action().call();
+    Change.Status status = due.action().status();
+    String chain = call.chain().label();
     String next = "";
     if (status.state() != Change.State.DONE) {
       next = status.next() + ". The options for this step: " + optionsFor(due, due.step().price());
@@ -174,10 +178,10 @@ final class PriceUpdater {
     }
     calls.add(
         new PriceJson.Call(
-            call.call().chain().id(),
-            call.call().description(),
-            call.call().chain().outbox(),
-            call.call().data(),
+            call.chain().id(),
+            call.description(),
+            call.chain().outbox(),
+            call.data(),
             status.state(),
             status.proposal(),
             next));
@@ -187,7 +191,7 @@ final class PriceUpdater {
     out.println(
         status.state() == Change.State.DONE
             ? "The price on " + chain + " is now " + due.step().price().text() + "."
-            : "Still to do on " + chain + ": " + call.call().description());
+            : "Still to do on " + chain + ": " + call.description());
     if (!next.isEmpty()) {
       out.println("  Next: " + next);
     }

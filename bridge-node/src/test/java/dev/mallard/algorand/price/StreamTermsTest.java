@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.mallard.algorand.connect.AlgorandPrices;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
+import dev.mallard.family.model.PriceTerms;
 import dev.mallard.family.price.Price;
 import dev.mallard.family.price.PriceSchedule;
-import dev.mallard.family.price.PriceView;
 import dev.mallard.guide.Governance;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
@@ -20,7 +20,7 @@ import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class AlgorandPriceViewTest {
+final class StreamTermsTest {
   private static final RsmId SOURCE = new RsmId(1);
   private static final RsmId DESTINATION = new RsmId(2);
   private static final long DAY = Duration.ofDays(1).toSeconds();
@@ -39,7 +39,7 @@ final class AlgorandPriceViewTest {
   void tokensEntriesAndDisturbancesDelayTheSteps(
       long count, boolean hasTokens, long pausedUntil, long disturbedUntil, String days) {
     StreamBox box = stream(count, hasTokens, pausedUntil, disturbedUntil, false);
-    PriceView.Terms terms = AlgorandPriceView.termsOf(SOURCE, DESTINATION, box, Instant.EPOCH);
+    PriceTerms terms = StreamTerms.of(SOURCE, DESTINATION, box, 1, Instant.EPOCH);
     Price wanted = new Price(AlgorandPrices.weiPerGas(20 * PRICE), GAS);
 
     PriceSchedule schedule =
@@ -55,11 +55,12 @@ final class AlgorandPriceViewTest {
   @ParameterizedTest
   @CsvSource({"false, 0, false", "true, 0, true", "true, 29, true", "true, 30, false"})
   void aMoveOfTheRangeIsReportedFor30Days(boolean isRangeMoved, long day, boolean isReported) {
-    PriceView.Terms terms =
-        AlgorandPriceView.termsOf(
+    PriceTerms terms =
+        StreamTerms.of(
             SOURCE,
             DESTINATION,
             stream(1, true, 0, 0, isRangeMoved),
+            1,
             Instant.ofEpochSecond(day * DAY));
 
     assertEquals(
