@@ -14,7 +14,7 @@ import dev.mallard.algorand.node.AlgorandNodeFeeds;
 import dev.mallard.algorand.pause.AlgorandPauses;
 import dev.mallard.algorand.port.AlgorandDeployment;
 import dev.mallard.algorand.port.AlgorandNetwork;
-import dev.mallard.algorand.transfer.AlgorandTransfers;
+import dev.mallard.chain.Printable;
 import dev.mallard.chain.algorand.AlgorandNotation;
 import dev.mallard.chain.algorand.AlgorandProvider;
 import dev.mallard.chain.algorand.internal.algod.Algod;
@@ -41,13 +41,15 @@ import dev.mallard.family.model.FamilyTexts;
 import dev.mallard.family.model.MismatchException;
 import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.pause.Pauses;
-import dev.mallard.family.transfer.Transfers;
+import dev.mallard.guide.BridgeGuide;
 import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
 
 /** The family of Algorand networks. */
 public final class AlgorandFamily implements Family {
@@ -158,11 +160,6 @@ public final class AlgorandFamily implements Family {
   }
 
   @Override
-  public Transfers transfers() {
-    return new AlgorandTransfers();
-  }
-
-  @Override
   public Messages messages() {
     return new AlgorandMessages();
   }
@@ -190,5 +187,12 @@ public final class AlgorandFamily implements Family {
   @Override
   public NodeFeeds nodeFeeds() {
     return new AlgorandNodeFeeds();
+  }
+
+  @Override
+  public BridgeGuide.Revert explain(Bytes data) {
+    // An application gives its reason as plain text.
+    return new BridgeGuide.Revert(
+        "Error", "it says: " + Printable.of(new String(data.toArray(), StandardCharsets.US_ASCII)));
   }
 }

@@ -17,10 +17,10 @@ import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.message.EvmDelivery;
 import dev.mallard.evm.message.EvmMessages;
+import dev.mallard.evm.message.MessageReceipts;
 import dev.mallard.evm.node.EvmNodeFeeds;
 import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.port.EvmNetwork;
-import dev.mallard.evm.send.EvmTransfers;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Family;
 import dev.mallard.family.Network;
@@ -39,7 +39,7 @@ import dev.mallard.family.model.FamilyTexts;
 import dev.mallard.family.model.MismatchException;
 import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.pause.Pauses;
-import dev.mallard.family.transfer.Transfers;
+import dev.mallard.guide.BridgeGuide;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
@@ -199,11 +199,6 @@ public final class EvmFamily implements Family {
   }
 
   @Override
-  public Transfers transfers() {
-    return new EvmTransfers();
-  }
-
-  @Override
   public Messages messages() {
     return new EvmMessages();
   }
@@ -231,5 +226,10 @@ public final class EvmFamily implements Family {
   @Override
   public NodeFeeds nodeFeeds() {
     return new EvmNodeFeeds();
+  }
+
+  @Override
+  public BridgeGuide.Revert explain(Bytes data) {
+    return MessageReceipts.explain(data);
   }
 }

@@ -16,13 +16,14 @@ import dev.mallard.family.model.Capabilities;
 import dev.mallard.family.model.FamilyTexts;
 import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.pause.Pauses;
-import dev.mallard.family.transfer.Transfers;
+import dev.mallard.guide.BridgeGuide;
 import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import org.apache.tuweni.bytes.Bytes;
 
 /**
  * A family of chains with the bridge's contracts, as commands and the REST API use it.
@@ -117,9 +118,9 @@ public interface Family {
   /** Returns the operations for auditing a connection. */
   Audits audits();
 
-  /** Returns the operations for sending tokens. */
-  Transfers transfers();
-
   /** Returns the operations for the data that a running node reads from the contracts. */
   NodeFeeds nodeFeeds();
+
+  /** Decodes the reason that a message's recipient has given for a failure. */
+  BridgeGuide.Revert explain(Bytes data);
 }

@@ -6,10 +6,15 @@ import dev.mallard.family.message.ChainLocation;
 import dev.mallard.family.message.ClaimState;
 import dev.mallard.family.message.Lookup;
 import dev.mallard.family.model.DeliveryCosts;
+import dev.mallard.family.transfer.PayoutStatus;
+import dev.mallard.family.transfer.SentTransfer;
+import dev.mallard.guide.MessageDetails;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads the logs and past blocks of a {@link Deployment}. */
@@ -44,4 +49,29 @@ public interface History {
 
   /** Measures the validators' newest deliveries from a chain, within the newest {@code blocks}. */
   DeliveryCosts deliveryCosts(RsmId source, int deliveriesMax, long blocks) throws IOException;
+
+  /**
+   * Finds the transfers that a transaction id or a ticket names. If the chain has no such record,
+   * the obstacle says why the search may miss one, and what to give instead.
+   */
+  Lookup<List<SentTransfer>> transfers(String reference) throws IOException;
+
+  /** Reads the payout of an incoming transfer that this chain has executed. */
+  PayoutStatus payout(MessageId id, ChainLocation executed) throws IOException;
+
+  /**
+   * Returns the age of an undelivered message from this chain, if it exists and is overdue. The age
+   * is a lower bound if the chain's node has pruned the message's block or log.
+   */
+  Optional<Duration> overdue(MessageId id) throws IOException;
+
+  /**
+   * Returns the details of a message from this chain, or empty if that transaction does not show
+   * it.
+   */
+  Optional<MessageDetails> sendingDetails(MessageId id, Hash32 sentIn) throws IOException;
+
+  /** Adds the details that this chain shows of a message to it. */
+  MessageDetails deliveryDetails(MessageId id, MessageDetails sent, Optional<Hash32> deliveredIn)
+      throws IOException;
 }

@@ -1,12 +1,16 @@
 package dev.mallard.family;
 
 import dev.mallard.chain.BundleLimits;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.family.connect.GasCosts;
 import dev.mallard.family.connect.SourceLimits;
 import dev.mallard.family.model.InboxStream;
 import dev.mallard.family.model.SetHistory;
 import dev.mallard.family.model.TrustedSet;
+import dev.mallard.family.quote.SetTrust;
+import dev.mallard.guide.Quote;
+import dev.mallard.guide.QuoteRequest;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.List;
@@ -42,4 +46,11 @@ public interface InboxPort {
   boolean isCapped(RsmId source, TrustedSet held, long genuineEnd) throws IOException;
 
   SetHistory setHistory(RsmId source) throws IOException;
+
+  /** Reads this chain's trust in the validator set of a connected chain. */
+  SetTrust trust(RsmId remote) throws IOException;
+
+  /** Returns the warnings that this chain's rules and state give for a message to it. */
+  List<Quote.Warning> checkDelivery(QuoteRequest.OfMessage message, ChainDescriptor source)
+      throws IOException;
 }

@@ -1,5 +1,6 @@
 package dev.mallard.family;
 
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.connect.Candidates;
 import dev.mallard.family.connect.SourceLimits;
 import dev.mallard.family.model.Opening;
@@ -9,6 +10,8 @@ import dev.mallard.family.model.StreamPosition;
 import dev.mallard.family.price.PriceCall;
 import dev.mallard.family.price.PriceSchedule;
 import dev.mallard.family.validator.EpochFees;
+import dev.mallard.guide.Quote;
+import dev.mallard.guide.QuoteRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -81,4 +84,10 @@ public interface OutboxPort {
 
   /** Returns whether this chain has announced a replacement of another's validator set. */
   boolean isAnnounced(RsmId remote) throws IOException;
+
+  /**
+   * Returns a message's price, its sender's balance, and the warnings that this chain's state
+   * gives.
+   */
+  Quote quote(QuoteRequest.OfMessage message, ChainDescriptor destination) throws IOException;
 }

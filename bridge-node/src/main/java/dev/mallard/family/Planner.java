@@ -38,4 +38,9 @@ public interface Planner {
   default Optional<GatewayLinks> linkGateways(Planner other) throws IOException {
     return Optional.empty();
   }
+
+  /** Returns whether the account is now under another key than this one. */
+  default boolean isRekeyedAway() throws IOException {
+    return false;
+  }
 }

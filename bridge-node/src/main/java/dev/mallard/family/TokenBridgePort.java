@@ -1,16 +1,24 @@
 package dev.mallard.family;
 
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.model.TokenListing;
 import dev.mallard.family.model.TokenRules;
 import dev.mallard.family.model.TokenSupply;
+import dev.mallard.family.quote.Inbound;
+import dev.mallard.family.quote.Outbound;
 import dev.mallard.family.token.LocalToken;
 import dev.mallard.family.token.RateLimit;
 import dev.mallard.family.token.TokenId;
 import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.family.transfer.TransferPlan;
+import dev.mallard.guide.Quote;
+import dev.mallard.guide.TransferRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -71,4 +79,37 @@ public interface TokenBridgePort {
    * node cannot tell.
    */
   boolean wasLimitSet(TokenId token, RsmId from) throws IOException;
+
+  /**
+   * Prices a transfer from this chain, and checks its sender. Returns empty if the token cannot be
+   * sent to that chain. For third parties, terms that depend on no account or amount may be a few
+   * seconds old.
+   *
+   * @param accountBytes the length of an account's address on the destination
+   */
+  Optional<Outbound> quoteSending(TransferRequest request, int accountBytes) throws IOException;
+
+  /**
+   * Checks that this chain can pay a transfer, and that its recipient, if known, can receive it.
+   * Returns empty if the token is not registered for its source. It may cache like {@link
+   * #quoteSending}.
+   */
+  Optional<Inbound> quoteArrival(TransferRequest request, Outbound sent) throws IOException;
+
+  /** Prepares a transfer from this chain, without a key. The amount must have no dust. */
+  TransferPlan planTransfer(TransferRequest request, ChainDescriptor destination, Quote.Price price)
+      throws IOException;
+
+  /**
+   * Lists the tokens that this chain can enumerate, for display. It returns within seconds, also if
+   * the chain is unreachable, and remembers what it has read.
+   */
+  TokenListing listTokens();
+
+  /**
+   * Lists this chain's forms of tokens that only other chains have listed.
+   *
+   * @param wanted the tokens, each with the metadata that its origin chain has reported
+   */
+  TokenListing listForms(Map<TokenId, TokenMetadata> wanted);
 }

@@ -8,10 +8,13 @@ import dev.mallard.family.register.Wrapping;
 import dev.mallard.family.token.LocalToken;
 import dev.mallard.family.token.TokenId;
 import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.family.transfer.SentTransfer;
+import dev.mallard.family.transfer.TransferPlan;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Plans one key's calls of the TokenBridge, and sends nothing. */
 public interface TokenPlanner {
@@ -52,4 +55,16 @@ public interface TokenPlanner {
   default Optional<Change> provideSlots(RsmId from, long free) throws IOException {
     return Optional.empty();
   }
+
+  /**
+   * Returns the steps that send a prepared transfer.
+   *
+   * @param progress receives, before the transfer is sent, any ticket by which it can be found
+   * @param onSent receives the transfer, as the result of its transaction shows it
+   */
+  Plan transfer(TransferPlan transfer, Consumer<String> progress, Consumer<SentTransfer> onSent)
+      throws IOException;
+
+  /** Returns the plan that lets the account hold a token. It has no step if none is needed. */
+  Plan optIn(BridgeAddress token) throws IOException;
 }

@@ -6,7 +6,6 @@ import dev.mallard.stake.RsmId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The contracts and tokens of a bridge. The components of the nested records are JSON fields of
@@ -44,7 +43,25 @@ public record BridgeDirectory(
       String family,
       Optional<Contracts> display,
       Optional<String> genesisHash,
-      Optional<String> genesisId) {}
+      Optional<String> genesisId) {
+    public Chain withNativeToken(Currency currency) {
+      return new Chain(
+          id,
+          name,
+          rpc,
+          outbox,
+          inbox,
+          registry,
+          bridge,
+          currency,
+          explorer,
+          gateway,
+          family,
+          display,
+          genesisHash,
+          genesisId);
+    }
+  }
 
   /** The addresses of a chain's contracts in its own notation. */
   public record Contracts(String outbox, String inbox, String registry, Optional<String> bridge) {}
@@ -81,29 +98,6 @@ public record BridgeDirectory(
     public boolean existsOn(RsmId chain) {
       return at.stream().anyMatch(place -> place.chain().equals(chain))
           || assets.stream().anyMatch(asset -> asset.chain().equals(chain));
-    }
-
-    /**
-     * Joins what different chains show of this token. The origin chain's metadata takes precedence,
-     * unless it has none, as for a destroyed asset.
-     */
-    public Token join(Token other) {
-      Token first = other.existsOn(home.chain()) ? other : this;
-      Token second = other.existsOn(home.chain()) ? this : other;
-      boolean isBlank = first.symbol.isEmpty() && first.name.isEmpty() && first.decimals == 0;
-      int joined = isBlank ? second.decimals : first.decimals;
-      return new Token(
-          first.symbol.isEmpty() ? second.symbol : first.symbol,
-          first.name.isEmpty() ? second.name : first.name,
-          joined,
-          home,
-          Stream.concat(first.at.stream(), second.at.stream()).toList(),
-          Stream.concat(first.assets.stream(), second.assets.stream())
-              .map(asset ->
-                  asset.chain().equals(home.chain())
-                      ? new Asset(asset.chain(), asset.id(), joined)
-                      : asset)
-              .toList());
     }
   }
 

@@ -4,6 +4,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -118,6 +119,9 @@ public record Quote(
    * @param isFatal whether the message or transfer would fail
    */
   public record Warning(String code, String text, String remedy, boolean isFatal) {
+    /** The age below which no message is overdue. */
+    public static final Duration OVERDUE_AGE = Duration.ofMinutes(1);
+
     /** The warning code for a stream that a node has halted. */
     public static final String STREAM_HALTED = "stream-halted";
 

@@ -3,11 +3,10 @@ package dev.mallard.guide;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
-import java.math.BigInteger;
 import java.util.Optional;
 
 /** A message or transfer for which a client requests a quote. */
-public sealed interface QuoteRequest {
+public sealed interface QuoteRequest permits QuoteRequest.OfMessage, TransferRequest {
   /** Returns the source chain. */
   RsmId from();
 
@@ -49,85 +48,6 @@ public sealed interface QuoteRequest {
         Optional<BridgeAddress> account,
         Optional<BridgeAddress> recipient) {
       this(from, to, gas, flags, payloadBytes, account, recipient, Optional.empty());
-    }
-  }
-
-  /**
-   * A quote request for a transfer of tokens.
-   *
-   * @param token the token's address on the source; zero for the native token
-   * @param amount the amount, in the token's smallest unit
-   * @param callGas the gas for calling the recipient; 0 for no call
-   * @param dataBytes the size of the data that is passed to the recipient
-   * @param account the sender, if known
-   * @param recipient the recipient, if known
-   * @param accountText the sender in its chain's notation; {@code account} may be only its hash
-   * @param recipientText the recipient in its chain's notation
-   */
-  record OfTransfer(
-      RsmId from,
-      RsmId to,
-      BridgeAddress token,
-      BigInteger amount,
-      long callGas,
-      long dataBytes,
-      Optional<BridgeAddress> account,
-      Optional<BridgeAddress> recipient,
-      Optional<String> accountText,
-      Optional<String> recipientText)
-      implements QuoteRequest {
-    /** Creates a request whose addresses were written in hex. */
-    public OfTransfer(
-        RsmId from,
-        RsmId to,
-        BridgeAddress token,
-        BigInteger amount,
-        long callGas,
-        long dataBytes,
-        Optional<BridgeAddress> account,
-        Optional<BridgeAddress> recipient) {
-      this(
-          from,
-          to,
-          token,
-          amount,
-          callGas,
-          dataBytes,
-          account,
-          recipient,
-          Optional.empty(),
-          Optional.empty());
-    }
-
-    /** Returns a copy with another amount. */
-    public OfTransfer withAmount(BigInteger units) {
-      return new OfTransfer(
-          from,
-          to,
-          token,
-          units,
-          callGas,
-          dataBytes,
-          account,
-          recipient,
-          accountText,
-          recipientText);
-    }
-
-    /** Returns a copy whose recipient has the sender's address. */
-    public OfTransfer toSender() {
-      return new OfTransfer(
-          from, to, token, amount, callGas, dataBytes, account, account, accountText, accountText);
-    }
-
-    /** Returns whether the native token is sent. */
-    public boolean isNativeToken() {
-      return token.equals(BridgeAddress.ZERO);
-    }
-
-    /** Returns whether the transfer calls the recipient's code. */
-    public boolean isCall() {
-      return callGas > 0;
     }
   }
 }

@@ -4,13 +4,11 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.family.ConfiguredChains;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.node.CombinedGuide;
 import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.node.NodeFeeds.CoverageFeed;
 import dev.mallard.family.node.NodeFeeds.FeeFeed;
 import dev.mallard.family.node.NodeFeeds.GovernanceFeed;
 import dev.mallard.family.node.TransferFeed;
-import dev.mallard.guide.BridgeGuide;
 import dev.mallard.guide.BridgeTraits;
 import dev.mallard.guide.ChainTraits;
 import dev.mallard.guide.LedgerTraits;
@@ -39,16 +37,6 @@ public final class ContractServices {
   /** Returns the services of all families on the class path. */
   public static ContractServices installed() {
     return new ContractServices();
-  }
-
-  /**
-   * Opens the service that supplies the REST API with quotes, contract addresses and message
-   * details. The caller must close it.
-   */
-  public BridgeGuide guide(List<ChainDescriptor> files) {
-    return new CombinedGuide(
-        files.stream().map(ChainDescriptor::id).toList(),
-        feeds.values().stream().map(family -> family.guide(files)).toList());
   }
 
   /** Returns a reader for each chain whose contracts this node can read, the local chain first. */

@@ -1,6 +1,7 @@
 package dev.mallard.node;
 
 import dev.mallard.api.ApiServer;
+import dev.mallard.bridge.guide.ChainGuide;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.chain.http.internal.VertxSetup;
@@ -70,7 +71,7 @@ public final class MallardNode implements AutoCloseable {
     SignatureScheme scheme = SignatureSchemes.fastest();
     ContractServices contracts = ContractServices.installed();
     List<ChainDescriptor> files = ConfiguredChains.read(config);
-    BridgeGuide guide = contracts.guide(files);
+    BridgeGuide guide = ChainGuide.open(files);
     this.governance = new GovernanceWatch(contracts.governance(config, files));
     this.fees = new FeeWatch(contracts.fees(config, files));
     this.coverage = new CoverageWatch(contracts.coverage(config), InstantSource.system());

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.api.http.ApiLimits;
+import dev.mallard.bridge.guide.ChainGuide;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TokenTransfer;
@@ -26,7 +27,7 @@ import dev.mallard.family.chain.ChainListing;
 import dev.mallard.guide.BridgeGuide;
 import dev.mallard.guide.BridgeTraits;
 import dev.mallard.guide.QuoteRequest;
-import dev.mallard.node.ContractServices;
+import dev.mallard.guide.TransferRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
@@ -78,9 +79,8 @@ final class AlgorandRoutesTest {
 
   private static RestFixture start() throws IOException {
     return start(
-        ContractServices.installed()
-            .guide(
-                List.of(FILE, FakeGuide.chain(REMOTE).withRpc(URI.create("http://127.0.0.1:1")))));
+        ChainGuide.open(
+            List.of(FILE, FakeGuide.chain(REMOTE).withRpc(URI.create("http://127.0.0.1:1")))));
   }
 
   /** Returns a message with FLAG_KEEP that its recipient has rejected with plain text. */
@@ -313,7 +313,7 @@ final class AlgorandRoutesTest {
       assertEquals(
           List.of(APPLICATION, BridgeAddress.ZERO),
           guide.quoteRequests().stream()
-              .map(request -> ((QuoteRequest.OfTransfer) request).token())
+              .map(request -> ((TransferRequest) request).token())
               .toList());
 
       JsonObject quote =
@@ -347,7 +347,7 @@ final class AlgorandRoutesTest {
 
   @Test
   void theDeploymentNamesTheApplicationsWithoutTheToken() throws Exception {
-    try (RestFixture rest = start(ContractServices.installed().guide(List.of(FILE)))) {
+    try (RestFixture rest = start(ChainGuide.open(List.of(FILE)))) {
       JsonObject deployment = rest.json("/v1/deployment");
       JsonObject chain = deployment.getJsonArray("chains").getJsonObject(0);
 

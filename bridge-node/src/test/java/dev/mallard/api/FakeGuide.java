@@ -1,8 +1,10 @@
 package dev.mallard.api;
 
+import dev.mallard.bridge.guide.ChainGuide;
+import dev.mallard.bridge.guide.TokenDirectory;
 import dev.mallard.chain.MessageId;
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.transfer.QuoteService;
+import dev.mallard.evm.transfer.TokenList;
 import dev.mallard.family.chain.ChainListing;
 import dev.mallard.guide.BridgeDirectory;
 import dev.mallard.guide.BridgeGuide;
@@ -10,6 +12,7 @@ import dev.mallard.guide.EscrowCover;
 import dev.mallard.guide.MessageDetails;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.QuoteRequest;
+import dev.mallard.guide.TransferRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -32,7 +35,7 @@ public final class FakeGuide implements BridgeGuide {
   static final BridgeAddress CONTRACT =
       BridgeAddress.fromHex("0x00000000000000000000000000000000000000c1");
 
-  private static final BridgeGuide EVM = QuoteService.open(List.of());
+  private static final BridgeGuide EVM = ChainGuide.open(List.of());
 
   private static final ChainListing LISTED =
       new ChainListing(
@@ -114,7 +117,9 @@ public final class FakeGuide implements BridgeGuide {
             new BridgeDirectory.Token(
                 "C1", "Coin of chain 1", 18, origin, List.of(origin, wrapped)));
     return new BridgeDirectory(
-        chains().stream().map(id -> QuoteService.describe(chain(id), tokens)).toList(),
+        chains().stream()
+            .map(id -> TokenDirectory.named(TokenList.describe(chain(id)), tokens))
+            .toList(),
         tokens,
         !isUnreachable,
         Map.of("outbox", "[]", "inbox", "[]", "bridge", "[{\"type\":\"error\"}]"));
@@ -161,8 +166,11 @@ public final class FakeGuide implements BridgeGuide {
 
   /** Only a transfer to an account that is not written in hex has rounded amounts and a call. */
   private static Optional<Quote.Transfer> transferOf(QuoteRequest request) {
-    return request instanceof QuoteRequest.OfTransfer transfer
-            && transfer.recipientText().isPresent()
+    return request instanceof TransferRequest transfer
+            && transfer
+                .recipient()
+                .filter(account -> account.bytes().size() > BridgeAddress.ADDRESS_BYTES)
+                .isPresent()
         ? Optional.of(
             new Quote.Transfer(
                 BigInteger.TEN,

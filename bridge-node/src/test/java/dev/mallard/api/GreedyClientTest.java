@@ -3,8 +3,8 @@ package dev.mallard.api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.guide.ChainGuide;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.evm.transfer.QuoteService;
 import dev.mallard.process.SmallHeap;
 import java.io.IOException;
 import java.io.InputStream;
@@ -118,7 +118,7 @@ final class GreedyClientTest {
               new NodeConfig.Api("127.0.0.1", 0, Optional.empty()),
               new FakeNodeView(),
               () -> metrics,
-              QuoteService.open(List.of()));
+              ChainGuide.open(List.of()));
       System.out.println(rest.start());
       new CountDownLatch(1).await();
     }

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.api.http.ApiLimits;
+import dev.mallard.bridge.guide.ChainGuide;
 import dev.mallard.chain.Outcome;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.evm.transfer.QuoteService;
 import dev.mallard.guide.QuoteRequest;
 import dev.mallard.store.index.MessageStage;
 import io.vertx.core.json.JsonArray;
@@ -206,7 +206,7 @@ final class QuoteRoutesTest {
         new RestFixture(
             ApiLimits.defaults(),
             new NodeConfig.Api("127.0.0.1", 0, Optional.empty()),
-            QuoteService.open(List.of()))) {
+            ChainGuide.open(List.of()))) {
       for (String path : new String[] {"/v1/deployment", "/v1/escrow", NATIVE_QUOTE}) {
         HttpResponse<String> response = bare.get(path);
         assertEquals(404, response.statusCode());

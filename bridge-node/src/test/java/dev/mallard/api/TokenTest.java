@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.api.http.ApiLimits;
-import dev.mallard.evm.transfer.QuoteService;
+import dev.mallard.bridge.guide.ChainGuide;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -89,7 +89,7 @@ final class TokenTest {
   void aPortInUseIsAnErrorWithARemedy() throws Exception {
     try (RestFixture rest = new RestFixture()) {
       var taken = new dev.mallard.config.NodeConfig.Api("127.0.0.1", rest.port(), Optional.empty());
-      ApiServer second = new ApiServer(taken, rest.view(), () -> "", QuoteService.open(List.of()));
+      ApiServer second = new ApiServer(taken, rest.view(), () -> "", ChainGuide.open(List.of()));
       IOException refused = assertThrows(IOException.class, second::start);
       assertTrue(String.valueOf(refused.getMessage()).contains("api.port " + rest.port()));
       second.close();

@@ -17,6 +17,8 @@ public final class AlgorandCapabilities {
           /* supportsCalls= */ false,
           /* listsCalls= */ false,
           /* needsOptIn= */ true,
+          /* hasRekeying= */ true,
+          /* walletsOnlySign= */ true,
           /* needsPeer= */ true,
           /* hasLongAccounts= */ true,
           /* numbersPayouts= */ false,

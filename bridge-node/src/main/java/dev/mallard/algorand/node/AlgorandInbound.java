@@ -10,13 +10,15 @@ import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.RouteBox;
 import dev.mallard.family.quote.Inbound;
+import dev.mallard.family.quote.Inbound.Payment;
+import dev.mallard.family.quote.Inbound.Precision;
 import dev.mallard.family.quote.LimitBucket;
-import dev.mallard.family.quote.PendingRead;
+import dev.mallard.family.quote.Outbound;
+import dev.mallard.family.quote.SetTrust;
 import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.guide.Quote.Warning;
-import dev.mallard.guide.QuoteRequest.OfTransfer;
 import dev.mallard.guide.StreamWarning;
-import dev.mallard.stake.BridgeAddress;
+import dev.mallard.guide.TransferRequest;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -26,23 +28,29 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.apache.tuweni.bytes.Bytes;
-import org.apache.tuweni.bytes.Bytes32;
 
 /** Predicts why the TokenBridge would reject or delay a transfer to Algorand ([AVM-7], [AVM-8]). */
-record AlgorandInbound(AssetRoute route) implements Inbound {
-  @Override
-  public BridgeAddress token() {
-    return ShortAddresses.ofApplication(route.token().asset());
+record AlgorandInbound(AssetRoute route) {
+  Inbound quote(TransferRequest transfer, Outbound sent, SetTrust trust) throws IOException {
+    BigInteger amount = sent.originUnits().divide(route.token().scale());
+    Payment recipient = checkRecipient(transfer, amount);
+    List<Warning> warnings = new ArrayList<>();
+    checkHold(transfer, amount).ifPresent(warnings::add);
+    checkFunds(transfer, amount).ifPresent(warnings::add);
+    warnings.addAll(recipient.warnings());
+    return new Inbound(
+        ShortAddresses.ofApplication(route.token().asset()),
+        Optional.of(Long.toString(route.token().asset())),
+        precision(),
+        amount,
+        route.state().pausedUntil().isPresent() || route.state().heldUntil().isPresent(),
+        limit(),
+        canDelay(),
+        trust,
+        new Payment(recipient.balance(), warnings));
   }
 
-  @Override
-  public Optional<String> tokenText() {
-    return Optional.of(Long.toString(route.token().asset()));
-  }
-
-  @Override
-  public Optional<Precision> precision() {
+  private Optional<Precision> precision() {
     int dropped = route.token().droppedDecimals();
     return dropped == 0
         ? Optional.empty()
@@ -53,23 +61,7 @@ record AlgorandInbound(AssetRoute route) implements Inbound {
                 route.asset().map(Asset::symbol).orElse("")));
   }
 
-  @Override
-  public int accountBytes() {
-    return Bytes32.SIZE;
-  }
-
-  @Override
-  public Optional<Bytes> account(OfTransfer transfer) {
-    return AssetRoute.parseAccount(transfer.recipientText()).map(Address::bytes);
-  }
-
-  @Override
-  public boolean isPaused() {
-    return route.state().pausedUntil().isPresent() || route.state().heldUntil().isPresent();
-  }
-
-  @Override
-  public Optional<LimitBucket> limit() {
+  private Optional<LimitBucket> limit() {
     RouteBox limit = route.traffic();
     if (limit.capacity().signum() == 0) {
       return Optional.empty();
@@ -86,28 +78,12 @@ record AlgorandInbound(AssetRoute route) implements Inbound {
             /* isExact= */ true));
   }
 
-  @Override
-  public boolean canDelay() {
+  private boolean canDelay() {
     return route.peer().freeSlots() != 0;
   }
 
-  @Override
-  public PendingRead<Payment> payment(OfTransfer transfer, BigInteger amount) {
-    return () -> {
-      Payment recipient = checkRecipient(transfer, amount);
-      return new Payment(
-          recipient.balance(),
-          Stream.of(
-                  checkHold(transfer, amount).stream(),
-                  checkFunds(transfer, amount).stream(),
-                  recipient.warnings().stream())
-              .flatMap(warnings -> warnings)
-              .toList());
-    };
-  }
-
   /** A held payout needs a slot. The quote itself warns if the rate limit needs one. */
-  private Optional<Warning> checkHold(OfTransfer transfer, BigInteger amount) {
+  private Optional<Warning> checkHold(TransferRequest transfer, BigInteger amount) {
     if (route.state().heldUntil().isEmpty()
         || canDelay()
         || limit().filter(limit -> limit.delaySeconds(amount) > 0).isPresent()) {
@@ -122,7 +98,8 @@ record AlgorandInbound(AssetRoute route) implements Inbound {
             true));
   }
 
-  private Optional<Warning> checkFunds(OfTransfer transfer, BigInteger amount) throws IOException {
+  private Optional<Warning> checkFunds(TransferRequest transfer, BigInteger amount)
+      throws IOException {
     StreamWarning stream = new StreamWarning(transfer.stream());
     boolean isWrapped = route.origin().chain().equals(transfer.from());
     if (amount.compareTo(route.traffic().available()) > 0) {
@@ -151,11 +128,11 @@ record AlgorandInbound(AssetRoute route) implements Inbound {
         true);
   }
 
-  private Payment checkRecipient(OfTransfer transfer, BigInteger amount) throws IOException {
+  private Payment checkRecipient(TransferRequest transfer, BigInteger amount) throws IOException {
     if (transfer.recipient().isEmpty()) {
       return new Payment(Optional.empty(), List.of());
     }
-    Optional<Address> recipient = AssetRoute.parseAccount(transfer.recipientText());
+    Optional<Address> recipient = AssetRoute.addressOf(transfer.recipient());
     if (recipient.isEmpty()) {
       return refused(
           Warning.RECIPIENT_INCOMPLETE,

@@ -8,7 +8,6 @@ import dev.mallard.chain.algorand.internal.read.BridgeState;
 import dev.mallard.chain.algorand.internal.registry.RegistryReader;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.node.FamilyGuide;
 import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.node.TransferFeed;
 import dev.mallard.guide.ChainTraits;
@@ -30,11 +29,6 @@ public final class AlgorandNodeFeeds implements NodeFeeds {
   @Override
   public ChainTraits traits() {
     return new AlgorandTraits();
-  }
-
-  @Override
-  public FamilyGuide guide(List<ChainDescriptor> files) {
-    return new AlgorandGuide(among(files));
   }
 
   @Override

@@ -1,20 +1,21 @@
 package dev.mallard.algorand.node;
 
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.algorand.AlgorandProvider;
 import dev.mallard.chain.algorand.internal.algod.Holding;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.TokenBox;
 import dev.mallard.chain.algorand.internal.token.TokenClient;
-import dev.mallard.family.quote.Inbound;
 import dev.mallard.family.quote.Outbound;
+import dev.mallard.family.quote.SetTrust;
 import dev.mallard.family.token.TokenId;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.Quote.Warning;
 import dev.mallard.guide.QuoteRequest;
-import dev.mallard.guide.QuoteRequest.OfTransfer;
 import dev.mallard.guide.StreamWarning;
+import dev.mallard.guide.TransferRequest;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -24,40 +25,31 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Applies the rules of the TokenBridge's {@code send} to a transfer from Algorand ([AVM-6]). */
-record AlgorandOutbound(AssetRoute route) implements Outbound {
+record AlgorandOutbound(AssetRoute route) {
   // These must match arrivals.py.
   private static final int EVM_PAYLOAD_BYTES = 100;
   private static final int ALGORAND_PAYLOAD_BYTES = 152;
 
-  @Override
-  public TokenId origin() {
-    return new TokenId(route.origin().chain(), route.origin().token());
+  Outbound quote(TransferRequest transfer, int accountBytes, SetTrust trust) throws IOException {
+    return new Outbound(
+        AlgorandProvider.FAMILY,
+        new TokenId(route.origin().chain(), route.origin().token()),
+        transfer.amount().multiply(route.token().scale()),
+        ShortAddresses.ofApplication(route.reader().client().id()),
+        BigInteger.valueOf(route.peer().arrivalGas()),
+        isPaused(),
+        /* isRecipientContract= */ false,
+        trust,
+        cost(transfer, accountBytes));
   }
 
-  @Override
-  public BigInteger scale() {
-    return route.token().scale();
-  }
-
-  @Override
-  public BridgeAddress bridge() {
-    return ShortAddresses.ofApplication(route.reader().client().id());
-  }
-
-  @Override
-  public BigInteger arrivalGas() {
-    return BigInteger.valueOf(route.peer().arrivalGas());
-  }
-
-  @Override
-  public boolean isPaused() {
+  private boolean isPaused() {
     return route.state().pausedUntil().isPresent();
   }
 
-  @Override
-  public Cost cost(OfTransfer transfer, Inbound destination) throws IOException {
+  private Outbound.Cost cost(TransferRequest transfer, int accountBytes) throws IOException {
     List<Warning> warnings = new ArrayList<>();
-    Optional<Quote.Price> price = price(transfer, destination.accountBytes(), warnings);
+    Optional<Quote.Price> price = price(transfer, accountBytes, warnings);
     if (transfer.amount().bitLength() > Long.SIZE) {
       warnings.add(
           new Warning(
@@ -73,7 +65,7 @@ record AlgorandOutbound(AssetRoute route) implements Outbound {
     if (isDeposit && !route.isAlgo()) {
       checkEscrow(warnings);
     }
-    Optional<Address> sender = AssetRoute.parseAccount(transfer.accountText());
+    Optional<Address> sender = AssetRoute.addressOf(transfer.sender());
     Optional<BigInteger> balance = Optional.empty();
     if (sender.isPresent()) {
       BigInteger spendable = BigInteger.valueOf(route.account(sender.get()).spendable());
@@ -85,7 +77,7 @@ record AlgorandOutbound(AssetRoute route) implements Outbound {
           .filter(value -> spendable.compareTo(value) < 0)
           .map(MessageTerms::lowBalance)
           .ifPresent(warnings::add);
-    } else if (transfer.account().isPresent()) {
+    } else if (transfer.sender().isPresent()) {
       warnings.add(
           new Warning(
               "sender-incomplete",
@@ -93,11 +85,11 @@ record AlgorandOutbound(AssetRoute route) implements Outbound {
               "Name it by its Algorand address of 58 characters.",
               true));
     }
-    return new Cost(price, balance, Optional.empty(), Optional.empty(), warnings);
+    return new Outbound.Cost(price, balance, Optional.empty(), Optional.empty(), warnings);
   }
 
   private Optional<Quote.Price> price(
-      OfTransfer transfer, int accountBytes, List<Warning> warnings) {
+      TransferRequest transfer, int accountBytes, List<Warning> warnings) {
     int bytes =
         accountBytes == BridgeAddress.ADDRESS_BYTES ? EVM_PAYLOAD_BYTES : ALGORAND_PAYLOAD_BYTES;
     MessageTerms message =

@@ -1,6 +1,5 @@
 package dev.mallard.algorand.node;
 
-import dev.mallard.chain.algorand.AlgorandNotation;
 import dev.mallard.chain.algorand.internal.algod.Account;
 import dev.mallard.chain.algorand.internal.algod.Asset;
 import dev.mallard.chain.algorand.internal.algod.Holding;
@@ -10,10 +9,12 @@ import dev.mallard.chain.algorand.internal.token.PeerBox;
 import dev.mallard.chain.algorand.internal.token.RouteBox;
 import dev.mallard.chain.algorand.internal.token.TokenBox;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
+import dev.mallard.family.model.AccountAddress;
 import dev.mallard.guide.Quote.Warning;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes32;
 
 /**
  * The state that applies to one token's transfers between an Algorand network and one other chain.
@@ -28,10 +29,12 @@ record AssetRoute(
     RouteBox traffic,
     PeerBox peer,
     ConnectionState state) {
-  /** Parses an account's address. An application id and a 20-byte form are none. */
-  static Optional<Address> parseAccount(Optional<String> text) {
-    return text.filter(given -> new AlgorandNotation().parseContract(given).isEmpty())
-        .map(Address::parse);
+  /** Returns an account's address. An application id and a 20-byte form are none. */
+  static Optional<Address> addressOf(Optional<AccountAddress> account) {
+    return account
+        .map(AccountAddress::bytes)
+        .filter(bytes -> bytes.size() == Bytes32.SIZE)
+        .map(bytes -> new Address(Bytes32.wrap(bytes)));
   }
 
   boolean isAlgo() {

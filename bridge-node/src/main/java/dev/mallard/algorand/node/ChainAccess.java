@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a deployment through one algod, which it verifies at the first use. Thread-safe. */
-final class ChainAccess {
+public final class ChainAccess {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final Algod algod;
@@ -39,7 +39,7 @@ final class ChainAccess {
     this.locator = () -> file;
   }
 
-  ChainAccess(AlgorandChain connected) {
+  public ChainAccess(AlgorandChain connected) {
     this.algod = connected.algod();
     this.locator = connected::file;
     this.verified = connected;

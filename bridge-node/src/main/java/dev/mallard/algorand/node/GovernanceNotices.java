@@ -4,6 +4,7 @@ import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.price.StreamTerms;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
+import dev.mallard.family.quote.SetTrust;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Governance.Kind;
 import dev.mallard.guide.Governance.Notice;
@@ -125,5 +126,32 @@ public final class GovernanceNotices {
 
   private Notice notice(Kind kind, Instant time, String text) {
     return new Notice(kind, Optional.of(remote), Optional.of(time), text);
+  }
+
+  /** Reads a chain's trust in the validator set of a connected chain. */
+  public static SetTrust trust(ChainAccess access, RsmId remote) throws IOException {
+    AlgorandChain chain = access.chain();
+    ConnectionState state =
+        access
+            .connection(remote)
+            .orElseThrow(() ->
+                new IOException("chain " + chain.id() + " is not connected to chain " + remote));
+    BridgeReader.Globals globals = chain.reader().globals();
+    Duration period = Duration.ofSeconds(globals.settings().noticeSeconds());
+    List<Notice> notices = new GovernanceNotices(chain.id(), remote, state).all(period);
+    return new SetTrust(
+        chain.id(),
+        remote,
+        Optional.of(state.trustedUntil()).filter(_ -> state.isExpired()),
+        state.ownSetExpiredAt(),
+        timeOf(Kind.REPLACEMENT, notices),
+        timeOf(Kind.LAPSED, notices),
+        state.outgoing().isAnnouncedThere() && !state.outgoing().isAnnounced(),
+        /* sharesNotices= */ true,
+        AlgorandChain.oldContracts(globals));
+  }
+
+  private static Optional<Instant> timeOf(Kind kind, List<Notice> notices) {
+    return notices.stream().filter(notice -> notice.kind() == kind).findAny().flatMap(Notice::time);
   }
 }

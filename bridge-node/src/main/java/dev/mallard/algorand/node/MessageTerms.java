@@ -2,13 +2,19 @@ package dev.mallard.algorand.node;
 
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.algorand.AlgorandNotation;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.OutboxClient;
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
+import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.Quote.Warning;
 import dev.mallard.guide.QuoteRequest;
 import dev.mallard.guide.StreamWarning;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +23,7 @@ import java.util.Optional;
 /**
  * Applies the rules of Algorand's Outbox and Inbox to a message that is about to be sent ([AVM-4]).
  */
-record MessageTerms(QuoteRequest.OfMessage message, ConnectionState state) {
+public record MessageTerms(QuoteRequest.OfMessage message, ConnectionState state) {
   // These must match prices.py and backlog.py. A simulated call of quote would need a funded
   // sender.
   private static final int ANSWER_BYTES_MAX = 1_024;
@@ -31,6 +37,58 @@ record MessageTerms(QuoteRequest.OfMessage message, ConnectionState state) {
     APPLICATION,
     NO_APPLICATION,
     PART_OF_BRIDGE
+  }
+
+  /** Reads the source, and quotes a message from it. */
+  public static Quote quoteSending(QuoteRequest.OfMessage message, ChainAccess source)
+      throws IOException {
+    Optional<ConnectionState> state = source.connection(message.to());
+    if (state.isEmpty()) {
+      return Quote.refused(new StreamWarning(message.stream()).notConnected());
+    }
+    // An application that sends passes on the payment of its user, who is unknown.
+    Optional<Address> payer =
+        message
+            .accountText()
+            .filter(text -> new AlgorandNotation().parseContract(text).isEmpty())
+            .map(Address::parse);
+    Optional<BigInteger> spendable =
+        payer.isEmpty()
+            ? Optional.empty()
+            : Optional.of(
+                BigInteger.valueOf(source.chain().algod().account(payer.get()).spendable()));
+    return new MessageTerms(message, state.get()).sending(spendable);
+  }
+
+  /** Reads the destination, and returns the warnings for a message to it. */
+  public static List<Warning> checkDelivery(QuoteRequest.OfMessage message, ChainAccess destination)
+      throws IOException {
+    Optional<ConnectionState> state = destination.connection(message.from());
+    if (state.isEmpty()) {
+      return List.of(new StreamWarning(message.stream()).notConnected());
+    }
+    Recipient recipient =
+        message.recipient().isEmpty()
+            ? Recipient.UNKNOWN
+            : recipient(destination.chain(), message.recipient().get());
+    return new MessageTerms(message, state.get()).delivery(recipient);
+  }
+
+  private static Recipient recipient(AlgorandChain chain, BridgeAddress address)
+      throws IOException {
+    long id = ShortAddresses.applicationId(address).orElse(0);
+    if (id <= 0) {
+      return Recipient.NO_APPLICATION;
+    }
+    if (chain.apps().contains(id)) {
+      return Recipient.PART_OF_BRIDGE;
+    }
+    try {
+      var _ = chain.algod().application(id);
+      return Recipient.APPLICATION;
+    } catch (AlgodException.NotFound absent) {
+      return Recipient.NO_APPLICATION;
+    }
   }
 
   /** Quotes the message from Algorand, for a sender that can spend the given microALGO. */

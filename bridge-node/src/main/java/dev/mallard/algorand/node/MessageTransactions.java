@@ -28,8 +28,9 @@ import org.apache.tuweni.bytes.Bytes32;
 /**
  * Reads a message's details from its transactions, which algod finds by their ids for 1,000 rounds.
  */
-record MessageTransactions(AlgorandChain chain, MessageId id) {
-  Optional<MessageDetails> sending(Hash32 sentIn) throws IOException {
+public record MessageTransactions(AlgorandChain chain, MessageId id) {
+  /** Returns the details that the source shows, or empty if {@code sentIn} lacks the message. */
+  public Optional<MessageDetails> sending(Hash32 sentIn) throws IOException {
     Optional<ExecutedTransaction> transaction = confirmed(sentIn);
     Optional<Address> holder = holder(transaction);
     List<AppEvent> events = events(transaction);
@@ -67,7 +68,9 @@ record MessageTransactions(AlgorandChain chain, MessageId id) {
     }
   }
 
-  MessageDetails delivery(MessageDetails sent, Optional<Hash32> deliveredIn) throws IOException {
+  /** Adds the details that the destination shows. */
+  public MessageDetails delivery(MessageDetails sent, Optional<Hash32> deliveredIn)
+      throws IOException {
     Optional<ExecutedTransaction> transaction =
         deliveredIn.isEmpty() ? Optional.empty() : confirmed(deliveredIn.get());
     List<AppEvent> events = events(transaction);

@@ -3,6 +3,8 @@ package dev.mallard.algorand.port;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.algorand.connect.AppCheck;
+import dev.mallard.algorand.node.AssetDirectory;
+import dev.mallard.algorand.node.ChainAccess;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.family.Deployment;
@@ -21,6 +23,8 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +34,8 @@ public final class AlgorandDeployment implements Deployment {
 
   private final AlgorandChainFile file;
   private final Algod algod;
+  private final AssetDirectory assets;
+  private final AtomicReference<@Nullable ChainAccess> connections = new AtomicReference<>();
   private volatile @Nullable AlgorandChain verified;
   private volatile @Nullable TokenReader tokens;
 
@@ -41,6 +47,7 @@ public final class AlgorandDeployment implements Deployment {
   private AlgorandDeployment(AlgorandChainFile file, Algod algod) {
     this.file = file;
     this.algod = algod;
+    this.assets = new AssetDirectory(file);
   }
 
   /** Opens a network with the client that suits the access. */
@@ -70,6 +77,16 @@ public final class AlgorandDeployment implements Deployment {
       tokens = known;
     }
     return known;
+  }
+
+  /** Returns the one reader of connections, which remembers the newest block's time. */
+  ChainAccess connections() throws IOException {
+    ChainAccess created = new ChainAccess(chain());
+    return Objects.requireNonNullElse(connections.compareAndExchange(null, created), created);
+  }
+
+  AssetDirectory assets() {
+    return assets;
   }
 
   @Override

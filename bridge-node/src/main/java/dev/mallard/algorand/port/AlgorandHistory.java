@@ -2,7 +2,9 @@ package dev.mallard.algorand.port;
 
 import dev.mallard.algorand.message.AlgorandMessageReader;
 import dev.mallard.algorand.message.EventSearch;
+import dev.mallard.algorand.node.MessageTransactions;
 import dev.mallard.algorand.price.DeliveryMeter;
+import dev.mallard.algorand.transfer.TransferSearch;
 import dev.mallard.chain.MessageId;
 import dev.mallard.family.History;
 import dev.mallard.family.RegistryPort;
@@ -10,11 +12,17 @@ import dev.mallard.family.message.Arrival;
 import dev.mallard.family.message.ChainLocation;
 import dev.mallard.family.message.Lookup;
 import dev.mallard.family.model.DeliveryCosts;
+import dev.mallard.family.transfer.PayoutStatus;
+import dev.mallard.family.transfer.SentTransfer;
+import dev.mallard.guide.MessageDetails;
+import dev.mallard.guide.Quote;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads the logs and past blocks of an Algorand network. */
@@ -43,5 +51,34 @@ record AlgorandHistory(AlgorandDeployment deployment) implements History {
     RegistryPort registry = deployment.registry();
     return new DeliveryMeter(source, deployment.inbox().gasCosts().weiPerGasMin(), deliveriesMax)
         .measure(deployment.chain(), registry.validatorSet(registry.epoch()), blocks);
+  }
+
+  @Override
+  public Lookup<List<SentTransfer>> transfers(String reference) throws IOException {
+    return new TransferSearch(deployment.chain(), deployment.tokens()).find(reference);
+  }
+
+  @Override
+  public PayoutStatus payout(MessageId id, ChainLocation executed) throws IOException {
+    return new TransferSearch(deployment.chain(), deployment.tokens()).payout(id, executed);
+  }
+
+  @Override
+  public Optional<Duration> overdue(MessageId id) throws IOException {
+    // Block times lag after a halt, so they are compared only with each other.
+    return deployment.outbox().stream(id.stream().destination()).last() < id.index()
+        ? Optional.empty()
+        : new EventSearch(deployment.chain()).age(id, Quote.Warning.OVERDUE_AGE);
+  }
+
+  @Override
+  public Optional<MessageDetails> sendingDetails(MessageId id, Hash32 sentIn) throws IOException {
+    return new MessageTransactions(deployment.chain(), id).sending(sentIn);
+  }
+
+  @Override
+  public MessageDetails deliveryDetails(
+      MessageId id, MessageDetails sent, Optional<Hash32> deliveredIn) throws IOException {
+    return new MessageTransactions(deployment.chain(), id).delivery(sent, deliveredIn);
   }
 }

@@ -4,12 +4,15 @@ import static dev.mallard.algorand.port.AlgorandDeployment.unsigned;
 
 import dev.mallard.algorand.connect.AlgorandPrices;
 import dev.mallard.algorand.connect.SourceRules;
+import dev.mallard.algorand.node.GovernanceNotices;
+import dev.mallard.algorand.node.MessageTerms;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
 import dev.mallard.chain.algorand.internal.app.SourceBox;
 import dev.mallard.chain.algorand.internal.app.StoredTable;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.InboxPort;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.family.connect.GasCosts;
 import dev.mallard.family.connect.SourceLimits;
@@ -17,6 +20,9 @@ import dev.mallard.family.model.InboxStream;
 import dev.mallard.family.model.SetHistory;
 import dev.mallard.family.model.StreamPosition;
 import dev.mallard.family.model.TrustedSet;
+import dev.mallard.family.quote.SetTrust;
+import dev.mallard.guide.Quote;
+import dev.mallard.guide.QuoteRequest;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -105,5 +111,16 @@ record AlgorandInbox(AlgorandDeployment deployment) implements InboxPort {
 
   private Optional<SourceBox> box(RsmId source) throws IOException {
     return deployment.chain().reader().source(source).map(At::value);
+  }
+
+  @Override
+  public SetTrust trust(RsmId remote) throws IOException {
+    return GovernanceNotices.trust(deployment.connections(), remote);
+  }
+
+  @Override
+  public List<Quote.Warning> checkDelivery(QuoteRequest.OfMessage message, ChainDescriptor source)
+      throws IOException {
+    return MessageTerms.checkDelivery(message, deployment.connections());
   }
 }

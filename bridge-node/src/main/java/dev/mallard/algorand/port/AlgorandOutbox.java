@@ -3,6 +3,7 @@ package dev.mallard.algorand.port;
 import static dev.mallard.algorand.port.AlgorandDeployment.unsigned;
 
 import dev.mallard.algorand.connect.AlgorandPrices;
+import dev.mallard.algorand.node.MessageTerms;
 import dev.mallard.algorand.price.StreamTerms;
 import dev.mallard.algorand.validator.AlgorandEarnings;
 import dev.mallard.chain.BundleLimits;
@@ -12,6 +13,7 @@ import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.OutboxPort;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.connect.Candidates;
 import dev.mallard.family.connect.SourceLimits;
 import dev.mallard.family.model.Opening;
@@ -19,6 +21,8 @@ import dev.mallard.family.model.PriceState;
 import dev.mallard.family.model.PriceTerms;
 import dev.mallard.family.model.StreamPosition;
 import dev.mallard.family.validator.EpochFees;
+import dev.mallard.guide.Quote;
+import dev.mallard.guide.QuoteRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -142,5 +146,11 @@ record AlgorandOutbox(AlgorandDeployment deployment) implements OutboxPort {
   @Override
   public boolean isAnnounced(RsmId remote) throws IOException {
     return box(remote).filter(StreamBox::isAnnounced).isPresent();
+  }
+
+  @Override
+  public Quote quote(QuoteRequest.OfMessage message, ChainDescriptor destination)
+      throws IOException {
+    return MessageTerms.quoteSending(message, deployment.connections());
   }
 }

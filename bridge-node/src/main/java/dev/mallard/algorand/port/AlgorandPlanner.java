@@ -46,4 +46,9 @@ public record AlgorandPlanner(AlgorandDeployment deployment, AlgorandWallet wall
   public Plan handOver() throws IOException {
     throw new IOException("chain " + deployment.id() + " has no council");
   }
+
+  @Override
+  public boolean isRekeyedAway() throws IOException {
+    return wallet.signingObstacle(wallet.algod().account(wallet.address())).isPresent();
+  }
 }

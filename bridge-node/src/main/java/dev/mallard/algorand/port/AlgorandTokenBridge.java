@@ -3,6 +3,8 @@ package dev.mallard.algorand.port;
 import static dev.mallard.algorand.token.AlgorandTokenView.assetOf;
 import static dev.mallard.algorand.token.AlgorandTokenView.origin;
 
+import dev.mallard.algorand.node.AlgorandTransferTerms;
+import dev.mallard.algorand.node.AssetDirectory;
 import dev.mallard.algorand.token.AlgorandTokenView;
 import dev.mallard.algorand.token.WrappedAssets;
 import dev.mallard.chain.algorand.internal.algod.Asset;
@@ -13,19 +15,27 @@ import dev.mallard.chain.algorand.internal.token.Origin;
 import dev.mallard.chain.algorand.internal.token.PeerBox;
 import dev.mallard.chain.algorand.internal.token.RouteBox;
 import dev.mallard.family.TokenBridgePort;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.model.TokenListing;
 import dev.mallard.family.model.TokenRules;
 import dev.mallard.family.model.TokenSupply;
+import dev.mallard.family.quote.Inbound;
+import dev.mallard.family.quote.Outbound;
 import dev.mallard.family.token.LocalToken;
 import dev.mallard.family.token.RateLimit;
 import dev.mallard.family.token.TokenId;
 import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.family.token.TokenText;
+import dev.mallard.family.transfer.TransferPlan;
+import dev.mallard.guide.Quote;
+import dev.mallard.guide.TransferRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -155,5 +165,45 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
         .route(origin(token), from)
         .filter(route -> route.since() != 0 || route.capacity().signum() != 0)
         .isPresent();
+  }
+
+  @Override
+  public Optional<Outbound> quoteSending(TransferRequest request, int accountBytes)
+      throws IOException {
+    return terms().outbound(request, accountBytes);
+  }
+
+  @Override
+  public Optional<Inbound> quoteArrival(TransferRequest request, Outbound sent) throws IOException {
+    return terms().inbound(request, sent);
+  }
+
+  @Override
+  public TransferPlan planTransfer(
+      TransferRequest request, ChainDescriptor destination, Quote.Price price) throws IOException {
+    String amount = metadata(request.token()).format(request.amount());
+    return new TransferPlan(
+        request, TransferPlan.describe(request, amount, destination), price.value(), List.of());
+  }
+
+  @Override
+  public TokenListing listTokens() {
+    AssetDirectory assets = deployment.assets();
+    try {
+      return assets.refresh(deployment.tokens(), this);
+    } catch (IOException unreachable) {
+      return assets.listing(/* isComplete= */ false);
+    }
+  }
+
+  @Override
+  public TokenListing listForms(Map<TokenId, TokenMetadata> wanted) {
+    // listTokens includes the wrapped tokens.
+    return new TokenListing(deployment.assets().describe(), List.of(), /* isComplete= */ true);
+  }
+
+  private AlgorandTransferTerms terms() throws IOException {
+    return new AlgorandTransferTerms(
+        deployment.connections(), deployment.tokens(), deployment.inbox());
   }
 }

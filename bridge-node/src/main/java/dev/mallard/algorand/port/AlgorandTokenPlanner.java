@@ -8,6 +8,7 @@ import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChange;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.algorand.token.WrappedAssets;
+import dev.mallard.algorand.transfer.AssetSender;
 import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.family.TokenPlanner;
@@ -21,6 +22,8 @@ import dev.mallard.family.register.Wrapping;
 import dev.mallard.family.token.LocalToken;
 import dev.mallard.family.token.TokenId;
 import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.family.transfer.SentTransfer;
+import dev.mallard.family.transfer.TransferPlan;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -29,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /** Plans calls of the TokenBridge of an Algorand network. */
 record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet)
@@ -190,5 +194,19 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
 
   private TokenClient client() throws IOException {
     return deployment.tokens().client();
+  }
+
+  @Override
+  public Plan transfer(
+      TransferPlan transfer, Consumer<String> progress, Consumer<SentTransfer> onSent)
+      throws IOException {
+    return new AssetSender(deployment.chain(), deployment.tokens(), wallet)
+        .plan(transfer, progress, onSent);
+  }
+
+  @Override
+  public Plan optIn(BridgeAddress token) throws IOException {
+    return new AssetSender(deployment.chain(), deployment.tokens(), wallet)
+        .optIn(token, deployment.tokenBridge().metadata(token).symbol());
   }
 }

@@ -5,30 +5,39 @@ import dev.mallard.algorand.message.EventSearch;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.AlgorandNotation;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.algod.Block;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.algod.PendingTransaction;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.token.Origin;
 import dev.mallard.chain.algorand.internal.token.Tickets;
 import dev.mallard.chain.algorand.internal.token.TokenEvent;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.chain.algorand.internal.token.TransferBox;
 import dev.mallard.chain.algorand.internal.tx.TransactionId;
+import dev.mallard.family.message.ChainLocation;
+import dev.mallard.family.message.Lookup;
+import dev.mallard.family.transfer.PayoutStatus;
+import dev.mallard.family.transfer.PayoutStatus.State;
 import dev.mallard.family.transfer.SentTransfer;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
 
 /**
- * Finds sent transfers by their transaction, or by the ticket that names their permanent record.
+ * Finds sent transfers by their transaction, or by the ticket that names their permanent record,
+ * and the payouts of incoming ones.
  */
-record TransferSearch(AlgorandChain chain, TokenReader tokens) {
+public record TransferSearch(AlgorandChain chain, TokenReader tokens) {
   static Optional<BridgeAddress> ticket(String text) {
     return hex(text, BridgeAddress.ADDRESS_BYTES).map(bytes -> BridgeAddress.of(bytes.toArray()));
   }
@@ -47,11 +56,18 @@ record TransferSearch(AlgorandChain chain, TokenReader tokens) {
         : Optional.empty();
   }
 
-  Optional<List<SentTransfer>> find(String reference) throws IOException {
+  /** Finds the transfers that a transaction id or a ticket names. */
+  public Lookup<List<SentTransfer>> find(String reference) throws IOException {
+    // The advice names the newest round, which the search must then have covered.
+    String advice =
+        (chain.file().label() + " is at round " + chain.algod().status().lastRound())
+            + ", and finds a transaction id for only 1,000 rounds, but a ticket at any time";
     Optional<BridgeAddress> ticket = ticket(reference);
-    return ticket.isPresent()
-        ? byTicket(ticket.get()).map(List::of)
-        : byTransaction(transaction(reference).orElseThrow());
+    Optional<List<SentTransfer>> found =
+        ticket.isPresent()
+            ? byTicket(ticket.get()).map(List::of)
+            : byTransaction(transaction(reference).orElseThrow());
+    return found.isPresent() ? new Lookup.Found<>(found.get()) : new Lookup.Unavailable<>(advice);
   }
 
   /** Returns the transfers that a call has sent, also through other applications. */
@@ -126,5 +142,52 @@ record TransferSearch(AlgorandChain chain, TokenReader tokens) {
 
   private MessageId messageId(RsmId destination, long index) {
     return new MessageId(new StreamId(chain.id(), destination), index);
+  }
+
+  /** Reads the payout of an incoming transfer that this chain has executed. */
+  public PayoutStatus payout(MessageId id, ChainLocation executed) throws IOException {
+    RsmId source = id.stream().source();
+    Optional<TransferBox> waiting = tokens.payout(Tickets.ofArrival(source, id.index()));
+    if (waiting.isPresent()) {
+      return new PayoutStatus(State.DELAYED, whyDelayed(waiting.get()));
+    }
+    // A payout without a box was either made or cancelled, and only an event tells which.
+    Function<Block, Optional<State>> end =
+        block ->
+            block.transactions().stream()
+                .flatMap(entry -> TokenEvent.of(tokens.client(), entry.transaction()).stream())
+                .filter(event -> event.chain().equals(source) && event.index() == id.index())
+                .flatMap(event -> finalState(event).stream())
+                .findFirst();
+    Lookup<State> state = new EventSearch(chain).from(executed.block(), end);
+    return new PayoutStatus(state.found().orElse(State.UNKNOWN), state.obstacle().orElse(""));
+  }
+
+  private static Optional<State> finalState(TokenEvent event) {
+    return switch (event) {
+      case TokenEvent.Paid paid when !paid.isRefund() -> Optional.of(State.PAID);
+      case TokenEvent.Cancelled cancelled when !cancelled.isRefund() ->
+          Optional.of(State.CANCELLED);
+      default -> Optional.empty();
+    };
+  }
+
+  private String whyDelayed(TransferBox payout) throws IOException {
+    long now = chain.time().getEpochSecond();
+    if (chain.reader().stream(payout.chain())
+        .filter(box -> box.value().payoutsResumeAt() > now)
+        .isPresent()) {
+      return "until the pause ends";
+    }
+    Origin origin =
+        tokens.wrappedBy(payout.asset()).orElse(Origin.ofAsset(chain.id(), payout.asset()));
+    boolean isLimited =
+        tokens
+            .route(origin, payout.chain())
+            .filter(route -> route.capacity().signum() > 0)
+            .isPresent();
+    return isLimited && payout.readyAt() > now
+        ? "for the rate limit, until " + Instant.ofEpochSecond(payout.readyAt())
+        : "until an account releases it";
   }
 }

@@ -3,9 +3,14 @@ package dev.mallard.api.route;
 import dev.mallard.api.http.Parameters;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.config.input.Eip55;
+import dev.mallard.family.Families;
+import dev.mallard.family.Family;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.model.AccountAddress;
 import dev.mallard.guide.BridgeTraits;
 import dev.mallard.guide.ChainTraits;
 import dev.mallard.guide.QuoteRequest;
+import dev.mallard.guide.TransferRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
@@ -14,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.tuweni.bytes.Bytes;
 
 /**
  * Parses the query of {@code /v1/quote} into a request for a message or a token transfer. Errors
@@ -62,9 +68,6 @@ final class QuoteParameters {
   private final List<RsmId> chains;
   private final BridgeTraits traits;
 
-  /** An address, with its text if that is not hex. */
-  private record Party(BridgeAddress address, Optional<String> text) {}
-
   /**
    * Creates a parser for one request.
    *
@@ -83,10 +86,10 @@ final class QuoteParameters {
     if (from.isPresent() && from.equals(to)) {
       parameters.addError("to", "pass a chain that differs from the source chain");
     }
-    Optional<Party> sender = party("account", from);
-    Optional<BridgeAddress> account = sender.map(Party::address);
-    Optional<Party> receiver = party("recipient", to);
-    Optional<BridgeAddress> recipient = receiver.map(Party::address);
+    Optional<AccountAddress> sender = party("account", from);
+    Optional<BridgeAddress> account = sender.map(AccountAddress::address);
+    Optional<AccountAddress> receiver = party("recipient", to);
+    Optional<BridgeAddress> recipient = receiver.map(AccountAddress::address);
     boolean isMessage = parameters.has("gas");
     refuse(isMessage ? TRANSFER_PARAMETERS : MESSAGE_PARAMETERS);
     Optional<BridgeAddress> token = Optional.empty();
@@ -115,18 +118,19 @@ final class QuoteParameters {
                 bytes,
                 account,
                 recipient,
-                sender.flatMap(Party::text))
-            : new QuoteRequest.OfTransfer(
+                sender
+                    .filter(named -> !named.family().equals(ChainDescriptor.DEFAULT_FAMILY))
+                    .map(AccountAddress::text))
+            : new TransferRequest(
                 from.orElseThrow(),
                 to.orElseThrow(),
                 token.orElseThrow(),
                 amount.orElseThrow(),
+                sender,
+                receiver,
+                0,
                 gas,
-                bytes,
-                account,
-                recipient,
-                sender.flatMap(Party::text),
-                receiver.flatMap(Party::text)));
+                Bytes.wrap(new byte[(int) bytes])));
   }
 
   private void refuse(List<String> names) {
@@ -149,7 +153,7 @@ final class QuoteParameters {
         name, remedy, text -> chains.stream().filter(id -> id.toString().equals(text)).findAny());
   }
 
-  private Optional<Party> party(String name, Optional<RsmId> chain) {
+  private Optional<AccountAddress> party(String name, Optional<RsmId> chain) {
     BridgeTraits allowed =
         chain.map(id -> new BridgeTraits(Map.of(id, traits.of(id)))).orElse(traits);
     return parameters.optional(
@@ -158,11 +162,8 @@ final class QuoteParameters {
             "pass an address: 0x and 40 hex digits, not all zero, with a correct checksum"),
         text ->
             Eip55.read(text)
-                .map(address -> new Party(address, Optional.empty()))
-                .or(() ->
-                    allowed
-                        .parseAddress(text)
-                        .map(address -> new Party(address, Optional.of(text)))));
+                .map(AccountAddress::of)
+                .or(() -> allowed.parseAddress(text).map(address -> inNotation(text, address))));
   }
 
   /** A chain that numbers its contracts also numbers its assets, and its native token is 0. */
@@ -200,5 +201,25 @@ final class QuoteParameters {
                         .filter(number -> number >= min && number <= max)
                     : Optional.empty())
         .orElse(0L);
+  }
+
+  /**
+   * Returns an address that is not written in hex. The quote itself warns if it cannot hold tokens.
+   */
+  private static AccountAddress inNotation(String text, BridgeAddress address) {
+    Family family =
+        Families.all().stream()
+            .filter(each -> each.notation().parseAddress(text).isPresent())
+            .findFirst()
+            .orElseThrow();
+    if (family.notation().parseContract(text).isPresent()) {
+      return new AccountAddress(family.name(), text, address, Bytes.wrap(address.toBytes()));
+    }
+    try {
+      return family.parseAccount(text);
+    } catch (IllegalArgumentException zero) {
+      return new AccountAddress(
+          family.name(), text, address, Bytes.wrap(new byte[family.capabilities().accountBytes()]));
+    }
   }
 }

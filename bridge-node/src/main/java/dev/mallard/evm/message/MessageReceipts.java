@@ -4,6 +4,7 @@ import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.Inbox;
@@ -13,8 +14,8 @@ import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.EventLogs;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
-import dev.mallard.family.node.ReadLimit;
 import dev.mallard.guide.AnswerPayload;
+import dev.mallard.guide.BridgeGuide;
 import dev.mallard.guide.MessageDetails;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
@@ -24,7 +25,6 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Function;
 import org.apache.tuweni.bytes.Bytes;
 import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
@@ -33,39 +33,26 @@ import org.web3j.utils.Numeric;
 /**
  * Reads a message's details from the receipts of the transactions that sent and delivered it, with
  * at most four RPC requests. Reading them on demand saves the bridge node from storing payloads.
+ * The chains' clients must limit the size of responses, because third parties control how much a
+ * transaction logs ([G-4]).
  */
 public final class MessageReceipts {
   private static final BigInteger NEVER = BigInteger.valueOf(Long.MAX_VALUE);
 
-  private static final int READS_MAX = 4;
+  private static final ContractErrors ERRORS = new ContractErrors();
 
-  private final ReadLimit reads = new ReadLimit(READS_MAX);
-  private final Function<RsmId, DeployedChain> chains;
+  private MessageReceipts() {}
 
-  /**
-   * Creates a reader. The chains' clients must limit the size of responses, because third parties
-   * control how much a transaction logs ([G-4]).
-   */
-  public MessageReceipts(Function<RsmId, DeployedChain> chains) {
-    this.chains = chains;
+  /** Decodes the revert data of a message's recipient. */
+  public static BridgeGuide.Revert explain(Bytes data) {
+    return new BridgeGuide.Revert(
+        ERRORS.nameOf(data.toArrayUnsafe()), ERRORS.explain(data.toArrayUnsafe()));
   }
 
-  /**
-   * Returns the details that the source chain shows, or empty if it does not show the message in
-   * the transaction {@code sentIn}.
-   */
-  public Optional<MessageDetails> sending(MessageId id, Hash32 sentIn) throws IOException {
-    return reads.run(() -> readSending(id, sentIn));
-  }
-
-  /** Adds the details that the destination chain shows. */
-  public MessageDetails delivery(MessageId id, MessageDetails sent, Optional<Hash32> deliveredIn)
+  /** Returns the details that the source shows, or empty if {@code sentIn} lacks the message. */
+  public static Optional<MessageDetails> sending(DeployedChain source, MessageId id, Hash32 sentIn)
       throws IOException {
-    return reads.run(() -> readDelivery(id, sent, deliveredIn));
-  }
 
-  private Optional<MessageDetails> readSending(MessageId id, Hash32 sentIn) throws IOException {
-    DeployedChain source = chains.apply(id.stream().source());
     Optional<TransactionReceipt> sending = source.chain().receipt(sentIn.toHex());
     if (sending.isEmpty()) {
       return Optional.empty();
@@ -84,9 +71,11 @@ public final class MessageReceipts {
                 cost(sending.get(), sent.size())));
   }
 
-  private MessageDetails readDelivery(
-      MessageId id, MessageDetails sent, Optional<Hash32> deliveredIn) throws IOException {
-    DeployedChain destination = chains.apply(id.stream().destination());
+  /** Adds the details that the destination shows. */
+  public static MessageDetails delivery(
+      DeployedChain destination, MessageId id, MessageDetails sent, Optional<Hash32> deliveredIn)
+      throws IOException {
+
     OutboxEntry entry = sent.entry();
     Optional<TransactionReceipt> delivery =
         deliveredIn.isEmpty()

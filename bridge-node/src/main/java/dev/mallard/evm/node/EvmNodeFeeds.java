@@ -5,9 +5,7 @@ import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.evm.audit.GovernanceSource;
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.transfer.QuoteService;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.node.FamilyGuide;
 import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.guide.ChainTraits;
 import dev.mallard.provider.EvmChain;
@@ -23,11 +21,6 @@ public final class EvmNodeFeeds implements NodeFeeds {
   @Override
   public ChainTraits traits() {
     return ChainTraits.DEFAULT;
-  }
-
-  @Override
-  public FamilyGuide guide(List<ChainDescriptor> files) {
-    return QuoteService.open(ChainFile.among(files));
   }
 
   @Override

@@ -11,6 +11,8 @@ import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ChainPreflight;
 import dev.mallard.evm.deploy.DeploymentCheck;
+import dev.mallard.evm.transfer.EvmTransferTerms;
+import dev.mallard.evm.transfer.TokenList;
 import dev.mallard.family.Chains;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.History;
@@ -38,10 +40,18 @@ import java.util.function.Consumer;
 /** The bridge's contracts on an opened EVM chain. */
 public final class EvmDeployment implements Deployment {
   private final DeployedChain chain;
+  private final EvmTransferTerms terms;
+  private final TokenList tokens;
   private final Map<BridgeAddress, Wallet> wallets = new HashMap<>();
 
   public EvmDeployment(DeployedChain chain) {
+    this(chain, Access.COMMAND);
+  }
+
+  private EvmDeployment(DeployedChain chain, Access access) {
     this.chain = chain;
+    this.terms = new EvmTransferTerms(chain, new EvmInbox(chain), access);
+    this.tokens = new TokenList(chain);
   }
 
   /** Opens a chain with the client that suits the access. */
@@ -51,7 +61,7 @@ public final class EvmDeployment implements Deployment {
           case COMMAND -> ChainClient.connect(file);
           case THIRD_PARTIES -> ChainClient.openForThirdParties(file.id().value(), file.rpc());
         };
-    return new EvmDeployment(new DeployedChain(file, client));
+    return new EvmDeployment(new DeployedChain(file, client), access);
   }
 
   /**
@@ -87,7 +97,7 @@ public final class EvmDeployment implements Deployment {
 
   @Override
   public TokenBridgePort tokenBridge() {
-    return new EvmTokenBridge(chain);
+    return new EvmTokenBridge(chain, terms, tokens);
   }
 
   @Override
@@ -166,6 +176,7 @@ public final class EvmDeployment implements Deployment {
 
   @Override
   public void close() {
+    tokens.close();
     chain.close();
   }
 

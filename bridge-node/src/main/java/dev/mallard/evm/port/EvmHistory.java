@@ -10,18 +10,28 @@ import dev.mallard.evm.gateway.GatewayContract;
 import dev.mallard.evm.gateway.GatewayMessages;
 import dev.mallard.evm.message.CancelledMessage;
 import dev.mallard.evm.message.EvmMessageReader;
+import dev.mallard.evm.message.MessageReceipts;
 import dev.mallard.evm.price.OutboxTerms;
 import dev.mallard.evm.price.RecentDeliveries;
+import dev.mallard.evm.transfer.OverdueCheck;
+import dev.mallard.evm.transfer.TokenSender;
+import dev.mallard.evm.transfer.TransferPayout;
 import dev.mallard.family.History;
 import dev.mallard.family.message.Arrival;
 import dev.mallard.family.message.ChainLocation;
 import dev.mallard.family.message.ClaimState;
 import dev.mallard.family.message.Lookup;
 import dev.mallard.family.model.DeliveryCosts;
+import dev.mallard.family.transfer.PayoutStatus;
+import dev.mallard.family.transfer.SentTransfer;
+import dev.mallard.guide.MessageDetails;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.web3j.protocol.core.methods.response.EthGasPrice;
 
@@ -73,5 +83,31 @@ record EvmHistory(DeployedChain chain) implements History {
         recent.withoutMessages(),
         price.getGasPrice(),
         OutboxTerms.share(pinned.version()));
+  }
+
+  @Override
+  public Lookup<List<SentTransfer>> transfers(String reference) throws IOException {
+    return new TokenSender(chain).find(reference.toLowerCase(Locale.ROOT));
+  }
+
+  @Override
+  public PayoutStatus payout(MessageId id, ChainLocation executed) throws IOException {
+    return TransferPayout.read(chain, id, executed.transaction());
+  }
+
+  @Override
+  public Optional<Duration> overdue(MessageId id) throws IOException {
+    return OverdueCheck.age(chain, id);
+  }
+
+  @Override
+  public Optional<MessageDetails> sendingDetails(MessageId id, Hash32 sentIn) throws IOException {
+    return MessageReceipts.sending(chain, id, sentIn);
+  }
+
+  @Override
+  public MessageDetails deliveryDetails(
+      MessageId id, MessageDetails sent, Optional<Hash32> deliveredIn) throws IOException {
+    return MessageReceipts.delivery(chain, id, sent, deliveredIn);
   }
 }

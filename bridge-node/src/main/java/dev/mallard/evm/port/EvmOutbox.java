@@ -16,9 +16,11 @@ import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.deploy.ChainCapacity;
 import dev.mallard.evm.price.MessageGas;
 import dev.mallard.evm.price.OutboxTerms;
+import dev.mallard.evm.transfer.MessageQuote;
 import dev.mallard.evm.validator.FeeAccount;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.OutboxPort;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.connect.Candidates;
 import dev.mallard.family.connect.SourceLimits;
 import dev.mallard.family.model.Opening;
@@ -28,6 +30,8 @@ import dev.mallard.family.model.StreamPosition;
 import dev.mallard.family.price.PriceCall;
 import dev.mallard.family.price.PriceSchedule;
 import dev.mallard.family.validator.EpochFees;
+import dev.mallard.guide.Quote;
+import dev.mallard.guide.QuoteRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -160,5 +164,12 @@ record EvmOutbox(DeployedChain chain) implements OutboxPort {
   public boolean isAnnounced(RsmId remote) throws IOException {
     return chain.version().has(NOTICE)
         && ContractState.replacementOf(chain.outbox(), number(remote)).announcedAt().signum() != 0;
+  }
+
+  @Override
+  public Quote quote(QuoteRequest.OfMessage message, ChainDescriptor destination)
+      throws IOException {
+    return MessageQuote.sending(message, chain)
+        .withWarnings(MessageQuote.trust(message.stream(), chain, destination).stream().toList());
   }
 }

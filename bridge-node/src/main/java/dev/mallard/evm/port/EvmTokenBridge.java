@@ -9,14 +9,24 @@ import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Erc20Metadata;
+import dev.mallard.evm.transfer.EvmTransferTerms;
+import dev.mallard.evm.transfer.TokenList;
+import dev.mallard.evm.transfer.TokenSender;
 import dev.mallard.family.TokenBridgePort;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.model.TokenListing;
 import dev.mallard.family.model.TokenRules;
 import dev.mallard.family.model.TokenSupply;
+import dev.mallard.family.quote.Inbound;
+import dev.mallard.family.quote.Outbound;
 import dev.mallard.family.register.LimitChoice;
 import dev.mallard.family.token.LocalToken;
 import dev.mallard.family.token.RateLimit;
 import dev.mallard.family.token.TokenId;
 import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.family.transfer.TransferPlan;
+import dev.mallard.guide.Quote;
+import dev.mallard.guide.TransferRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -25,13 +35,15 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.tuweni.bytes.Bytes;
 import org.web3j.protocol.core.methods.response.Log;
 
 /** Reads the TokenBridge of an EVM chain. */
-record EvmTokenBridge(DeployedChain chain) implements TokenBridgePort {
+record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tokens)
+    implements TokenBridgePort {
   private static final TokenRules RULES =
       new TokenRules(
           "token",
@@ -146,5 +158,32 @@ record EvmTokenBridge(DeployedChain chain) implements TokenBridgePort {
   @Override
   public boolean wasLimitSet(TokenId token, RsmId from) throws IOException {
     return new EvmFirstLimit(chain, token, number(from)).wasEverSet();
+  }
+
+  @Override
+  public Optional<Outbound> quoteSending(TransferRequest request, int accountBytes)
+      throws IOException {
+    return terms.outbound(request, accountBytes);
+  }
+
+  @Override
+  public Optional<Inbound> quoteArrival(TransferRequest request, Outbound sent) throws IOException {
+    return terms.inbound(request, sent);
+  }
+
+  @Override
+  public TransferPlan planTransfer(
+      TransferRequest request, ChainDescriptor destination, Quote.Price price) throws IOException {
+    return new TokenSender(chain).plan(request, destination);
+  }
+
+  @Override
+  public TokenListing listTokens() {
+    return tokens.originals();
+  }
+
+  @Override
+  public TokenListing listForms(Map<TokenId, TokenMetadata> wanted) {
+    return tokens.forms(wanted);
   }
 }

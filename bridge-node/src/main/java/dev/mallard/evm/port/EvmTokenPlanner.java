@@ -4,7 +4,9 @@ import static dev.mallard.evm.port.EvmDeployment.number;
 
 import dev.mallard.evm.admin.AdminChange;
 import dev.mallard.evm.admin.EvmFirstLimit;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.transfer.TokenSender;
 import dev.mallard.family.TokenPlanner;
 import dev.mallard.family.chain.Change;
 import dev.mallard.family.chain.Plan;
@@ -16,11 +18,14 @@ import dev.mallard.family.register.Wrapping;
 import dev.mallard.family.token.LocalToken;
 import dev.mallard.family.token.TokenId;
 import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.family.transfer.SentTransfer;
+import dev.mallard.family.transfer.TransferPlan;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Plans calls of the TokenBridge of an EVM chain. */
 record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
@@ -36,7 +41,7 @@ record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
             new Step(
                     description,
                     BIND_GAS,
-                    () -> new EvmTokenBridge(chain).peer(remote).isPresent(),
+                    () -> !chain.peer(EvmDeployment.number(remote)).equals(BridgeAddress.ZERO),
                     chain.transaction(chain.bridge(), call))
                 .permanent(PermanentEffects.PEER)));
   }
@@ -70,7 +75,7 @@ record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
             chain.bridge().registerHome(token.toHex()),
             description,
             CALL_GAS,
-            () -> new EvmTokenBridge(chain).isRegistered(token, remote))
+            () -> ContractViews.callView(chain.bridge().isHome(token.toHex())))
         .permanent(PermanentEffects.DEPOSITS);
   }
 
@@ -84,7 +89,7 @@ record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
                 .setLimit(token.address().toHex(), number(from), rate.capacity(), rate.perSecond()),
             description,
             CALL_GAS,
-            () -> rate.matches(new EvmTokenBridge(chain).limit(token.address(), from)));
+            () -> rate.matches(chain.limit(token.address(), EvmDeployment.number(from))));
     return rate.isNone() ? change.permanent(PermanentEffects.LIMIT_REMOVAL) : change;
   }
 
@@ -94,5 +99,17 @@ record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
       throws IOException {
     return new EvmFirstLimit(chain, token, number(from))
         .set(chain, registration, rate, description);
+  }
+
+  @Override
+  public Plan transfer(
+      TransferPlan transfer, Consumer<String> progress, Consumer<SentTransfer> onSent)
+      throws IOException {
+    return new TokenSender(chain).send(chain.wallet(), transfer, onSent);
+  }
+
+  @Override
+  public Plan optIn(BridgeAddress token) throws IOException {
+    return chain.plan(List.of());
   }
 }

@@ -4,14 +4,16 @@ import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.IoFuture;
+import dev.mallard.family.model.AccountAddress;
 import dev.mallard.family.quote.Inbound;
+import dev.mallard.family.quote.Inbound.Payment;
 import dev.mallard.family.quote.LimitBucket;
 import dev.mallard.family.quote.Outbound;
-import dev.mallard.family.quote.PendingRead;
+import dev.mallard.family.quote.SetTrust;
 import dev.mallard.family.token.TokenId;
 import dev.mallard.guide.Quote.Warning;
-import dev.mallard.guide.QuoteRequest.OfTransfer;
 import dev.mallard.guide.StreamWarning;
+import dev.mallard.guide.TransferRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -24,11 +26,9 @@ import org.apache.tuweni.bytes.Bytes;
 record EvmInbound(
     DeployedChain destination,
     BigInteger source,
-    Outbound sent,
     BridgeAddress token,
     boolean isPaused,
-    Optional<LimitBucket> limit)
-    implements Inbound {
+    Optional<LimitBucket> limit) {
 
   private static final int AMOUNT_BYTES = 32;
 
@@ -39,12 +39,12 @@ record EvmInbound(
    */
   private static final BigInteger CALL_OVERHEAD_GAS = BigInteger.valueOf(30_000);
 
-  static Optional<Inbound> read(DeployedChain destination, RsmId from, Outbound sent)
+  static Optional<EvmInbound> read(DeployedChain destination, RsmId from, TokenId origin)
       throws IOException {
     BigInteger source = BigInteger.valueOf(from.value());
     IoFuture<Boolean> isBridgePaused = IoFuture.start(destination.bridge().isPaused(source));
     IoFuture<Boolean> isInboxPaused = IoFuture.start(destination.inbox().isPaused(source));
-    TokenId origin = sent.origin();
+
     Optional<BridgeAddress> token =
         origin.chain().equals(from)
             ? destination.wrapped(source, origin.address())
@@ -55,54 +55,39 @@ record EvmInbound(
     Optional<LimitBucket> limit = LimitStorage.read(destination, token.get(), source);
     return Optional.of(
         new EvmInbound(
-            destination,
-            source,
-            sent,
-            token.get(),
-            isBridgePaused.get() || isInboxPaused.get(),
-            limit));
+            destination, source, token.get(), isBridgePaused.get() || isInboxPaused.get(), limit));
   }
 
-  @Override
-  public Optional<String> tokenText() {
-    return Optional.empty();
+  Inbound quote(TransferRequest request, Outbound sent, IoFuture<SetTrust> trust)
+      throws IOException {
+    Payment payment = check(request, sent);
+    return new Inbound(
+        token,
+        Optional.empty(),
+        Optional.empty(),
+        sent.originUnits(),
+        isPaused,
+        limit,
+        /* canDelay= */ true,
+        trust.get(),
+        payment);
   }
 
-  @Override
-  public Optional<Precision> precision() {
-    return Optional.empty();
+  private boolean isFromEvm(Outbound sent) {
+    return sent.family().equals(destination.file().family());
   }
 
-  @Override
-  public int accountBytes() {
-    return BridgeAddress.ADDRESS_BYTES;
-  }
-
-  @Override
-  public Optional<Bytes> account(OfTransfer transfer) {
-    return transfer.recipient().map(address -> Bytes.wrap(address.toBytes()));
-  }
-
-  @Override
-  public boolean canDelay() {
-    return true;
-  }
-
-  @Override
-  public PendingRead<Payment> payment(OfTransfer request, BigInteger amount) {
-    return IoFuture.start(() -> check(request, amount))::get;
-  }
-
-  private Payment check(OfTransfer request, BigInteger amount) throws IOException {
-    Optional<BridgeAddress> recipient = request.recipient();
+  private Payment check(TransferRequest request, Outbound sent) throws IOException {
+    Optional<BridgeAddress> recipient = request.recipient().map(AccountAddress::address);
     var balance = IoFuture.start(recipient, holder -> destination.balance(token, holder));
     QuoteWarnings warnings = new QuoteWarnings(request.stream());
     // Between EVM chains, a recovery can restore the escrow before the transfer arrives.
-    if (!(sent instanceof EvmOutbound) && sent.origin().chain().equals(destination.id())) {
-      checkEscrow(new StreamWarning(request.stream()), amount).ifPresent(warnings.found()::add);
+    if (!isFromEvm(sent) && sent.origin().chain().equals(destination.id())) {
+      checkEscrow(new StreamWarning(request.stream()), sent.originUnits())
+          .ifPresent(warnings.found()::add);
     }
     if (recipient.isPresent() && !request.isCall()) {
-      checkRecipient(recipient.get(), warnings);
+      checkRecipient(recipient.get(), sent, warnings);
     } else if (recipient.isPresent() && !destination.chain().hasCode(recipient.get().toHex())) {
       // An EOA with delegated code (EIP-7702) counts as a contract only if the transfer calls it.
       warnings.noContract(recipient.get());
@@ -120,13 +105,12 @@ record EvmInbound(
         : Optional.empty();
   }
 
-  private void checkRecipient(BridgeAddress recipient, QuoteWarnings warnings) throws IOException {
+  private void checkRecipient(BridgeAddress recipient, Outbound sent, QuoteWarnings warnings)
+      throws IOException {
     IoFuture<Boolean> isContract =
         IoFuture.start(() -> destination.chain().isContract(recipient.toHex()));
-    IoFuture<Boolean> isContractOnSource =
-        IoFuture.start(() ->
-            sent instanceof EvmOutbound evm && evm.source().chain().isContract(recipient.toHex()));
-    Optional<String> refusal = refusal(recipient);
+
+    Optional<String> refusal = refusal(recipient, sent);
     if (refusal.isPresent()) {
       warnings.add(
           "recipient-not-allowed",
@@ -139,7 +123,7 @@ record EvmInbound(
           recipient.toHex() + " is a contract, and is not notified when tokens arrive.",
           "Make sure that it can transfer them.",
           false);
-    } else if (isContractOnSource.get()) {
+    } else if (sent.isRecipientContract()) {
       warnings.add(
           "recipient-is-a-contract",
           String.format(
@@ -155,9 +139,9 @@ record EvmInbound(
   }
 
   /** Returns why the recipient must not be paid, or why the TokenBridge would refuse it. */
-  private Optional<String> refusal(BridgeAddress recipient) throws IOException {
+  private Optional<String> refusal(BridgeAddress recipient, Outbound sent) throws IOException {
     // Only an EVM source knows the token's address here, and refuses this recipient itself.
-    if (recipient.equals(token) && !(sent instanceof EvmOutbound)) {
+    if (recipient.equals(token) && !isFromEvm(sent)) {
       return Optional.of("the recipient is the token's own contract, where tokens would be lost");
     }
     return destination
@@ -165,7 +149,7 @@ record EvmInbound(
         .revertReason(
             destination.file().inbox().toHex(),
             destination.file().bridge().toHex(),
-            arrivalCall(recipient),
+            arrivalCall(recipient, sent),
             sent.arrivalGas().add(CALL_OVERHEAD_GAS));
   }
 
@@ -173,7 +157,7 @@ record EvmInbound(
    * Returns the call data with which the Inbox would deliver a transfer of amount zero to the
    * TokenBridge. TransferPayload.sol defines the payload.
    */
-  private String arrivalCall(BridgeAddress recipient) {
+  private String arrivalCall(BridgeAddress recipient, Outbound sent) {
     Bytes payload =
         Bytes.concatenate(
             Bytes.ofUnsignedLong(sent.origin().chain().value()),

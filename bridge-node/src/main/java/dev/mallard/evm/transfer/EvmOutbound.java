@@ -6,11 +6,12 @@ import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.IoFuture;
 import dev.mallard.evm.client.RefusedException;
-import dev.mallard.family.quote.Inbound;
+import dev.mallard.family.model.AccountAddress;
 import dev.mallard.family.quote.Outbound;
+import dev.mallard.family.quote.SetTrust;
 import dev.mallard.family.token.TokenId;
 import dev.mallard.guide.Quote;
-import dev.mallard.guide.QuoteRequest.OfTransfer;
+import dev.mallard.guide.TransferRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -20,12 +21,11 @@ import org.web3j.crypto.Hash;
 import org.web3j.utils.Numeric;
 
 /** The terms under which an EVM chain sends one token to one chain. */
-record EvmOutbound(DeployedChain source, TokenId origin, BigInteger arrivalGas, boolean isPaused)
-    implements Outbound {
+record EvmOutbound(DeployedChain source, TokenId origin, BigInteger arrivalGas, boolean isPaused) {
   private static final String GAS_LIMIT_OUTSIDE =
       Hash.sha3String("GasLimitOutside(uint256,uint256,uint256)").substring(0, 10);
 
-  static Optional<Outbound> read(DeployedChain source, RsmId to, BridgeAddress token)
+  static Optional<EvmOutbound> read(DeployedChain source, RsmId to, BridgeAddress token)
       throws IOException {
     BigInteger destination = BigInteger.valueOf(to.value());
     IoFuture<Boolean> isRegistered = IoFuture.start(source.bridge().isHome(token.toHex()));
@@ -46,24 +46,34 @@ record EvmOutbound(DeployedChain source, TokenId origin, BigInteger arrivalGas, 
                 || (isBridgePaused.get() && !passesPause(source, destination, token))));
   }
 
-  @Override
-  public BigInteger scale() {
-    return BigInteger.ONE;
+  Outbound quote(TransferRequest request, int accountBytes, IoFuture<SetTrust> trust)
+      throws IOException {
+    var isContract =
+        IoFuture.start(
+            request
+                .recipient()
+                .filter(_ -> !request.isCall() && accountBytes == BridgeAddress.ADDRESS_BYTES),
+            recipient -> source.chain().isContract(recipient.address().toHex()));
+    Outbound.Cost cost = cost(request, accountBytes);
+    return new Outbound(
+        source.file().family(),
+        origin,
+        request.amount(),
+        source.file().bridge(),
+        arrivalGas,
+        isPaused,
+        isContract.get().orElse(false),
+        trust.get(),
+        cost);
   }
 
-  @Override
-  public BridgeAddress bridge() {
-    return source.file().bridge();
-  }
-
-  @Override
-  public Cost cost(OfTransfer request, Inbound destination) throws IOException {
-    boolean carriesAccount = destination.accountBytes() > BridgeAddress.ADDRESS_BYTES;
-    long callGas = carriesAccount ? TransferRequest.CALL_GAS_MIN : request.callGas();
-    long dataBytes = carriesAccount ? destination.accountBytes() : request.dataBytes();
+  private Outbound.Cost cost(TransferRequest request, int accountBytes) throws IOException {
+    boolean carriesAccount = accountBytes > BridgeAddress.ADDRESS_BYTES;
+    long callGas = carriesAccount ? TokenSender.CALL_GAS_MIN : request.callGas();
+    long dataBytes = carriesAccount ? accountBytes : request.data().size();
     IoFuture<BigInteger> fee =
-        IoFuture.start(Transfer.quote(source, request.to(), callGas, dataBytes));
-    Optional<BridgeAddress> sender = request.account();
+        IoFuture.start(() -> new TokenSender(source).fee(request.to(), callGas, dataBytes));
+    Optional<BridgeAddress> sender = request.sender().map(AccountAddress::address);
     var wei = IoFuture.start(sender, account -> source.balance(BridgeAddress.ZERO, account));
     var balance =
         request.isNativeToken()
@@ -75,23 +85,29 @@ record EvmOutbound(DeployedChain source, TokenId origin, BigInteger arrivalGas, 
         IoFuture.start(
             sender.filter(_ -> needsApproval),
             owner ->
-                callView(source.token(request.token()).allowance(owner.toHex(), bridge().toHex())));
+                callView(
+                    source
+                        .token(request.token())
+                        .allowance(owner.toHex(), source.file().bridge().toHex())));
 
     QuoteWarnings warnings = new QuoteWarnings(request.stream());
-    BigInteger sentWei = request.isNativeToken() ? request.amount() : BigInteger.ZERO;
+
     Optional<Quote.Price> price =
-        warnings.fee(fee).map(quoted -> new Quote.Price(quoted, Transfer.value(quoted, sentWei)));
+        warnings
+            .fee(fee)
+            .map(quoted ->
+                new Quote.Price(quoted, TokenSender.value(quoted, request.nativeAmount())));
     if (isBelow(balance.get(), request.amount())
         || isBelow(wei.get(), price.map(Quote.Price::value).orElse(BigInteger.ZERO))) {
       warnings.insufficientBalance();
     }
     Optional<Quote.Call> call =
-        destination
-            .account(request)
-            .filter(_ -> carriesAccount)
+        request
+            .recipient()
+            .filter(account -> carriesAccount && account.bytes().size() == accountBytes)
             .map(account ->
-                new Quote.Call(request.recipient().orElseThrow(), callGas, account.toHexString()));
-    return new Cost(price, balance.get(), allowance.get(), call, warnings.found());
+                new Quote.Call(account.address(), callGas, account.bytes().toHexString()));
+    return new Outbound.Cost(price, balance.get(), allowance.get(), call, warnings.found());
   }
 
   private static boolean isBelow(Optional<BigInteger> balance, BigInteger needed) {

@@ -1,98 +1,70 @@
 package dev.mallard.evm.transfer;
 
-import dev.mallard.chain.evm.ContractsFeature;
-import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.ExpiringCache;
 import dev.mallard.evm.client.IoFuture;
-import dev.mallard.evm.client.RemoteSetStatus;
+import dev.mallard.family.InboxPort;
+import dev.mallard.family.model.Access;
 import dev.mallard.family.quote.Inbound;
 import dev.mallard.family.quote.Outbound;
-import dev.mallard.family.quote.PendingRead;
 import dev.mallard.family.quote.SetTrust;
-import dev.mallard.family.quote.TransferTerms;
 import dev.mallard.family.token.TokenId;
-import dev.mallard.guide.OldContracts;
-import dev.mallard.stake.BridgeAddress;
+import dev.mallard.guide.TransferRequest;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 
-/** An EVM chain's terms for transfers. Those that depend on no account or amount are cached. */
-final class EvmTransferTerms implements TransferTerms {
+/**
+ * An EVM chain's terms for transfers. For third parties, those that depend on no account or amount
+ * are cached.
+ */
+public final class EvmTransferTerms {
   private static final Duration TTL = Duration.ofSeconds(5);
   private static final int ENTRIES_MAX = 256;
 
   private final DeployedChain chain;
-  private final ExpiringCache<RsmId, SetTrust> sets = cache();
-  private final ExpiringCache<Key, Optional<Outbound>> outbound = cache();
-  private final ExpiringCache<Key, Optional<Inbound>> inbound = cache();
+  private final InboxPort inbox;
+  private final ExpiringCache<RsmId, SetTrust> sets;
+  private final ExpiringCache<Key, Optional<EvmOutbound>> outbound;
+  private final ExpiringCache<Key, Optional<EvmInbound>> inbound;
 
   private record Key(RsmId remote, TokenId token) {}
 
-  EvmTransferTerms(DeployedChain chain) {
+  public EvmTransferTerms(DeployedChain chain, InboxPort inbox, Access access) {
+    Duration ttl = access == Access.THIRD_PARTIES ? TTL : Duration.ZERO;
     this.chain = chain;
+    this.inbox = inbox;
+    this.sets = new ExpiringCache<>(ttl, ENTRIES_MAX, System::nanoTime);
+    this.outbound = new ExpiringCache<>(ttl, ENTRIES_MAX, System::nanoTime);
+    this.inbound = new ExpiringCache<>(ttl, ENTRIES_MAX, System::nanoTime);
   }
 
-  private static <K, V> ExpiringCache<K, V> cache() {
-    return new ExpiringCache<>(TTL, ENTRIES_MAX, System::nanoTime);
+  /** Returns the source's part of a quote, or empty if the token cannot be sent to that chain. */
+  public Optional<Outbound> outbound(TransferRequest request, int accountBytes) throws IOException {
+    IoFuture<SetTrust> trust = trust(request.to());
+    Optional<EvmOutbound> terms =
+        outbound.get(
+            new Key(request.to(), new TokenId(chain.id(), request.token())),
+            () -> EvmOutbound.read(chain, request.to(), request.token()));
+    return terms.isEmpty()
+        ? Optional.empty()
+        : Optional.of(terms.get().quote(request, accountBytes, trust));
   }
 
-  @Override
-  public String family() {
-    return chain.file().family();
+  /** Returns the destination's part of a quote, or empty if the token is not registered here. */
+  public Optional<Inbound> inbound(TransferRequest request, Outbound sent) throws IOException {
+    IoFuture<SetTrust> trust = trust(request.from());
+    Optional<EvmInbound> terms =
+        inbound.get(
+            new Key(request.from(), sent.origin()),
+            () -> EvmInbound.read(chain, request.from(), sent.origin()));
+    return terms.isEmpty()
+        ? Optional.empty()
+        : Optional.of(terms.get().quote(request, sent, trust));
   }
 
-  @Override
-  public boolean supportsCalls() {
-    return true;
-  }
-
-  @Override
-  public PendingRead<SetTrust> trust(RsmId remote) {
-    return IoFuture.start(() -> sets.get(remote, () -> readTrust(remote)))::get;
-  }
-
-  @Override
-  public Optional<Outbound> outbound(RsmId destination, BridgeAddress token) throws IOException {
-    return outbound.get(
-        new Key(destination, new TokenId(chain.id(), token)),
-        () -> EvmOutbound.read(chain, destination, token));
-  }
-
-  @Override
-  public Optional<Inbound> inbound(RsmId source, Outbound sent) throws IOException {
-    return inbound.get(new Key(source, sent.origin()), () -> EvmInbound.read(chain, source, sent));
-  }
-
-  private SetTrust readTrust(RsmId remote) throws IOException {
-    RemoteSetStatus set = RemoteSetStatus.read(chain, BigInteger.valueOf(remote.value()));
-    ContractsVersion version = set.version();
-    String name = version.protectsHolders() ? version.toString() : "1";
-    return new SetTrust(
-        chain.id(),
-        remote,
-        Optional.of(set.end()).filter(_ -> set.isExpired()).map(ChainTime::instant),
-        version.has(ContractsFeature.OWN_SET_EXPIRY) ? ownSetExpiry(set) : Optional.empty(),
-        set.notice().readyAt().map(ChainTime::instant),
-        set.notice().lapsesAt().filter(_ -> set.isLapsed()).map(ChainTime::instant),
-        set.notice().isOnlyRemote(),
-        version.has(ContractsFeature.SHARED_NOTICE),
-        OldContracts.of(name, version.weaknesses()));
-  }
-
-  /** Returns when this chain's last set that the remote chain has confirmed expired, if it has. */
-  private Optional<Instant> ownSetExpiry(RemoteSetStatus set) throws IOException {
-    IoFuture<BigInteger> pendingEnd =
-        IoFuture.start(chain.outbox().confirmedSetExpiry(set.remote()));
-    BigInteger now = ChainTime.now(chain.chain());
-    BigInteger end = pendingEnd.get();
-    // The expiry matters only once the Inbox has accepted the remote chain as a source.
-    boolean isExpired = set.end().signum() > 0 && end.signum() > 0 && now.compareTo(end) > 0;
-    return isExpired ? Optional.of(ChainTime.instant(end)) : Optional.empty();
+  private IoFuture<SetTrust> trust(RsmId remote) {
+    return IoFuture.start(() -> sets.get(remote, () -> inbox.trust(remote)));
   }
 }

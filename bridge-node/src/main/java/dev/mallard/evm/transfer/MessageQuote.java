@@ -4,12 +4,12 @@ import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.IoFuture;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.Quote.Price;
 import dev.mallard.guide.QuoteRequest;
 import dev.mallard.guide.StreamWarning;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -20,17 +20,12 @@ import java.util.Optional;
  * Builds the quote for a message that an account is about to send, from the state of both chains'
  * contracts.
  */
-final class MessageQuote {
+public final class MessageQuote {
   private MessageQuote() {}
 
-  static Quote read(QuoteRequest.OfMessage message, DeployedChain source, DeployedChain destination)
-      throws IOException {
-    IoFuture<List<Quote.Warning>> delivery = IoFuture.start(() -> delivery(message, destination));
-    return sending(message, source).withWarnings(delivery.get());
-  }
-
   /** Returns the part of the quote that the source chain determines. */
-  static Quote sending(QuoteRequest.OfMessage message, DeployedChain source) throws IOException {
+  public static Quote sending(QuoteRequest.OfMessage message, DeployedChain source)
+      throws IOException {
     BigInteger destination = BigInteger.valueOf(message.to().value());
     IoFuture<Boolean> isPaused = IoFuture.start(source.outbox().isPaused(destination));
     IoFuture<BigInteger> fee =
@@ -49,7 +44,7 @@ final class MessageQuote {
       warnings.sourcePaused();
     }
     Optional<Price> price =
-        warnings.fee(fee).map(wei -> new Price(wei, Transfer.value(wei, BigInteger.ZERO)));
+        warnings.fee(fee).map(wei -> new Price(wei, TokenSender.value(wei, BigInteger.ZERO)));
     Optional<BigInteger> balance = funds.get();
     if (balance.isPresent()
         && price.isPresent()
@@ -60,7 +55,8 @@ final class MessageQuote {
   }
 
   /** Returns the warnings that the destination chain's state gives. */
-  static List<Quote.Warning> delivery(QuoteRequest.OfMessage message, DeployedChain destination)
+  public static List<Quote.Warning> delivery(
+      QuoteRequest.OfMessage message, DeployedChain destination, ChainDescriptor source)
       throws IOException {
     var isContract =
         IoFuture.start(
@@ -73,17 +69,23 @@ final class MessageQuote {
     if (!isContract.get().orElse(true)) {
       warnings.noContract(message.recipient().orElseThrow());
     }
+    trust(message.stream(), destination, source).ifPresent(warnings.found()::add);
     return warnings.found();
   }
 
   /**
    * Returns a warning if a chain's Inbox trusts no validator set of the other end of the stream.
+   * Only streams with another family are checked.
    */
-  static Optional<Quote.Warning> trust(StreamId stream, DeployedChain chain) throws IOException {
+  public static Optional<Quote.Warning> trust(
+      StreamId stream, DeployedChain chain, ChainDescriptor other) throws IOException {
+    if (other.family().equals(chain.file().family())) {
+      return Optional.empty();
+    }
     boolean isSource = chain.id().equals(stream.source());
-    RsmId remote = isSource ? stream.destination() : stream.source();
+
     BigInteger end =
-        ContractViews.callView(chain.inbox().tableEnd(BigInteger.valueOf(remote.value())));
+        ContractViews.callView(chain.inbox().tableEnd(BigInteger.valueOf(other.id().value())));
     StreamWarning warning = new StreamWarning(stream);
     if (end.signum() == 0) {
       return Optional.of(warning.notConnected());

@@ -2,22 +2,31 @@ package dev.mallard.evm.transfer;
 
 import static dev.mallard.evm.client.ContractViews.callView;
 
+import dev.mallard.bridge.guide.TransferQuote;
 import dev.mallard.chain.MessageId;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.EventLogs;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.family.Chains;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.model.AccountAddress;
 import dev.mallard.family.quote.TrustWarnings;
+import dev.mallard.family.transfer.SentTransfer;
+import dev.mallard.family.transfer.TransferPlan;
 import dev.mallard.guide.Quote;
+import dev.mallard.guide.TransferRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
+import org.jspecify.annotations.Nullable;
 import org.web3j.abi.TypeEncoder;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.protocol.core.methods.response.Log;
@@ -42,7 +51,7 @@ public final class Migration {
   private final BridgeAddress original;
   private final BridgeAddress newToken;
   private final TransferRequest request;
-  private final Transfer firstLeg;
+  private @Nullable SentTransfer firstLeg;
 
   /**
    * Prepares a migration without sending a transaction.
@@ -76,8 +85,9 @@ public final class Migration {
     }
     this.newToken = minted.get();
     Bytes data = Bytes.fromHexString(TypeEncoder.encode(new Address(recipient.toHex())));
-    this.request = new TransferRequest(wrapped, amount, migrator.address(), 0, CALL_GAS, data);
-    this.firstLeg = new Transfer(bridges.holder(), bridges.origin().file(), request);
+    this.request =
+        TransferRequest.of(bridges.holder().id(), bridges.origin().id(), wrapped, amount)
+            .withCall(CALL_GAS, data);
   }
 
   /** Returns the address of the wrapped token that the new bridge mints. */
@@ -98,25 +108,22 @@ public final class Migration {
    * successor. The warning that the old bridge has outdated contracts is left out. The user's
    * balance is not checked, because the transaction plan shows it.
    */
-  public List<Quote.Warning> warnings() throws IOException {
+  public List<Quote.Warning> warnings(Chains chains) throws IOException {
     List<Quote.Warning> warnings = new ArrayList<>();
-    quote(bridges.holder().file(), bridges.origin().file(), request, Optional.empty()).stream()
+    quote(chains, bridges.holder().file(), bridges.origin().file(), request).stream()
         .filter(warning -> !warning.code().equals(TrustWarnings.OLD_CONTRACTS))
         .forEach(warning -> warnings.add(withPrefix("Old bridge: ", warning)));
-    var secondLeg = new TransferRequest(original, request.amount(), recipient, 0, 0, Bytes.EMPTY);
-    quote(bridges.newOrigin(), bridges.newHolder(), secondLeg, Optional.of(recipient))
+    var secondLeg =
+        TransferRequest.of(request.to(), request.from(), original, request.amount())
+            .withRecipient(AccountAddress.of(recipient));
+    quote(chains, bridges.newOrigin(), bridges.newHolder(), secondLeg)
         .forEach(warning -> warnings.add(withPrefix("Successor: ", warning)));
     return warnings;
   }
 
   private static List<Quote.Warning> quote(
-      ChainFile from, ChainFile to, TransferRequest leg, Optional<BridgeAddress> recipient)
-      throws IOException {
-    try (QuoteService service = QuoteService.open(List.of(from, to))) {
-      return service
-          .quote(leg.toQuoteRequest(from.id(), to.id(), Optional.empty(), recipient))
-          .warnings();
-    }
+      Chains chains, ChainFile from, ChainFile to, TransferRequest leg) throws IOException {
+    return TransferQuote.read(leg, chains.open(from), chains.open(to)).warnings();
   }
 
   private static Quote.Warning withPrefix(String prefix, Quote.Warning warning) {
@@ -129,12 +136,13 @@ public final class Migration {
    * wrapped tokens are held.
    */
   public BigInteger firstFee() throws IOException {
-    return firstLeg.fee();
+    return new TokenSender(bridges.holder())
+        .fee(request.to(), request.callGas(), request.data().size());
   }
 
   /** Returns the fee for sending the tokens over the new bridge, in wei of their origin chain. */
   public BigInteger secondFee() throws IOException {
-    return callView(Transfer.quote(successor, bridges.newHolder().id(), 0, 0));
+    return new TokenSender(successor).fee(bridges.newHolder().id(), 0, 0);
   }
 
   /**
@@ -150,13 +158,22 @@ public final class Migration {
               + " does not cover the successor's fee of "
               + bridges.origin().currency().exact(fee));
     }
-    BigInteger prepaid = isNative() ? BigInteger.ZERO : Transfer.value(fee, BigInteger.ZERO);
-    return List.of(migrator.planPreparation(prepaid), firstLeg.plan());
+    BigInteger prepaid = isNative() ? BigInteger.ZERO : TokenSender.value(fee, BigInteger.ZERO);
+    Wallet holder = bridges.holder().wallet();
+    TokenSender sender = new TokenSender(bridges.holder());
+    TransferPlan transfer =
+        sender.plan(
+            request
+                .withSender(AccountAddress.of(BridgeAddress.fromHex(holder.address())))
+                .withRecipient(AccountAddress.of(migrator.address())),
+            bridges.origin().file());
+    return List.of(
+        migrator.planPreparation(prepaid), sender.send(holder, transfer, sent -> firstLeg = sent));
   }
 
   /** Returns the message ID of the transfer over the old bridge, which must have been sent. */
   public MessageId firstLeg() {
-    return firstLeg.id();
+    return Objects.requireNonNull(firstLeg).id();
   }
 
   /**
@@ -171,7 +188,7 @@ public final class Migration {
     for (Log log : bridges.origin().chain().awaitReceipt(transaction).getLogs()) {
       if (EventLogs.isOf(
           log, bridges.origin().file().bridge(), TokenBridge.TRANSFERRELEASED_EVENT)) {
-        isReleased = index(log) == firstLeg.id().index();
+        isReleased = index(log) == firstLeg().index();
       } else if (isReleased
           && EventLogs.isOf(log, bridges.newOrigin().bridge(), TokenBridge.TRANSFERSENT_EVENT)) {
         return new MessageId(

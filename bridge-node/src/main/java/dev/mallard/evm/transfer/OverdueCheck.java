@@ -7,7 +7,7 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.PinnedChain;
-import dev.mallard.family.transfer.TransferClient;
+import dev.mallard.guide.Quote;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -23,7 +23,7 @@ import org.web3j.protocol.core.methods.response.Log;
  * because finality can advance in steps, as it does on Ethereum.
  */
 public final class OverdueCheck {
-  private static final long OVERDUE_SECONDS = TransferClient.OVERDUE.toSeconds();
+  private static final long OVERDUE_SECONDS = Quote.Warning.OVERDUE_AGE.toSeconds();
 
   /**
    * The number of blocks that are searched for a message's log. An older message is reported with

@@ -1,5 +1,6 @@
 package dev.mallard.evm.transfer;
 
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Erc20Metadata;
@@ -7,170 +8,161 @@ import dev.mallard.evm.client.ExpiringCache;
 import dev.mallard.evm.client.IoFuture;
 import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.client.RefusedException;
+import dev.mallard.family.model.TokenListing;
+import dev.mallard.family.token.LocalToken;
+import dev.mallard.family.token.TokenId;
 import dev.mallard.family.token.TokenMetadata;
-import dev.mallard.guide.BridgeDirectory.ChainAddress;
-import dev.mallard.guide.BridgeDirectory.Token;
+import dev.mallard.guide.BridgeDirectory;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the metadata of a bridge's tokens, and their addresses on each chain. An instance is used
- * once.
- */
-public final class TokenList {
-  private final List<DeployedChain> chains;
-  private final ExpiringCache<ChainAddress, TokenMetadata> names;
-  private final Set<DeployedChain> unreachable = ConcurrentHashMap.newKeySet();
-  private volatile boolean isComplete = true;
+/** Lists one EVM chain's tokens for the bridge's directory. Thread-safe. */
+public final class TokenList implements AutoCloseable {
+  private static final Duration NAME_TTL = Duration.ofMinutes(10);
+  private static final int NAMES_MAX = 4_096;
 
-  TokenList(List<DeployedChain> chains, ExpiringCache<ChainAddress, TokenMetadata> names) {
-    this.chains = chains;
-    this.names = names;
+  /**
+   * How long a request for the token list waits for the background scans of the chains' logs.
+   * Tokens that are found later appear in a later response.
+   */
+  private static final Duration SCAN_TIMEOUT = Duration.ofSeconds(4);
+
+  private final DeployedChain chain;
+  private final ExpiringCache<BridgeAddress, TokenMetadata> names =
+      new ExpiringCache<>(NAME_TTL, NAMES_MAX, System::nanoTime);
+  private @Nullable TokenScan scan;
+
+  public TokenList(DeployedChain chain) {
+    this.chain = chain;
+  }
+
+  /** Returns a chain's description for dapps. */
+  public static BridgeDirectory.Chain describe(ChainFile file) {
+    TokenMetadata currency = NativeToken.declared(file);
+    return new BridgeDirectory.Chain(
+        file.id(),
+        file.name(),
+        file.publicRpc().toString(),
+        file.outbox(),
+        file.inbox(),
+        file.registry(),
+        file.bridge(),
+        new BridgeDirectory.Currency(
+            currency.symbol(), currency.name(), currency.decimals().orElseThrow()),
+        file.listing().explorer().map(URI::toString),
+        file.gateway(),
+        file.family(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /**
-   * Returns the tokens of one origin chain: its native token, the tokens in its chain file, and the
-   * tokens in {@code logged}, which were found in its TokenBridge's registration logs. A token is
-   * left out if its decimals are unknown, or if it has neither a symbol nor a wrapped token. A
-   * token that is known only from the logs is also left out if a reorg has undone its registration.
+   * Lists the native token, the tokens in the chain file, and those in the TokenBridge's
+   * registration logs.
    */
-  List<Token> read(DeployedChain origin, List<BridgeAddress> logged) {
-    Set<BridgeAddress> listed = new LinkedHashSet<>(List.of(BridgeAddress.ZERO));
-    listed.addAll(origin.file().tokens());
-    List<IoFuture<Optional<Token>>> pending = new ArrayList<>();
-    listed.forEach(address -> pending.add(IoFuture.start(() -> token(origin, address))));
-    logged.stream()
-        .filter(address -> !listed.contains(address))
-        .forEach(address -> pending.add(IoFuture.start(() -> registered(origin, address))));
-    return await(pending);
-  }
-
-  /** Adds the addresses of those tokens that have none, because another family has listed them. */
-  List<Token> complete(List<Token> tokens) {
-    return await(
-        tokens.stream()
-            .map(token ->
-                IoFuture.start(() -> Optional.of(token.at().isEmpty() ? located(token) : token)))
-            .toList());
-  }
-
-  private Token located(Token listed) {
-    ChainAddress home = listed.home();
-    Token token = listed;
-    for (DeployedChain chain : chains) {
-      boolean isOrigin = chain.id().equals(home.chain());
-      Optional<BridgeAddress> address =
-          isOrigin
-              ? Optional.of(home.address())
-              : tryRead(
-                      chain,
-                      () -> chain.wrapped(BigInteger.valueOf(home.chain().value()), home.address()))
-                  .flatMap(any -> any);
-      if (address.isPresent()) {
-        ChainAddress place = new ChainAddress(chain.id(), address.get());
-        TokenMetadata known =
-            address.get().equals(BridgeAddress.ZERO)
-                ? NativeToken.declared(chain.file())
-                : metadata(chain, place);
-        token =
-            token.join(
-                new Token(
-                    known.symbol(),
-                    known.name(),
-                    known.decimals().orElse(token.decimals()),
-                    home,
-                    List.of(place)));
-      }
+  public TokenListing originals() {
+    TokenScan logs = scan();
+    if (logs.start()) {
+      logs.await(SCAN_TIMEOUT);
     }
-    return token;
+    Pass pass = new Pass(logs.isComplete());
+    List<BridgeAddress> listed =
+        Stream.concat(Stream.of(BridgeAddress.ZERO), chain.file().tokens().stream()).toList();
+    return pass.read(
+        Stream.concat(listed.stream(), logs.tokens().stream()).distinct(),
+        token ->
+            listed.contains(token) || pass.isRegistered(token)
+                ? pass.original(token)
+                : Optional.empty());
   }
 
-  private List<Token> await(List<IoFuture<Optional<Token>>> pending) {
-    List<Token> tokens = new ArrayList<>();
-    for (IoFuture<Optional<Token>> token : pending) {
+  /** Lists this chain's forms of the given tokens. */
+  public TokenListing forms(Map<TokenId, TokenMetadata> wanted) {
+    Pass pass = new Pass(/* isComplete= */ true);
+    return pass.read(
+        wanted.entrySet().stream(),
+        token ->
+            token.getKey().chain().equals(chain.id())
+                ? pass.original(token.getKey().address())
+                : pass.wrapped(token.getKey(), token.getValue()));
+  }
+
+  private synchronized TokenScan scan() {
+    if (scan == null) {
+      scan = new TokenScan(chain.file());
+    }
+    return scan;
+  }
+
+  @Override
+  public synchronized void close() {
+    if (scan != null) {
+      scan.close();
+    }
+  }
+
+  /** The concurrent requests of one listing. */
+  private final class Pass {
+    private volatile boolean isComplete;
+
+    Pass(boolean isComplete) {
+      this.isComplete = isComplete;
+    }
+
+    <T> TokenListing read(Stream<T> keys, Function<T, Optional<LocalToken>> reader) {
+      List<LocalToken> tokens = new ArrayList<>();
+      for (var pending : keys.map(key -> IoFuture.start(() -> reader.apply(key))).toList()) {
+        tryRead(pending::get).flatMap(any -> any).ifPresent(tokens::add);
+      }
+      return new TokenListing(describe(chain.file()), tokens, isComplete);
+    }
+
+    /** Returns false if a reorg has undone a logged registration. */
+    boolean isRegistered(BridgeAddress token) {
+      return tryRead(() -> ContractViews.callView(chain.bridge().isHome(token.toHex())))
+          .orElse(true);
+    }
+
+    Optional<LocalToken> original(BridgeAddress token) {
+      return Optional.of(new LocalToken(new TokenId(chain.id(), token), token, metadata(token), 0));
+    }
+
+    Optional<LocalToken> wrapped(TokenId id, TokenMetadata known) {
+      return tryRead(() -> chain.wrapped(BigInteger.valueOf(id.chain().value()), id.address()))
+          .flatMap(any -> any)
+          .map(token ->
+              new LocalToken(id, token, known.missing().isEmpty() ? known : metadata(token), 0));
+    }
+
+    private TokenMetadata metadata(BridgeAddress token) {
+      return tryRead(() -> names.get(token, () -> Erc20Metadata.read(chain, token)))
+          .orElse(TokenMetadata.UNKNOWN);
+    }
+
+    /**
+     * Runs a request, and returns empty if it fails. A revert or a malformed result, for example
+     * from a token without {@code name()}, leaves the listing complete.
+     */
+    private <T> Optional<T> tryRead(ExpiringCache.Loader<T> request) {
       try {
-        token.get().ifPresent(tokens::add);
-      } catch (IOException interrupted) {
+        return Optional.of(request.load());
+      } catch (RefusedException | RuntimeException noMetadata) {
+        return Optional.empty();
+      } catch (IOException failed) {
         isComplete = false;
+        return Optional.empty();
       }
-    }
-    return tokens;
-  }
-
-  /**
-   * Returns whether every request got a response, so that no token is missing because of an RPC
-   * failure.
-   */
-  boolean isComplete() {
-    return isComplete;
-  }
-
-  /**
-   * Returns a token that was found in the logs, or empty if a reorg has undone its registration.
-   */
-  private Optional<Token> registered(DeployedChain origin, BridgeAddress address) {
-    boolean isRegistered =
-        tryRead(origin, () -> ContractViews.callView(origin.bridge().isHome(address.toHex())))
-            .orElse(true);
-    return isRegistered ? token(origin, address) : Optional.empty();
-  }
-
-  private Optional<Token> token(DeployedChain origin, BridgeAddress address) {
-    ChainAddress first = new ChainAddress(origin.id(), address);
-    List<ChainAddress> at = new ArrayList<>(List.of(first));
-    TokenMetadata known =
-        address.equals(BridgeAddress.ZERO)
-            ? NativeToken.declared(origin.file())
-            : metadata(origin, first);
-    for (DeployedChain other : chains) {
-      Optional<BridgeAddress> wrapped =
-          other.equals(origin)
-              ? Optional.empty()
-              : tryRead(other, () -> other.wrapped(origin.number(), address)).flatMap(any -> any);
-      if (wrapped.isPresent()) {
-        at.add(new ChainAddress(other.id(), wrapped.get()));
-        known = known.missing().isEmpty() ? known : known.or(metadata(other, at.getLast()));
-      }
-    }
-    return known.decimals().isEmpty() || (known.symbol().isEmpty() && at.size() == 1)
-        ? Optional.empty()
-        : Optional.of(
-            new Token(known.symbol(), known.name(), known.decimals().getAsInt(), first, at));
-  }
-
-  private TokenMetadata metadata(DeployedChain chain, ChainAddress place) {
-    return tryRead(chain, () -> names.get(place, () -> Erc20Metadata.read(chain, place.address())))
-        .orElse(TokenMetadata.UNKNOWN);
-  }
-
-  /**
-   * Runs a request against a chain, and returns empty if it fails. If the chain turns out to be
-   * unreachable, later requests to it return empty without being sent. A revert or a malformed
-   * result, for example from a token without {@code name()}, fails only this request.
-   */
-  private <T> Optional<T> tryRead(DeployedChain chain, ExpiringCache.Loader<T> request) {
-    if (unreachable.contains(chain)) {
-      return Optional.empty();
-    }
-    try {
-      return Optional.of(request.load());
-    } catch (RefusedException | RuntimeException noMetadata) {
-      return Optional.empty();
-    } catch (IOException e) {
-      isComplete = false;
-      try {
-        chain.chain().latestBlock();
-      } catch (IOException offline) {
-        unreachable.add(chain);
-      }
-      return Optional.empty();
     }
   }
 }

@@ -1,5 +1,7 @@
 package dev.mallard.family.model;
 
+import dev.mallard.config.input.Eip55;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.stake.BridgeAddress;
 import java.util.function.Function;
 import org.apache.tuweni.bytes.Bytes;
@@ -13,6 +15,15 @@ import org.apache.tuweni.bytes.Bytes;
  * @param bytes its full form, which may be longer
  */
 public record AccountAddress(String family, String text, BridgeAddress address, Bytes bytes) {
+  /** Returns an account of the default family. */
+  public static AccountAddress of(BridgeAddress address) {
+    return new AccountAddress(
+        ChainDescriptor.DEFAULT_FAMILY,
+        Eip55.checksummed(address),
+        address,
+        Bytes.wrap(address.toBytes()));
+  }
+
   /** Returns the spelling in reports of transfers, which write hex in lower case. */
   public String plain() {
     return text.equalsIgnoreCase(address.toHex()) ? address.toHex() : text;

@@ -10,6 +10,8 @@ import java.math.BigDecimal;
  * @param supportsCalls whether a transfer from or to this family can call its recipient
  * @param listsCalls whether a transfer consists of contract calls that any wallet can make
  * @param needsOptIn whether an account must opt in to a token before it can hold it
+ * @param hasRekeying whether an account can pass from its own key to another
+ * @param walletsOnlySign whether the web UI must call the chain's public RPC itself
  * @param needsPeer whether a token can be registered for a chain only once its token bridge is
  *     bound
  * @param hasLongAccounts whether transfers name accounts by a ticket, or in the place of a call's
@@ -41,6 +43,8 @@ public record Capabilities(
     boolean supportsCalls,
     boolean listsCalls,
     boolean needsOptIn,
+    boolean hasRekeying,
+    boolean walletsOnlySign,
     boolean needsPeer,
     boolean hasLongAccounts,
     boolean numbersPayouts,
@@ -66,6 +70,8 @@ public record Capabilities(
           /* supportsCalls= */ true,
           /* listsCalls= */ true,
           /* needsOptIn= */ false,
+          /* hasRekeying= */ false,
+          /* walletsOnlySign= */ false,
           /* needsPeer= */ false,
           /* hasLongAccounts= */ false,
           /* numbersPayouts= */ true,

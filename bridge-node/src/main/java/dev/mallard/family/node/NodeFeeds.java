@@ -22,12 +22,6 @@ public interface NodeFeeds {
   /** Returns how this family's chains differ in what a node shows of them. */
   ChainTraits traits();
 
-  /**
-   * Opens the reader of quotes and message details, without sending a request. The caller must
-   * close it.
-   */
-  FamilyGuide guide(List<ChainDescriptor> files);
-
   /** Returns a reader of the governance state, such as pauses, for each chain with a known RPC. */
   List<GovernanceFeed> governance(NodeConfig config, List<ChainDescriptor> files);
 

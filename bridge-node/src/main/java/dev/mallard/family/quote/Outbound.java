@@ -2,39 +2,38 @@ package dev.mallard.family.quote;
 
 import dev.mallard.family.token.TokenId;
 import dev.mallard.guide.Quote;
-import dev.mallard.guide.Quote.Warning;
-import dev.mallard.guide.QuoteRequest.OfTransfer;
 import dev.mallard.stake.BridgeAddress;
-import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 
-/** The source's terms for one token towards one chain. */
-public interface Outbound {
-  /** Returns the token as payloads name it. */
-  TokenId origin();
-
-  /** Returns how many units on the origin chain make one unit on the source. */
-  BigInteger scale();
-
-  /** Returns the address of the source's TokenBridge. */
-  BridgeAddress bridge();
-
-  /** Returns the gas that the destination's TokenBridge gets for each transfer. */
-  BigInteger arrivalGas();
-
-  /** Returns whether a pause prevents sending. */
-  boolean isPaused();
-
-  /** Prices a transfer whose amount has no dust, and checks its sender. */
-  Cost cost(OfTransfer transfer, Inbound destination) throws IOException;
-
-  /** The source's part of a {@link Quote}. */
-  record Cost(
+/**
+ * The source's part of a transfer's quote.
+ *
+ * @param family the name of the source's family
+ * @param origin the token as payloads name it
+ * @param originUnits the amount in the unit of the token's origin chain
+ * @param bridge the source's TokenBridge
+ * @param arrivalGas the gas that the destination's TokenBridge gets for each transfer
+ * @param isPaused whether a pause prevents sending
+ * @param isRecipientContract whether the recipient's address is a contract on the source
+ * @param trust the source's trust in the destination's validator set
+ */
+public record Outbound(
+    String family,
+    TokenId origin,
+    BigInteger originUnits,
+    BridgeAddress bridge,
+    BigInteger arrivalGas,
+    boolean isPaused,
+    boolean isRecipientContract,
+    SetTrust trust,
+    Cost cost) {
+  /** The price, the sender's funds, and the obstacles to sending. */
+  public record Cost(
       Optional<Quote.Price> price,
       Optional<BigInteger> balance,
       Optional<BigInteger> allowance,
       Optional<Quote.Call> call,
-      List<Warning> warnings) {}
+      List<Quote.Warning> warnings) {}
 }

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
+import dev.mallard.algorand.AlgorandFamily;
+import dev.mallard.bridge.guide.TransferQuote;
 import dev.mallard.chain.algorand.AlgorandNotation;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.Asset;
@@ -18,15 +20,15 @@ import dev.mallard.chain.algorand.internal.token.RouteBox;
 import dev.mallard.chain.algorand.internal.token.TokenBox;
 import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
+import dev.mallard.family.Deployment;
+import dev.mallard.family.FakePorts;
+import dev.mallard.family.model.AccountAddress;
 import dev.mallard.family.quote.Inbound;
 import dev.mallard.family.quote.Outbound;
-import dev.mallard.family.quote.PendingRead;
 import dev.mallard.family.quote.SetTrust;
-import dev.mallard.family.quote.TransferQuote;
-import dev.mallard.family.quote.TransferTerms;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.guide.Quote;
-import dev.mallard.guide.QuoteRequest;
+import dev.mallard.guide.TransferRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import io.vertx.core.json.JsonObject;
@@ -218,18 +220,17 @@ final class TransferRulesTest {
   /** Asserts the codes of a quote's warnings, where "!" marks a fatal one. */
   private Quote expect(RsmId from, long amount, String... codes) throws IOException {
     RsmId to = from.equals(ORIGIN) ? OTHER : ORIGIN;
-    QuoteRequest.OfTransfer request =
-        new QuoteRequest.OfTransfer(
+    TransferRequest request =
+        new TransferRequest(
             from,
             to,
             ShortAddresses.ofApplication(asset),
             BigInteger.valueOf(amount),
+            Optional.of(account(SENDER.toString())),
+            recipient.map(TransferRulesTest::account),
             0,
             0,
-            Optional.of(ShortAddresses.ofAccount(SENDER)),
-            recipient.flatMap(new AlgorandNotation()::parseAddress),
-            Optional.of(SENDER.toString()),
-            recipient);
+            Bytes.EMPTY);
     Quote quote = TransferQuote.read(request, terms(from, to), terms(to, from));
     assertEquals(
         List.of(codes),
@@ -240,7 +241,7 @@ final class TransferRulesTest {
   }
 
   /** Pauses, notices, backlog and expiry apply to the wrapped asset's chain; a hold, to both. */
-  private TransferTerms terms(RsmId chain, RsmId remote) {
+  private Deployment terms(RsmId chain, RsmId remote) {
     boolean isWrapped = chain.equals(OTHER);
     StreamBox stream =
         isWrapped
@@ -282,24 +283,31 @@ final class TransferRulesTest {
             false,
             true,
             Optional.empty());
-    return new FixedTerms(isWrapped ? otherFamily : "algorand", false, route, set);
+    return FakePorts.of(
+        Deployment.class,
+        () -> {},
+        new FixedTerms(isWrapped ? otherFamily : "algorand", "chain " + chain, route, set),
+        new AlgorandFamily());
   }
 
-  private record FixedTerms(String family, boolean supportsCalls, AssetRoute route, SetTrust set)
-      implements TransferTerms {
-    @Override
-    public PendingRead<SetTrust> trust(RsmId remote) {
-      return () -> set;
+  private static AccountAddress account(String text) {
+    return new AlgorandNotation()
+        .parseContract(text)
+        .map(AccountAddress::of)
+        .orElseGet(() -> new AlgorandFamily().parseAccount(text));
+  }
+
+  /** The methods that a quote calls on a deployment, its family and its TokenBridge. */
+  public record FixedTerms(String name, String label, AssetRoute route, SetTrust set) {
+
+    public Optional<Outbound> quoteSending(TransferRequest request, int accountBytes)
+        throws IOException {
+      return Optional.of(new AlgorandOutbound(route).quote(request, accountBytes, set));
     }
 
-    @Override
-    public Optional<Outbound> outbound(RsmId destination, BridgeAddress token) {
-      return Optional.of(new AlgorandOutbound(route));
-    }
-
-    @Override
-    public Optional<Inbound> inbound(RsmId source, Outbound sent) {
-      return Optional.of(new AlgorandInbound(route));
+    public Optional<Inbound> quoteArrival(TransferRequest request, Outbound sent)
+        throws IOException {
+      return Optional.of(new AlgorandInbound(route).quote(request, sent, set));
     }
   }
 

@@ -8,9 +8,9 @@ import dev.mallard.api.ApiServer;
 import dev.mallard.api.FakeNodeView;
 import dev.mallard.app.cli.node.DoctorCommand;
 import dev.mallard.app.cli.node.StatusCommand;
+import dev.mallard.bridge.guide.ChainGuide;
 import dev.mallard.config.ConfigFolder;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.evm.transfer.QuoteService;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ final class WarningCommandsTest {
           new NodeConfig.Api("127.0.0.1", 0, Optional.empty()),
           view,
           () -> "",
-          QuoteService.open(List.of()));
+          ChainGuide.open(List.of()));
   private String config = "";
 
   @BeforeEach

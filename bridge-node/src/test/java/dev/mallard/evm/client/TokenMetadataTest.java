@@ -2,8 +2,9 @@ package dev.mallard.evm.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.mallard.bridge.guide.TokenDirectory;
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.transfer.QuoteService;
+import dev.mallard.evm.transfer.TokenList;
 import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.guide.BridgeDirectory;
@@ -104,7 +105,7 @@ final class TokenMetadataTest {
     var token = new BridgeDirectory.Token("DUCK", "Duck", 18, origin, List.of(origin));
     assertEquals(
         new BridgeDirectory.Currency("DUCK", "Duck", 18),
-        QuoteService.describe(chain, List.of(token)).nativeToken());
+        TokenDirectory.named(TokenList.describe(chain), List.of(token)).nativeToken());
   }
 
   @Test

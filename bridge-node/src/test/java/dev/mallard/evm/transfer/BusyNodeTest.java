@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.guide.ChainGuide;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
+import dev.mallard.family.model.AccountAddress;
 import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.guide.Quote;
-import dev.mallard.guide.QuoteRequest;
+import dev.mallard.guide.TransferRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import io.vertx.core.json.JsonArray;
@@ -19,7 +21,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -107,23 +108,15 @@ final class BusyNodeTest {
   }
 
   private Quote quote() throws IOException {
-    try (QuoteService guide =
-        QuoteService.open(List.of(chain(A, List.of()), chain(B, List.of())))) {
+    try (ChainGuide guide = ChainGuide.open(List.of(chain(A, List.of()), chain(B, List.of())))) {
       return guide.quote(
-          new QuoteRequest.OfTransfer(
-              A,
-              B,
-              BridgeAddress.ZERO,
-              BigInteger.ONE,
-              0,
-              0,
-              Optional.of(OTHER),
-              Optional.of(OTHER)));
+          TransferRequest.of(A, B, BridgeAddress.ZERO, BigInteger.ONE)
+              .withSender(AccountAddress.of(OTHER)));
     }
   }
 
   private boolean isListComplete() {
-    try (QuoteService guide = QuoteService.open(List.of(chain(A, List.of(OTHER))))) {
+    try (ChainGuide guide = ChainGuide.open(List.of(chain(A, List.of(OTHER))))) {
       return guide.deployment().isComplete();
     }
   }

@@ -128,16 +128,4 @@ final class EscrowListTest {
     assertEquals(
         List.of(true, false), comparisons.stream().map(EscrowCover.Comparison::isCovered).toList());
   }
-
-  @Test
-  void aTokenIsNamedByItsOriginUnlessThatIsDestroyed() {
-    Token wrapped = new Token("W", "Wrapped", 6, HOME, List.of(OTHER));
-    Token original = new Token("A", "Asset", 6, HOME, List.of(), ASSETS);
-    Token destroyed = new Token("", "", 0, HOME, List.of(), List.of(new Asset(SMALL, "0", 0)));
-
-    assertEquals(new Token("A", "Asset", 6, HOME, List.of(OTHER), ASSETS), wrapped.join(original));
-    assertEquals(wrapped.join(original), original.join(wrapped));
-    assertEquals(
-        new Token("W", "Wrapped", 6, HOME, List.of(OTHER), ASSETS), destroyed.join(wrapped));
-  }
 }

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.mallard.api.json.Json;
+import dev.mallard.bridge.guide.ChainGuide;
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.transfer.QuoteService;
 import dev.mallard.guide.EscrowCover;
 import dev.mallard.guide.EscrowCover.Basis;
 import dev.mallard.testnet.localnet.process.FreePorts;
@@ -192,7 +192,7 @@ final class EscrowCoverTest {
   }
 
   private static EscrowCover.Overview nodeOverview(ChainFile... files) {
-    try (QuoteService service = QuoteService.open(List.of(files))) {
+    try (ChainGuide service = ChainGuide.open(List.of(files))) {
       return service.escrow();
     }
   }

@@ -1,9 +1,9 @@
 package dev.mallard.testnet.app;
 
 import dev.mallard.api.ApiServer;
+import dev.mallard.bridge.guide.ChainGuide;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.evm.transfer.QuoteService;
 import dev.mallard.replica.source.SourceStatus;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
@@ -35,7 +35,7 @@ public abstract class FakeBundleNode implements NodeView, AutoCloseable {
   protected FakeBundleNode(StreamId forward) throws IOException {
     this.forward = forward;
     NodeConfig.Api api = new NodeConfig.Api("127.0.0.1", 0, Optional.empty());
-    this.server = new ApiServer(api, this, () -> "", QuoteService.open(List.of()));
+    this.server = new ApiServer(api, this, () -> "", ChainGuide.open(List.of()));
     this.port = server.start();
   }
 

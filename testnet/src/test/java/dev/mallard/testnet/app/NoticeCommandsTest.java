@@ -9,10 +9,11 @@ import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.mallard.bridge.guide.ChainGuide;
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.transfer.QuoteService;
-import dev.mallard.evm.transfer.TransferRequest;
+import dev.mallard.family.model.AccountAddress;
 import dev.mallard.guide.Quote;
+import dev.mallard.guide.TransferRequest;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -20,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -147,9 +147,9 @@ final class NoticeCommandsTest {
     ChainFile to = ChainFile.read(bridge.a.file());
     BridgeAddress holder = BridgeAddress.fromHex(address(HOLDER));
     BridgeAddress token = BridgeAddress.fromHex(bridge.b.wrapped(bridge.a, NATIVE));
-    var exit = new TransferRequest(token, tokens(10), holder, 0, 0, Bytes.EMPTY);
-    try (QuoteService service = QuoteService.open(List.of(from, to))) {
-      return service.quote(exit.toQuoteRequest(holder, from.id(), to.id()));
+    var exit = TransferRequest.of(from.id(), to.id(), token, tokens(10));
+    try (ChainGuide service = ChainGuide.open(List.of(from, to))) {
+      return service.quote(exit.withSender(AccountAddress.of(holder)));
     }
   }
 }

@@ -8,14 +8,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.guide.ChainGuide;
 import dev.mallard.chain.MessageId;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainTime;
-import dev.mallard.evm.transfer.QuoteService;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
-import dev.mallard.family.transfer.TransferClient;
-import dev.mallard.guide.QuoteRequest;
+import dev.mallard.family.model.Access;
+import dev.mallard.guide.TransferRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.app.HolderChains.Result;
 import java.io.IOException;
@@ -23,7 +24,6 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,18 +50,9 @@ final class QuotedWaitTest extends HolderTestBase {
   private static long quotedSeconds(HolderBridge bridge, long amount) throws IOException {
     ChainFile from = ChainFile.read(bridge.a.file());
     ChainFile to = ChainFile.read(bridge.b.file());
-    try (QuoteService quotes = QuoteService.open(List.of(from, to))) {
+    try (ChainGuide quotes = ChainGuide.open(List.of(from, to))) {
       return quotes
-          .quote(
-              new QuoteRequest.OfTransfer(
-                  from.id(),
-                  to.id(),
-                  BridgeAddress.ZERO,
-                  tokens(amount),
-                  0,
-                  0,
-                  Optional.empty(),
-                  Optional.empty()))
+          .quote(TransferRequest.of(from.id(), to.id(), BridgeAddress.ZERO, tokens(amount)))
           .limitSeconds();
     }
   }
@@ -156,16 +147,16 @@ final class QuotedWaitTest extends HolderTestBase {
     MessageId id = MessageId.parse(v2.a.lastMessageId(v2.b)).orElseThrow();
     ChainFile file = ChainFile.read(v2.a.file());
     try (DialectProxy proxy = new DialectProxy(file.rpc());
-        TransferClient client =
-            Families.of(file).transfers().open(file.withRpc(URI.create(proxy.url())))) {
+        Deployment client =
+            Families.of(file).open(file.withRpc(URI.create(proxy.url())), Access.COMMAND)) {
       proxy.setRules(List.of(DialectRules.result("eth_getLogs", List.of())));
-      assertThrows(IOException.class, () -> client.overdue(id));
+      assertThrows(IOException.class, () -> client.history().overdue(id));
 
       // Only the message's own block is old, as on a chain without empty blocks.
       long sentIn = chains.a.client.latestBlock();
       chains.a.advanceTime(Duration.ofHours(2));
       chains.a.rpc.order("anvil_mine", sentIn + 7 - chains.a.client.latestBlock(), 1);
-      assertTrue(client.overdue(id).isPresent());
+      assertTrue(client.history().overdue(id).isPresent());
     } finally {
       v2.deliver(id.toString()).expect(0);
     }
@@ -180,20 +171,20 @@ final class QuotedWaitTest extends HolderTestBase {
     chains.a.rpc.order("anvil_mine", 40, 12);
     ChainFile file = ChainFile.read(v2.a.file());
     try (DialectProxy proxy = new DialectProxy(file.rpc());
-        TransferClient client =
-            Families.of(file).transfers().open(file.withRpc(URI.create(proxy.url())))) {
+        Deployment client =
+            Families.of(file).open(file.withRpc(URI.create(proxy.url())), Access.COMMAND)) {
       proxy.setRules(
           List.of(call ->
               call.is("eth_getLogs") && call.logBlock("fromBlock") < oldest
                   ? DialectProxy.error(4444, "pruned history unavailable")
                   : null));
-      assertTrue(client.overdue(id).orElseThrow().toSeconds() >= 32 * 12);
+      assertTrue(client.history().overdue(id).orElseThrow().toSeconds() >= 32 * 12);
 
       proxy.setRules(List.of(DialectRules.result("eth_getLogs", List.of())));
-      assertTrue(client.overdue(id).isPresent());
+      assertTrue(client.history().overdue(id).isPresent());
 
       proxy.setRules(List.of(DialectRules.lacks("eth_getLogs")));
-      assertThrows(IOException.class, () -> client.overdue(id));
+      assertThrows(IOException.class, () -> client.history().overdue(id));
     } finally {
       v2.deliver(id.toString()).expect(0);
     }

@@ -6,8 +6,9 @@ import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
-import dev.mallard.evm.transfer.Transfer;
-import dev.mallard.evm.transfer.TransferRequest;
+import dev.mallard.evm.transfer.TokenSender;
+import dev.mallard.family.model.AccountAddress;
+import dev.mallard.guide.TransferRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.process.Parallel;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.tuweni.bytes.Bytes;
 
 /**
  * Sends one transfer of a chain's native token after another. Each has its own recipient and
@@ -46,9 +46,11 @@ final class Traffic implements AutoCloseable {
         new WritableChain(from.file(), from.chain(), Wallet.open(from.chain(), BridgeSide.USER));
     for (int index = 0; !isStopped; index = sent.incrementAndGet()) {
       TransferRequest request =
-          new TransferRequest(
-              BridgeAddress.ZERO, amount(index), recipient(index), 0, 0, Bytes.EMPTY);
-      new Transfer(user, to, request).plan().execute();
+          TransferRequest.of(user.id(), to.id(), BridgeAddress.ZERO, amount(index))
+              .withSender(AccountAddress.of(BridgeAddress.fromHex(user.wallet().address())))
+              .withRecipient(AccountAddress.of(recipient(index)));
+      TokenSender sender = new TokenSender(user);
+      sender.send(user.wallet(), sender.plan(request, to), _ -> {}).execute();
     }
   }
 

@@ -7,19 +7,21 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.guide.ChainGuide;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.Safeguards;
-import dev.mallard.evm.transfer.QuoteService;
-import dev.mallard.evm.transfer.Transfer;
-import dev.mallard.evm.transfer.TransferRequest;
+import dev.mallard.evm.transfer.TokenSender;
+import dev.mallard.family.model.AccountAddress;
+import dev.mallard.family.transfer.SentTransfer;
 import dev.mallard.guide.BridgeDirectory.Token;
 import dev.mallard.guide.MessageDetails;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.QuoteRequest;
+import dev.mallard.guide.TransferRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -84,10 +86,12 @@ final class ChainGuideTest {
         List.of(BridgeAddress.fromHex(contracts.token())));
   }
 
-  private static QuoteRequest transfer(
+  private static TransferRequest transfer(
       BridgeAddress token, BigInteger amount, BridgeAddress recipient, long callGas) {
-    return new QuoteRequest.OfTransfer(
-        A, B, token, amount, callGas, 0, Optional.of(FUNDED_ACCOUNT), Optional.of(recipient));
+    return TransferRequest.of(A, B, token, amount)
+        .withCall(callGas, Bytes.EMPTY)
+        .withSender(AccountAddress.of(FUNDED_ACCOUNT))
+        .withRecipient(AccountAddress.of(recipient));
   }
 
   private static QuoteRequest message(
@@ -114,7 +118,7 @@ final class ChainGuideTest {
                   /* isHandedOver= */ true);
       files.add(file(A, a.rpcUrl(), contracts.get(0)));
       files.add(file(B, b.rpcUrl(), contracts.get(1)));
-      try (QuoteService service = QuoteService.open(files)) {
+      try (ChainGuide service = ChainGuide.open(files)) {
         checkTokens(service);
         checkPrice(service, files, source);
         checkDetails(service, files, source);
@@ -126,7 +130,7 @@ final class ChainGuideTest {
     }
   }
 
-  private static void checkTokens(QuoteService service) {
+  private static void checkTokens(ChainGuide service) {
     waitForProcess(
         "the token list to be complete",
         Duration.ofMinutes(1),
@@ -140,17 +144,13 @@ final class ChainGuideTest {
     assertTrue(deployment.abis().get("bridge").contains("\"send\""));
   }
 
-  private static void checkPrice(QuoteService service, List<ChainFile> files, ChainClient source)
+  private static void checkPrice(ChainGuide service, List<ChainFile> files, ChainClient source)
       throws IOException {
     Quote nativeQuote = service.quote(transfer(BridgeAddress.ZERO, UNITS, UNUSED_ADDRESS, 0));
     assertEquals(List.of(), nativeQuote.warnings());
-    Transfer transfer =
-        new Transfer(
-            new WritableChain(files.getFirst(), source, Wallet.open(source, 1)),
-            files.getLast(),
-            new TransferRequest(BridgeAddress.ZERO, UNITS, UNUSED_ADDRESS, 0, 0, Bytes.EMPTY));
+    TokenSender sender = new TokenSender(new DeployedChain(files.getFirst(), source));
     Quote.Price price = nativeQuote.price().orElseThrow();
-    assertEquals(transfer.fee(), price.fee());
+    assertEquals(sender.fee(B, 0, 0), price.fee());
     assertEquals(price.fee().shiftLeft(1).add(UNITS), price.value());
     assertEquals(Optional.of(BigInteger.ZERO), nativeQuote.balanceThere());
     assertEquals(Optional.empty(), nativeQuote.allowance());
@@ -171,15 +171,18 @@ final class ChainGuideTest {
    * Checks the details that the service reports for a sent message. It reads them from the logs of
    * the transaction receipt, so it must not use the batching RPC client, which drops those logs.
    */
-  private static void checkDetails(QuoteService service, List<ChainFile> files, ChainClient source)
+  private static void checkDetails(ChainGuide service, List<ChainFile> files, ChainClient source)
       throws IOException {
-    Transfer transfer =
-        new Transfer(
-            new WritableChain(files.getFirst(), source, Wallet.open(source, 1)),
-            files.getLast(),
-            new TransferRequest(BridgeAddress.ZERO, UNITS, UNUSED_ADDRESS, 0, 0, Bytes.EMPTY));
-    transfer.plan().execute();
-    Hash32 sentIn = Hash32.fromHex(transfer.sent().transaction());
+    TokenSender sender = new TokenSender(new DeployedChain(files.getFirst(), source));
+    List<SentTransfer> sent = new ArrayList<>();
+    sender
+        .send(
+            Wallet.open(source, 1),
+            sender.plan(transfer(BridgeAddress.ZERO, UNITS, UNUSED_ADDRESS, 0), files.getLast()),
+            sent::add)
+        .execute();
+    SentTransfer transfer = sent.getFirst();
+    Hash32 sentIn = Hash32.fromHex(transfer.transaction());
     MessageDetails details = service.details(transfer.id(), sentIn, Optional.empty()).orElseThrow();
     assertEquals(transfer.id().index(), details.entry().index());
     assertEquals(Optional.of(FUNDED_ACCOUNT), details.transferSender());
@@ -187,7 +190,7 @@ final class ChainGuideTest {
   }
 
   private static void checkRecipients(
-      QuoteService service, List<ChainFile> files, List<NetworkState.Contracts> contracts)
+      ChainGuide service, List<ChainFile> files, List<NetworkState.Contracts> contracts)
       throws IOException {
     BridgeAddress token = files.getFirst().tokens().getFirst();
     BridgeAddress destinationBridge = files.getLast().bridge();
@@ -216,7 +219,7 @@ final class ChainGuideTest {
             .setPaused(BigInteger.valueOf(B.value()), true)
             .encodeFunctionCall();
     source.transact(Wallet.open(source, 0), bridge, BigInteger.ZERO, pause);
-    try (QuoteService fresh = QuoteService.open(files)) {
+    try (ChainGuide fresh = ChainGuide.open(files)) {
       Quote quote = fresh.quote(transfer(BridgeAddress.ZERO, UNITS, UNUSED_ADDRESS, 0));
       assertEquals(List.of("paused"), codes(quote));
       assertTrue(quote.warnings().getFirst().isFatal());
@@ -228,7 +231,7 @@ final class ChainGuideTest {
    * incomplete: its token list lacks the source chain's native token.
    */
   private static void checkUnreachableChain(ChainFile source, ChainFile unreachable) {
-    try (QuoteService service = QuoteService.open(List.of(source, unreachable))) {
+    try (ChainGuide service = ChainGuide.open(List.of(source, unreachable))) {
       assertThrows(
           IOException.class, () -> service.quote(message(Optional.empty(), Optional.empty())));
       dev.mallard.guide.BridgeDirectory deployment = service.deployment();

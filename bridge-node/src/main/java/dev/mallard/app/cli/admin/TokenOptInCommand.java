@@ -12,7 +12,6 @@ import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.token.LocalToken;
 import dev.mallard.family.token.TokenCatalog;
 import dev.mallard.family.token.TokenText;
-import dev.mallard.family.transfer.TransferClient;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -56,23 +55,23 @@ final class TokenOptInCommand extends BaseCommand {
     ChainDescriptor chain = chain(chains);
     Family family = Families.of(chain);
     Deployment deployment = openChains().open(chain);
-    try (TransferClient client = family.transfers().open(chain)) {
-      BridgeAddress asset = asset(deployment, chains);
-      require(
-          !asset.equals(BridgeAddress.ZERO),
-          TokenText.label(deployment, asset)
-              + " needs no opt-in; name another chain's native token by its symbol");
-      AccountKey key = options.openAccount(bridge.testUserKeystore());
-      TransactionOptions.Result result = options.execute(client.optIn(key, asset));
-      return result.isDone()
-          ? done(
-              "Account "
-                  + family.requireAccountOf(key).text()
-                  + " has opted in to "
-                  + TokenText.label(deployment, asset)
-                  + ".")
-          : result.exitCode();
-    }
+
+    BridgeAddress asset = asset(deployment, chains);
+    require(
+        !asset.equals(BridgeAddress.ZERO),
+        TokenText.label(deployment, asset)
+            + " needs no opt-in; name another chain's native token by its symbol");
+    AccountKey key = options.openAccount(bridge.testUserKeystore());
+    TransactionOptions.Result result =
+        options.execute(deployment.as(key).tokenBridge().optIn(asset));
+    return result.isDone()
+        ? done(
+            "Account "
+                + family.requireAccountOf(key).text()
+                + " has opted in to "
+                + TokenText.label(deployment, asset)
+                + ".")
+        : result.exitCode();
   }
 
   private ChainDescriptor chain(List<ChainDescriptor> chains) throws IOException {
@@ -81,7 +80,7 @@ final class TokenOptInCommand extends BaseCommand {
     }
     List<ChainDescriptor> candidates =
         (at == null ? chains : List.of(choice.chain("--at", at, chains)))
-            .stream().filter(chain -> Families.of(chain).transfers().needsOptIn()).toList();
+            .stream().filter(chain -> Families.of(chain).capabilities().needsOptIn()).toList();
     require(
         !candidates.isEmpty(),
         "accounts on "

@@ -4,14 +4,14 @@ import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TimedWait;
+import dev.mallard.family.Chains;
 import dev.mallard.family.Families;
+import dev.mallard.family.History;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.message.Arrival;
 import dev.mallard.family.message.ChainLocation;
 import dev.mallard.family.message.Lookup;
-import dev.mallard.family.message.MessageReader;
 import dev.mallard.family.transfer.PayoutStatus;
-import dev.mallard.family.transfer.TransferClient;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -26,6 +26,7 @@ import java.util.Optional;
  * prints their outcomes.
  */
 final class ArrivalWait {
+  private final Chains opened;
   private final int timeoutSeconds;
   private final PrintWriter out;
   private final TimedWait waiting;
@@ -58,7 +59,8 @@ final class ArrivalWait {
     }
   }
 
-  ArrivalWait(int timeoutSeconds, PrintWriter out) {
+  ArrivalWait(Chains opened, int timeoutSeconds, PrintWriter out) {
+    this.opened = opened;
     this.timeoutSeconds = timeoutSeconds;
     this.out = out;
     this.waiting =
@@ -77,19 +79,20 @@ final class ArrivalWait {
    */
   Result await(List<ChainDescriptor> chains, MessageId id) {
     String inFlight = "waiting for " + chains.getLast().label() + " to execute it";
-    boolean canLogsLag = Families.of(chains.getLast()).transfers().canLogsLag();
+    boolean canLogsLag = Families.of(chains.getLast()).capabilities().canLogsLag();
     String status;
     boolean isErrorPrinted = false;
     do {
       status = inFlight;
-      try (MessageReader reader = messages(chains.getLast())) {
-        Lookup<Arrival> arrival = reader.arrival(id, Optional.empty());
+      try {
+        History history = opened.open(chains.getLast()).history();
+        Lookup<Arrival> arrival = history.arrival(id, Optional.empty());
         while ((canLogsLag ? arrival.found().isEmpty() : arrival instanceof Lookup.NotYet)
             && waiting.pause(arrival.obstacle().orElse(inFlight))) {
-          arrival = reader.arrival(id, Optional.empty());
+          arrival = history.arrival(id, Optional.empty());
         }
         if (arrival.obstacle().isPresent()) {
-          arrival = reader.arrival(id, departureTime(chains.getFirst(), id));
+          arrival = history.arrival(id, departureTime(chains.getFirst(), id));
         }
         if (arrival instanceof Lookup.Found<Arrival>(Arrival found)) {
           return reportArrival(chains.getLast(), id, found);
@@ -114,16 +117,14 @@ final class ArrivalWait {
     return Result.IN_FLIGHT;
   }
 
-  private static MessageReader messages(ChainDescriptor chain) throws IOException {
-    return Families.of(chain).messages().open(chain);
-  }
-
   /** Returns the time near which a destination without a log index must search. */
-  private static Optional<Instant> departureTime(ChainDescriptor source, MessageId id)
-      throws IOException {
-    try (MessageReader reader = messages(source)) {
-      return reader.departure(id, Optional.empty()).found().map(ChainLocation::at);
-    }
+  private Optional<Instant> departureTime(ChainDescriptor source, MessageId id) throws IOException {
+    return opened
+        .open(source)
+        .history()
+        .departure(id, Optional.empty())
+        .found()
+        .map(ChainLocation::at);
   }
 
   private Result reportArrival(ChainDescriptor destination, MessageId id, Arrival arrival)
@@ -131,9 +132,9 @@ final class ArrivalWait {
     String transaction = arrival.mark().transaction();
     State state = State.FAILED;
     if (arrival.outcome() == Outcome.EXECUTED) {
-      try (TransferClient client = Families.of(destination).transfers().open(destination)) {
-        state = printPayout(client.payout(id, arrival.mark()), destination, id);
-      }
+      state =
+          printPayout(
+              opened.open(destination).history().payout(id, arrival.mark()), destination, id);
     } else {
       out.println("  " + arrival.outcome().name().toLowerCase(Locale.ROOT));
       out.println(

@@ -80,7 +80,8 @@ public final class MessageCommand extends BaseCommand {
   }
 
   private static boolean isTransaction(String text) {
-    return Families.all().stream().anyMatch(family -> family.transfers().isReference(text.strip()));
+    return Families.all().stream()
+        .anyMatch(family -> FollowedTransfers.isReference(family, text.strip()));
   }
 
   private void show(
@@ -178,7 +179,7 @@ public final class MessageCommand extends BaseCommand {
               trace,
               from.notation(),
               to.notation(),
-              new TransferTrace(id, trace, source, destination).read());
+              new TransferTrace(openChains(), id, trace, source, destination).read());
       show(id, report.lines(), report.toJson(), gateway, settlement);
       return true;
     }

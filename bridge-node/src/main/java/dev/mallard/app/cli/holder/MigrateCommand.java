@@ -213,7 +213,7 @@ public final class MigrateCommand extends BaseCommand {
             + " for "
             + to.toHex()
             + ".");
-    List<Quote.Warning> warnings = new ArrayList<>(migration.warnings());
+    List<Quote.Warning> warnings = new ArrayList<>(migration.warnings(openChains()));
     warnings.addAll(streamWarnings(bridges));
     if (!TransferReport.printWarnings(warnings, out())) {
       return ExitCode.FAILED;
@@ -246,22 +246,27 @@ public final class MigrateCommand extends BaseCommand {
    * Returns the stream warnings for both legs of a migration: the tokens return through the old
    * bridge, and are then deposited into its successor.
    */
-  private static List<Quote.Warning> streamWarnings(BridgeSuccession bridges) throws IOException {
+  private List<Quote.Warning> streamWarnings(BridgeSuccession bridges) throws IOException {
     List<Quote.Warning> warnings = new ArrayList<>();
     warnings.addAll(
         StreamWarnings.read(
+            openChains(),
             bridges.holder().file(),
             bridges.origin().file(),
             /* isDeposit= */ false,
             HaltReports.NONE));
     warnings.addAll(
         StreamWarnings.read(
-            bridges.newOrigin(), bridges.newHolder(), /* isDeposit= */ true, HaltReports.NONE));
+            openChains(),
+            bridges.newOrigin(),
+            bridges.newHolder(),
+            /* isDeposit= */ true,
+            HaltReports.NONE));
     return warnings;
   }
 
   private boolean hasArrived(Migration migration, BridgeSuccession bridges) throws IOException {
-    ArrivalWait waiting = new ArrivalWait(timeoutSeconds, out());
+    ArrivalWait waiting = new ArrivalWait(openChains(), timeoutSeconds, out());
     ArrivalWait.Result first =
         waiting.await(
             List.of(bridges.holder().file(), bridges.origin().file()), migration.firstLeg());

@@ -1,14 +1,12 @@
 package dev.mallard.app.cli.holder;
 
 import dev.mallard.app.cli.HaltReports;
-import dev.mallard.chain.MessageId;
+import dev.mallard.bridge.guide.OverdueSearch;
 import dev.mallard.chain.Printable;
-import dev.mallard.family.Families;
+import dev.mallard.family.Chains;
 import dev.mallard.family.audit.StreamCheck;
 import dev.mallard.family.audit.StreamFault;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.message.MessageReader;
-import dev.mallard.family.transfer.TransferClient;
 import dev.mallard.guide.Quote.Warning;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
@@ -74,28 +72,19 @@ final class StreamWarnings {
    * @param isDeposit true if the tokens leave their origin chain, false if they return to it
    */
   static List<Warning> read(
-      ChainDescriptor source, ChainDescriptor destination, boolean isDeposit, HaltReports halts)
+      Chains chains,
+      ChainDescriptor source,
+      ChainDescriptor destination,
+      boolean isDeposit,
+      HaltReports halts)
       throws InterruptedIOException {
     Checks checks =
         new Checks(
-            () -> overdue(source, destination),
-            () -> StreamCheck.run(Families::audited, source, destination),
-            () -> StreamCheck.run(Families::audited, destination, source));
+            () -> OverdueSearch.read(chains.open(source), chains.open(destination)),
+            () -> StreamCheck.run(chains.open(source), chains.open(destination)),
+            () -> StreamCheck.run(chains.open(destination), chains.open(source)));
     StreamId outgoing = new StreamId(source.id(), destination.id());
     return new StreamWarnings(outgoing, isDeposit, CHAINS_TIMEOUT).collect(checks, halts);
-  }
-
-  /** Warns if the oldest message that the destination has not accepted is overdue. */
-  private static Optional<Warning> overdue(ChainDescriptor source, ChainDescriptor destination)
-      throws IOException {
-    StreamId stream = new StreamId(source.id(), destination.id());
-    String cause =
-        "it has not arrived on chain " + destination.id() + "; only the nodes' status shows why";
-    try (TransferClient sending = Families.of(source).transfers().open(source);
-        MessageReader receiving = Families.of(destination).messages().open(destination)) {
-      MessageId next = new MessageId(stream, receiving.receivedFrom(source.id()).accepted() + 1);
-      return sending.overdue(next).map(age -> Warning.overdue(stream, age.toSeconds(), cause));
-    }
   }
 
   /** Runs the checks concurrently. A check that fails or times out yields a non-fatal warning. */

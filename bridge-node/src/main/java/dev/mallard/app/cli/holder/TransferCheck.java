@@ -1,60 +1,60 @@
 package dev.mallard.app.cli.holder;
 
 import dev.mallard.app.cli.HaltReports;
+import dev.mallard.bridge.guide.TransferQuote;
+import dev.mallard.family.Chains;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
+import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.model.Access;
-import dev.mallard.family.node.FamilyGuide;
-import dev.mallard.family.transfer.TransferClient;
-import dev.mallard.family.transfer.TransferDraft;
-import dev.mallard.family.transfer.TransferOrder;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.model.AccountAddress;
+import dev.mallard.family.transfer.TransferPlan;
 import dev.mallard.guide.Quote;
+import dev.mallard.guide.TransferRequest;
 import dev.mallard.keys.AccountKey;
-import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Quotes a transfer, reports its fee and warnings, and decides whether it may be sent. */
-record TransferCheck(TransferClient source, TransferReport report, HaltReports halts) {
+record TransferCheck(
+    Chains chains,
+    Deployment source,
+    ChainDescriptor destination,
+    TransferReport report,
+    HaltReports halts) {
   /**
    * A transfer without a fatal warning.
    *
-   * @param optIn the token on the destination to which the recipient must opt in first
+   * @param optIn the recipient's opt-in on the destination, which must come first
    */
-  record Passed(TransferDraft draft, Optional<BridgeAddress> optIn) {}
+  record Passed(TransferPlan transfer, Optional<Plan> optIn) {}
 
   /**
    * Returns the transfer, rounded down as its destination requires, or empty if a warning is fatal.
    *
    * @param key the sender's key, which opts the recipient in if it controls that account
    */
-  Optional<Passed> run(TransferOrder order, Optional<AccountKey> key) throws IOException {
+  Optional<Passed> run(TransferRequest request, Optional<AccountKey> key) throws IOException {
     Optional<String> failure = Optional.empty();
     Quote quote;
     try {
-      quote = quote(order);
+      quote = TransferQuote.read(request, source, chains.open(destination));
     } catch (IOException unreachable) {
       quote =
-          Quote.ofMessage(
-              Optional.empty(),
-              Optional.empty(),
-              source
-                  .localWarnings(order)
-                  .orElseThrow(() ->
-                      new IOException(
-                          unreachable.getMessage()
-                              + ": the transfer could not be checked, so nothing was sent",
-                          unreachable)));
+          TransferQuote.readSource(request, source, destination)
+              .orElseThrow(() ->
+                  new IOException(
+                      unreachable.getMessage()
+                          + ": the transfer could not be checked, so nothing was sent",
+                      unreachable));
       failure =
           Optional.of("  " + unreachable.getMessage() + ": the destination could not be checked.");
     }
-    TransferDraft draft =
-        source.draft(
-            quote.transfer().map(sent -> order.withAmount(sent.amount())).orElse(order), quote);
-    draft.fee().ifPresent(fee -> report.fee(order.source(), fee));
+    TransferRequest rounded =
+        quote.transfer().map(sent -> request.withAmount(sent.amount())).orElse(request);
+    quote.price().ifPresent(price -> report.fee(source.file(), price, rounded));
     failure.ifPresent(report.out()::println);
     quote.transfer().ifPresent(report::amounts);
 
@@ -63,7 +63,7 @@ record TransferCheck(TransferClient source, TransferReport report, HaltReports h
     boolean optsIn =
         quote.warnings().stream().anyMatch(lacksOptIn)
             && key.isPresent()
-            && controlsRecipient(key.get(), order);
+            && controlledAccount(chains, destination, key.get()).equals(request.recipient());
     boolean isPossible =
         report.warnings(
             quote.warnings().stream()
@@ -76,39 +76,38 @@ record TransferCheck(TransferClient source, TransferReport report, HaltReports h
                             false)
                         : warning)
                 .toList());
+    boolean isDeposit =
+        !source.tokenBridge().originOf(request.token()).chain().equals(request.to());
     isPossible &=
-        report.warnings(
-            StreamWarnings.read(order.source(), order.destination(), isDeposit(order), halts));
+        report.warnings(StreamWarnings.read(chains, source.file(), destination, isDeposit, halts));
     if (!isPossible) {
       report.out().println("Nothing was sent.");
       return Optional.empty();
     }
-    report.calls(draft.calls());
-    return Optional.of(new Passed(draft, quote.arrives().filter(_ -> optsIn)));
+    TransferPlan transfer =
+        source.tokenBridge().planTransfer(rounded, destination, quote.price().orElseThrow());
+    report.calls(transfer.calls());
+    Optional<Plan> optIn =
+        optsIn
+            ? Optional.of(
+                chains
+                    .open(destination)
+                    .as(key.orElseThrow())
+                    .tokenBridge()
+                    .optIn(quote.arrives().orElseThrow()))
+            : Optional.empty();
+    return Optional.of(new Passed(transfer, optIn));
   }
 
-  private static Quote quote(TransferOrder order) throws IOException {
-    try (FamilyGuide from = guide(order.source());
-        FamilyGuide to = guide(order.destination())) {
-      return from.quoteTo(to, order.toQuoteRequest());
-    }
-  }
-
-  private static FamilyGuide guide(ChainDescriptor chain) {
-    return Families.of(chain).nodeFeeds().guide(List.of(chain));
-  }
-
-  private static boolean controlsRecipient(AccountKey key, TransferOrder order) throws IOException {
-    ChainDescriptor chain = order.destination();
-    return Families.of(chain)
-        .transfers()
-        .controlledAccount(chain, key)
-        .equals(Optional.of(order.recipient()));
-  }
-
-  private static boolean isDeposit(TransferOrder order) throws IOException {
-    try (Deployment tokens = Families.of(order.source()).open(order.source(), Access.COMMAND)) {
-      return !tokens.tokenBridge().originOf(order.token()).chain().equals(order.destination().id());
-    }
+  /**
+   * Returns the account for which a key can sign on a chain now, if there is one. It opens the
+   * chain only if the account may have been rekeyed.
+   */
+  static Optional<AccountAddress> controlledAccount(
+      Chains chains, ChainDescriptor chain, AccountKey key) throws IOException {
+    Family family = Families.of(chain);
+    return family.capabilities().hasRekeying() && chains.open(chain).as(key).isRekeyedAway()
+        ? Optional.empty()
+        : family.accountOf(key);
   }
 }

@@ -19,16 +19,14 @@ import dev.mallard.family.chain.Plan;
 import dev.mallard.family.model.AccountAddress;
 import dev.mallard.family.token.TokenCatalog;
 import dev.mallard.family.token.TokenText;
-import dev.mallard.family.transfer.Party;
 import dev.mallard.family.transfer.SentTransfer;
-import dev.mallard.family.transfer.TransferClient;
-import dev.mallard.family.transfer.TransferOrder;
-import dev.mallard.family.transfer.Transfers;
+import dev.mallard.guide.TransferRequest;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -171,36 +169,29 @@ public final class TransferCommand extends BaseCommand {
 
   private boolean send(TransferReport report) throws IOException {
     List<ChainDescriptor> chains = sourceAndDestination(bridge.descriptors());
-    ChainDescriptor source = chains.getFirst();
     AccountKey key = options.openAccount(bridge.testUserKeystore());
-    Party account = transfers(source).party(Families.of(source).requireAccountOf(key).text());
-    Party receiver =
+    AccountAddress account = Families.of(chains.getFirst()).requireAccountOf(key);
+    AccountAddress receiver =
         recipient == null ? ownAccount(chains.getLast(), key) : parseRecipient(recipient, chains);
-    try (TransferClient client = transfers(source).open(source)) {
-      TransferOrder order = order(chains, account, receiver);
-      Optional<TransferCheck.Passed> passed =
-          check(client, chains, report).run(order, Optional.of(key));
-      if (passed.isEmpty()) {
-        return false;
-      }
-      TransactionOptions.Result result = execute(passed.get(), chains.getLast(), key);
-      return result.isDone()
-          ? track(source, List.of(passed.get().draft().sent()), chains, report)
-          : result == TransactionOptions.Result.ONLY_SHOWN;
+    Deployment source = openChains().open(chains.getFirst());
+    TransferRequest request = request(chains, account, receiver);
+    Optional<TransferCheck.Passed> passed =
+        check(source, chains.getLast(), report).run(request, Optional.of(key));
+    if (passed.isEmpty()) {
+      return false;
     }
-  }
-
-  private TransactionOptions.Result execute(
-      TransferCheck.Passed transfer, ChainDescriptor destination, AccountKey key)
-      throws IOException {
-    Plan sending =
-        transfer.draft().plan(key, TransactionOptions.progress(options.progressWriter()));
-    if (transfer.optIn().isEmpty()) {
-      return options.execute(sending);
-    }
-    try (TransferClient client = transfers(destination).open(destination)) {
-      return options.execute(List.of(client.optIn(key, transfer.optIn().get()), sending));
-    }
+    List<SentTransfer> sent = new ArrayList<>();
+    List<Plan> plans = new ArrayList<>(passed.get().optIn().stream().toList());
+    plans.add(
+        source
+            .as(key)
+            .tokenBridge()
+            .transfer(
+                passed.get().transfer(), TransactionOptions.progress(report.out()), sent::add));
+    TransactionOptions.Result result = options.execute(plans);
+    return result.isDone()
+        ? track(source.file(), sent, chains, report)
+        : result == TransactionOptions.Result.ONLY_SHOWN;
   }
 
   private boolean printCalls(AccountAddress address, TransferReport report) throws IOException {
@@ -213,22 +204,20 @@ public final class TransferCommand extends BaseCommand {
     List<ChainDescriptor> chains = sourceAndDestination(bridge.descriptors());
     ChainDescriptor source = chains.getFirst();
     require(
-        transfers(source).listsCalls(),
+        Families.of(source).capabilities().listsCalls(),
         "--sender cannot print the calls of a transfer from "
             + source.label()
             + ": use --key, or a wallet in the web UI");
     address.requireFamily(source.family(), this::usageError);
-    Party account = party(address);
-    Party receiver = parseRecipient(Objects.requireNonNull(recipient), chains);
-    try (TransferClient client = transfers(source).open(source)) {
-      TransferOrder order = order(chains, account, receiver);
-      Optional<TransferCheck.Passed> passed =
-          check(client, chains, report).run(order, Optional.empty());
-      if (passed.isPresent()) {
-        report.printCalls(account.text(), source, passed.get().draft().calls());
-      }
-      return passed.isPresent();
-    }
+
+    AccountAddress receiver = parseRecipient(Objects.requireNonNull(recipient), chains);
+    Deployment opened = openChains().open(source);
+    TransferRequest request = request(chains, address, receiver);
+    Optional<TransferCheck.Passed> passed =
+        check(opened, chains.getLast(), report).run(request, Optional.empty());
+    passed.ifPresent(
+        checked -> report.printCalls(address.plain(), source, checked.transfer().calls()));
+    return passed.isPresent();
   }
 
   private boolean follow(String reference, TransferReport report) throws IOException {
@@ -240,15 +229,18 @@ public final class TransferCommand extends BaseCommand {
             + reference
             + "' is not a transaction hash: expected 0x and 64 hex digits, or an Algorand chain's transaction id or ticket";
     require(
-        Families.all().stream().anyMatch(family -> family.transfers().isReference(reference)),
+        Families.all().stream()
+            .anyMatch(family -> FollowedTransfers.isReference(family, reference)),
         malformed);
     List<ChainDescriptor> chains = bridge.descriptors();
     List<ChainDescriptor> sources =
         (from == null ? chains : List.of(choice.chain("--from", from, chains)))
-            .stream().filter(chain -> transfers(chain).isReference(reference)).toList();
+            .stream()
+                .filter(chain -> FollowedTransfers.isReference(Families.of(chain), reference))
+                .toList();
     require(!sources.isEmpty(), malformed);
-    FollowedTransfers found = FollowedTransfers.find(sources, reference);
-    Optional<Party> account = Optional.ofNullable(sender).map(TransferCommand::party);
+    FollowedTransfers found = FollowedTransfers.find(openChains(), sources, reference);
+    Optional<AccountAddress> account = Optional.ofNullable(sender);
     List<SentTransfer> sent =
         found.transfers().stream()
             .filter(one -> account.isEmpty() || one.sender().equals(account.get().address()))
@@ -256,32 +248,24 @@ public final class TransferCommand extends BaseCommand {
     if (sent.isEmpty()) {
       throw new IOException(
           ("transaction " + reference + " sent nothing over this bridge")
-              + account.map(named -> " for " + named.text()).orElse("")
+              + account.map(named -> " for " + named.plain()).orElse("")
               + ": the account's call may have reverted within it");
     }
     return track(found.source(), sent, chains, report);
   }
 
-  private static Transfers transfers(ChainDescriptor chain) {
-    return Families.of(chain).transfers();
-  }
-
-  private static Party party(AccountAddress address) {
-    return Families.named(address.family()).orElseThrow().transfers().party(address.text());
-  }
-
-  private Party ownAccount(ChainDescriptor destination, AccountKey key) throws IOException {
-    return transfers(destination)
-        .controlledAccount(destination, key)
+  private AccountAddress ownAccount(ChainDescriptor destination, AccountKey key)
+      throws IOException {
+    return TransferCheck.controlledAccount(openChains(), destination, key)
         .orElseThrow(() ->
             usageError(
                 "this key controls no account on " + destination.label() + ": give --recipient"));
   }
 
-  private Party parseRecipient(String text, List<ChainDescriptor> chains) {
+  private AccountAddress parseRecipient(String text, List<ChainDescriptor> chains) {
     Family family = Families.of(chains.getLast());
     try {
-      return family.transfers().party(family.parseAccount(PastedText.trim(text)).text());
+      return family.parseAccount(PastedText.trim(text));
     } catch (IllegalArgumentException invalid) {
       boolean isMixed = !family.name().equals(chains.getFirst().family());
       throw usageError(
@@ -307,7 +291,7 @@ public final class TransferCommand extends BaseCommand {
       List<ChainDescriptor> chains,
       TransferReport report)
       throws IOException {
-    ArrivalWait waiting = new ArrivalWait(timeoutSeconds, report.out());
+    ArrivalWait waiting = new ArrivalWait(openChains(), timeoutSeconds, report.out());
     boolean isSuccess = true;
     for (SentTransfer sent : all) {
       report.sent(source, sent);
@@ -326,13 +310,14 @@ public final class TransferCommand extends BaseCommand {
     return isSuccess;
   }
 
-  private TransferCheck check(
-      TransferClient source, List<ChainDescriptor> chains, TransferReport report)
+  private TransferCheck check(Deployment source, ChainDescriptor destination, TransferReport report)
       throws IOException {
     return new TransferCheck(
+        openChains(),
         source,
+        destination,
         report,
-        HaltReports.read(nodes, bridge.folder(), chains.getFirst(), chains.getLast()));
+        HaltReports.read(nodes, bridge.folder(), source.file(), destination));
   }
 
   /**
@@ -347,7 +332,8 @@ public final class TransferCommand extends BaseCommand {
     require(!source.equals(destination), "--from and --to name the same chain: name two");
     for (ChainDescriptor chain : List.of(source, destination)) {
       require(
-          transfers(chain).supportsCalls() || !(isGiven("--data") || isGiven("--gas")),
+          Families.of(chain).capabilities().supportsCalls()
+              || !(isGiven("--data") || isGiven("--gas")),
           "a transfer to or from "
               + chain.label()
               + " cannot call its recipient: omit --data and --gas");
@@ -411,14 +397,14 @@ public final class TransferCommand extends BaseCommand {
                     + " is not a token of this bridge: see `mallard token list`"));
   }
 
-  private TransferOrder order(List<ChainDescriptor> chains, Party account, Party receiver)
+  private TransferRequest request(
+      List<ChainDescriptor> chains, AccountAddress account, AccountAddress receiver)
       throws IOException {
     Bytes call = callData();
-    BridgeAddress sent;
-    BigInteger units;
+
     Deployment source = openChains().open(chains.getFirst());
-    sent = token(chains, source);
-    units = units(amount, decimals(chains, source, sent));
+    BridgeAddress sent = token(chains, source);
+    BigInteger units = units(amount, decimals(chains, source, sent));
     if (!sent.equals(BridgeAddress.ZERO)) {
       // The plan shows only the symbol, which any token can copy.
       options.progressWriter().println("The transfer uses " + TokenText.label(source, sent) + ".");
@@ -430,13 +416,13 @@ public final class TransferCommand extends BaseCommand {
     long now = System.currentTimeMillis() / MILLIS_PER_SECOND;
     require(
         deadline <= Long.MAX_VALUE - now, "--deadline " + deadline + " is too far in the future");
-    return new TransferOrder(
-        chains.getFirst(),
-        chains.getLast(),
+    return new TransferRequest(
+        chains.getFirst().id(),
+        chains.getLast().id(),
         sent,
         units,
-        account,
-        receiver,
+        Optional.of(account),
+        Optional.of(receiver),
         deadline == 0 ? 0 : now + deadline,
         gas != null ? gas : call.isEmpty() ? 0 : CALL_GAS,
         call);

@@ -5,10 +5,11 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.family.transfer.ContractCall;
 import dev.mallard.family.transfer.SentTransfer;
-import dev.mallard.family.transfer.TransferDraft;
 import dev.mallard.guide.Quote;
+import dev.mallard.guide.TransferRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -61,9 +62,22 @@ final class TransferReport {
     return out;
   }
 
-  void fee(ChainDescriptor source, TransferDraft.Fee quoted) {
-    fee = Optional.of(new Fee(source.id(), quoted.amount()));
-    out.println(quoted.text());
+  void fee(ChainDescriptor source, Quote.Price price, TransferRequest request) {
+    fee = Optional.of(new Fee(source.id(), price.fee()));
+    Currency currency = Families.of(source).currency(source);
+    String payment = currency.exact(price.value().subtract(request.nativeAmount()));
+    String excess = " is sent, and the excess is returned at once. ";
+    out.println(
+        "The fee is "
+            + currency.exact(price.fee())
+            + price
+                .storageDeposit()
+                .map(deposit ->
+                    (", including "
+                            + currency.exact(deposit)
+                            + " for the transfer's permanent record; ")
+                        + (payment + excess + "Network fees are extra."))
+                .orElse("; twice that" + excess + "Gas is extra."));
   }
 
   /** Records the amounts for the JSON report. A warning tells of any dust. */

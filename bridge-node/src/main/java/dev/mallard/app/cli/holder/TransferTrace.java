@@ -19,14 +19,12 @@ import dev.mallard.family.claim.SentTransfer;
 import dev.mallard.family.message.Arrival;
 import dev.mallard.family.message.Lookup;
 import dev.mallard.family.message.MessageTrace;
-import dev.mallard.family.model.Access;
 import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.node.TransferFeed;
 import dev.mallard.family.token.TokenCatalog;
 import dev.mallard.family.token.TokenId;
 import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.family.transfer.PayoutStatus;
-import dev.mallard.family.transfer.TransferClient;
 import dev.mallard.guide.BridgeTraits;
 import dev.mallard.stake.Hash32;
 import dev.mallard.store.index.TransferAccounts;
@@ -39,7 +37,11 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Reads a message's token transfer from its two chains. */
 record TransferTrace(
-    MessageId id, MessageTrace trace, ChainDescriptor source, ChainDescriptor destination) {
+    Chains opened,
+    MessageId id,
+    MessageTrace trace,
+    ChainDescriptor source,
+    ChainDescriptor destination) {
   /**
    * The fields of the {@code --json} report. A payout or refund is absent unless a chain shows it.
    *
@@ -140,8 +142,8 @@ record TransferTrace(
 
   private TokenMetadata metadata(TokenTransfer transfer) {
     ChainDescriptor origin = transfer.homeChain() == source.id().value() ? source : destination;
-    try (Chains chains = new Chains(Access.COMMAND)) {
-      TokenCatalog catalog = TokenCatalog.open(chains, List.of(source, destination));
+    try {
+      TokenCatalog catalog = TokenCatalog.open(opened, List.of(source, destination));
       return catalog.entry(new TokenId(origin.id(), transfer.homeToken())).metadata();
     } catch (IOException unreadable) {
       return TokenMetadata.UNKNOWN; // The amount is then shown in its smallest unit.
@@ -181,17 +183,15 @@ record TransferTrace(
     if (executed.isEmpty()) {
       return Optional.empty();
     }
-    try (TransferClient client = Families.of(destination).transfers().open(destination)) {
-      PayoutStatus status = client.payout(id, executed.get().mark());
-      return Optional.of(
-          switch (status.state()) {
-            case PAID -> PAID;
-            case DELAYED -> DELAYED;
-            case CANCELLED -> CANCELLED;
-            case UNKNOWN ->
-                throw new IOException("it was released or cancelled, but " + status.why());
-          });
-    }
+    PayoutStatus status = opened.open(destination).history().payout(id, executed.get().mark());
+    return Optional.of(
+        switch (status.state()) {
+          case PAID -> PAID;
+          case DELAYED -> DELAYED;
+          case CANCELLED -> CANCELLED;
+          case UNKNOWN ->
+              throw new IOException("it was released or cancelled, but " + status.why());
+        });
   }
 
   private Optional<String> refund(ClaimChains chains, SentTransfer sent) throws IOException {

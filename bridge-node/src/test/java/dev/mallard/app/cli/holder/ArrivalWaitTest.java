@@ -8,6 +8,8 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.family.Chains;
+import dev.mallard.family.model.Access;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -51,8 +53,9 @@ final class ArrivalWaitTest {
   }
 
   private ArrivalWait.State await(int seconds) throws IOException {
-    try (StubHttpServer rpc = StubHttpServer.responding(this::respond)) {
-      return new ArrivalWait(seconds, new PrintWriter(out))
+    try (StubHttpServer rpc = StubHttpServer.responding(this::respond);
+        Chains chains = new Chains(Access.COMMAND)) {
+      return new ArrivalWait(chains, seconds, new PrintWriter(out))
           .await(List.of(chain(1, rpc), chain(2, rpc)), ID)
           .state();
     }
@@ -74,6 +77,7 @@ final class ArrivalWaitTest {
     Object result =
         switch (call.getString("method")) {
           case "eth_call" -> "0x" + ONE.repeat(4);
+          case "eth_chainId" -> "0x2";
           case "eth_getCode" -> "0x";
           case "eth_getLogs" ->
               emptyResponses.getAndDecrement() > 0 ? JsonArray.of() : JsonArray.of(delivered());

@@ -1,4 +1,4 @@
-package dev.mallard.family.quote;
+package dev.mallard.bridge.guide;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

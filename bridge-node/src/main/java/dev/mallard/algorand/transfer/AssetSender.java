@@ -1,0 +1,130 @@
+package dev.mallard.algorand.transfer;
+
+import static dev.mallard.algorand.account.AlgorandAccounts.algo;
+
+import dev.mallard.algorand.account.AlgodEndpoint;
+import dev.mallard.algorand.account.AlgorandAccounts;
+import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.algorand.token.AlgorandTokenView;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.algod.PendingTransaction;
+import dev.mallard.chain.algorand.internal.app.Deposits;
+import dev.mallard.chain.algorand.internal.plan.Plan.Ready;
+import dev.mallard.chain.algorand.internal.token.Tickets;
+import dev.mallard.chain.algorand.internal.token.TokenClient;
+import dev.mallard.chain.algorand.internal.token.TokenReader;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.tx.TransactionId;
+import dev.mallard.chain.algorand.internal.tx.TransactionParams;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.chain.Step;
+import dev.mallard.family.transfer.SentTransfer;
+import dev.mallard.family.transfer.TransferPlan;
+import dev.mallard.guide.TransferRequest;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Plans one account's transfers from Algorand, and its opt-ins. */
+public record AssetSender(AlgorandChain chain, TokenReader tokens, AlgorandWallet wallet) {
+  /** How long the group stays valid. Its outcome is certain afterwards. */
+  private static final int VALID_ROUNDS = 50;
+
+  /** An estimate of the group's fees on an uncongested network, in microALGO. */
+  private static final long NETWORK_FEES = 10_000;
+
+  /** Returns the plan that lets the account hold an asset. */
+  public Plan optIn(BridgeAddress token, String symbol) throws IOException {
+    long asset = AlgorandTokenView.assetOf(token).orElseThrow();
+
+    List<Transaction> calls = List.of(Transaction.optIn(wallet.signer(), asset));
+    long unfunded =
+        Math.max(0, Deposits.ACCOUNT - chain.algod().account(wallet.address()).amount());
+    Step step =
+        new Step(
+            ("opt in to asset " + asset + (symbol.isEmpty() ? "" : " (" + symbol + ")"))
+                + (", which raises its minimum balance by " + algo(Transaction.ASSET_DEPOSIT)),
+            AlgodEndpoint.cost(calls, chain.algod().transactionParams()) + unfunded,
+            () -> asset == 0 || chain.algod().holding(wallet.address(), asset).isPresent(),
+            () -> wallet.execute(chain.apps(), calls));
+    return wallet.plan(chain.id().toString(), List.of(step));
+  }
+
+  /**
+   * Returns the plan of a transfer. It has one nonce, so the TokenBridge accepts at most one of the
+   * groups that are signed for it ([AVM-6]). Planning a group signs it, so that begins only after
+   * the user has confirmed.
+   */
+  public Plan plan(TransferPlan transfer, Consumer<String> progress, Consumer<SentTransfer> onSent)
+      throws IOException {
+    long nonce = new SecureRandom().nextLong(Long.MAX_VALUE);
+    Step step =
+        new Step(
+                transfer.description(),
+                NETWORK_FEES,
+                () -> onSent.accept(send(transfer, nonce, progress)))
+            .sending(AlgorandAccounts.withinSupply(transfer.value()));
+    return wallet.plan(chain.id().toString(), List.of(step));
+  }
+
+  private SentTransfer send(TransferPlan transfer, long nonce, Consumer<String> progress)
+      throws IOException {
+    TransferRequest request = transfer.request();
+    TransactionParams params = chain.algod().transactionParams().validFor(VALID_ROUNDS);
+    if (!params.genesisHash().equals(wallet.genesisHash())) {
+      throw new AlgodException.Rejected("algod is no longer on the network of chain " + chain.id());
+    }
+    String follow =
+        "mallard transfer --follow " + Tickets.ofTransfer(wallet.address(), nonce).toHex();
+    progress.accept(
+        ("sending; it can take effect until round " + params.lastValid())
+            + (". If interrupted, find it with:  " + follow));
+    List<Transaction> calls =
+        tokens
+            .client()
+            .send(
+                wallet.signer(),
+                transfer.value().subtract(request.nativeAmount()).longValueExact(),
+                new TokenClient.Transfer(
+                    AlgorandTokenView.assetOf(request.token()).orElseThrow(),
+                    request.amount(),
+                    request.to(),
+                    request.recipient().orElseThrow().bytes(),
+                    wallet.address(),
+                    nonce,
+                    request.deadlineSeconds(),
+                    0));
+    Ready group = sign(calls, params);
+    int call = group.firstCall() + calls.size() - 1;
+    TransactionId id = group.signed().ids().get(call);
+    progress.accept("sending transaction " + id);
+    try {
+      PendingTransaction result = chain.algod().sendAndWait(group.signed()).get(call);
+      return new TransferSearch(chain, tokens)
+          .in(id, result.transaction()).stream()
+              .findFirst()
+              .orElseThrow(() -> new AlgodException.Malformed("algod returned no log of it"));
+    } catch (AlgodException unknown) {
+      // Even a group that this algod has dropped may be in another node's pool.
+      throw new IOException(
+          ("transaction " + id + " is unconfirmed (" + unknown.getMessage() + ").")
+              + (" Send it again only if `"
+                  + follow
+                  + "` finds nothing after round "
+                  + params.lastValid()),
+          unknown);
+    }
+  }
+
+  private Ready sign(List<Transaction> calls, TransactionParams params) throws AlgodException {
+    try {
+      return chain.apps().planner(chain.algod(), wallet.signer()).plan(calls, params).orThrow();
+    } catch (AlgodException.Rejected refused) {
+      throw new AlgodException.Rejected(
+          chain.apps().explain(chain.algod(), String.valueOf(refused.getMessage())));
+    }
+  }
+}

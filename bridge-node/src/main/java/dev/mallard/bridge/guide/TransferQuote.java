@@ -1,0 +1,244 @@
+package dev.mallard.bridge.guide;
+
+import dev.mallard.family.Deployment;
+import dev.mallard.family.Family;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.model.Capabilities;
+import dev.mallard.family.quote.Inbound;
+import dev.mallard.family.quote.LimitBucket;
+import dev.mallard.family.quote.Outbound;
+import dev.mallard.family.quote.TrustWarnings;
+import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.guide.Quote;
+import dev.mallard.guide.Quote.Warning;
+import dev.mallard.guide.StreamWarning;
+import dev.mallard.guide.TransferRequest;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** Joins the terms of two chains of any families into the quote of one transfer. */
+public final class TransferQuote {
+  private final TransferRequest request;
+  private final Deployment source;
+  private final Deployment destination;
+  private final List<Warning> warnings = new ArrayList<>();
+
+  private TransferQuote(TransferRequest request, Deployment source, Deployment destination) {
+    // The sender's address means nothing on a chain of another family.
+    boolean isToSender =
+        request.recipient().isEmpty() && source.family().name().equals(destination.family().name());
+    this.request =
+        request.sender().filter(_ -> isToSender).map(request::withRecipient).orElse(request);
+    this.source = source;
+    this.destination = destination;
+  }
+
+  /** Reads both chains, and returns the quote. */
+  public static Quote read(TransferRequest request, Deployment source, Deployment destination)
+      throws IOException {
+    return new TransferQuote(request, source, destination).quote();
+  }
+
+  /**
+   * Returns the price and the trust warnings that the source alone gives, for a destination that
+   * cannot be read. Returns empty if the transfer must not be sent without the destination's terms:
+   * between families they change what is sent, and only they show whether a recipient has opted in.
+   */
+  public static Optional<Quote> readSource(
+      TransferRequest request, Deployment source, ChainDescriptor destination) throws IOException {
+    Capabilities both = source.family().capabilities();
+    if (!source.family().name().equals(destination.family()) || both.needsOptIn()) {
+      return Optional.empty();
+    }
+    Optional<Outbound> outbound = source.tokenBridge().quoteSending(request, both.accountBytes());
+    if (outbound.isEmpty()) {
+      return Optional.of(unknownToken(request, source, destination.label()));
+    }
+    Outbound.Cost cost = outbound.get().cost();
+    List<Warning> trust =
+        TrustWarnings.of(
+            outbound.get().trust(), Optional.empty(), isDeposit(request, outbound.get()));
+    return Optional.of(
+        Quote.ofMessage(cost.price(), Optional.empty(), trust)
+            .withWarnings(cost.price().isEmpty() ? cost.warnings() : List.of()));
+  }
+
+  private Quote quote() throws IOException {
+    if ((request.isCall() || !request.data().isEmpty())
+        && !(source.family().capabilities().supportsCalls()
+            && destination.family().capabilities().supportsCalls())) {
+      return Quote.refused(
+          new Warning(
+              "call-unsupported",
+              ("A transfer from " + source.label() + " to " + destination.label())
+                  + " cannot call its recipient.",
+              "Send it without a call.",
+              true));
+    }
+    Optional<Outbound> outbound = sending(request.amount());
+    Optional<Inbound> inbound =
+        outbound.isEmpty()
+            ? Optional.empty()
+            : destination.tokenBridge().quoteArrival(request, outbound.get());
+    BigInteger dust =
+        request
+            .amount()
+            .mod(
+                BigInteger.TEN.pow(
+                    inbound.flatMap(Inbound::precision).map(Inbound.Precision::dropped).orElse(0)));
+    if (dust.signum() > 0) {
+      // The dust is not sent, so the price and the sender's balance must not count it.
+      outbound = sending(request.amount().subtract(dust));
+    }
+    return outbound.isEmpty() || inbound.isEmpty()
+        ? unknownToken(request, source, destination.label())
+        : join(outbound.get(), inbound.get(), dust);
+  }
+
+  private Optional<Outbound> sending(BigInteger amount) throws IOException {
+    return source
+        .tokenBridge()
+        .quoteSending(
+            request.withAmount(amount), destination.family().capabilities().accountBytes());
+  }
+
+  private static boolean isDeposit(TransferRequest request, Outbound outbound) {
+    return outbound.origin().chain().equals(request.from());
+  }
+
+  private static Quote unknownToken(
+      TransferRequest request, Deployment source, String destination) {
+    Family family = source.family();
+    String token =
+        request.isNativeToken() && family.notation().contractForm().isPresent()
+            ? family.currency().label()
+            : family.notation().address(request.token());
+    return Quote.refused(
+        new Warning(
+            "unknown-token",
+            "Token " + token + " cannot be bridged to " + destination + ".",
+            "Choose a token from /v1/deployment or `mallard token list`.",
+            true));
+  }
+
+  private Quote join(Outbound outbound, Inbound inbound, BigInteger dust) {
+    warnings.addAll(
+        TrustWarnings.of(
+            outbound.trust(), Optional.of(inbound.trust()), isDeposit(request, outbound)));
+    BigInteger sent = request.amount().subtract(dust);
+    BigInteger received = inbound.received();
+    if (dust.signum() > 0) {
+      warnOfDust(inbound.precision().orElseThrow(), sent, dust);
+    }
+    if (request.recipient().isEmpty() && request.sender().isPresent()) {
+      warnings.add(
+          new Warning(
+              Warning.RECIPIENT_INCOMPLETE,
+              "The sender's address is no account on " + destination.label() + ".",
+              "Name the recipient.",
+              true));
+    }
+    Outbound.Cost cost = outbound.cost();
+    Inbound.Payment payment = inbound.payment();
+    StreamWarning stream = new StreamWarning(request.stream());
+    if (outbound.isPaused()) {
+      warnings.add(stream.sourcePaused());
+    }
+    if (inbound.isPaused()) {
+      warnings.add(stream.destinationPaused(request.isCall()));
+    }
+    long delay = inbound.limit().map(limit -> limit.delaySeconds(received)).orElse(0L);
+    if (delay > 0) {
+      warnings.add(
+          inbound.canDelay() ? delayed(inbound.limit().orElseThrow(), received, delay) : noSlot());
+    }
+    warnings.addAll(cost.warnings());
+    warnings.addAll(payment.warnings());
+    return new Quote(
+        cost.price(),
+        Optional.of(inbound.token()),
+        cost.balance(),
+        cost.allowance(),
+        payment.balance(),
+        inbound.canDelay() ? delay : 0,
+        warnings,
+        Optional.of(new Quote.Transfer(sent, dust, received, inbound.tokenText(), cost.call())));
+  }
+
+  private void warnOfDust(Inbound.Precision precision, BigInteger sent, BigInteger dust) {
+    TokenMetadata unit =
+        new TokenMetadata(
+            "", precision.symbol(), OptionalInt.of(precision.decimals() + precision.dropped()));
+    String text =
+        ("On " + destination.label() + " the token has " + precision.decimals() + " decimals")
+            + (", so the amount is rounded down to " + unit.format(sent) + ".");
+    warnings.add(
+        sent.signum() == 0
+            ? new Warning(
+                "amount-too-small",
+                text,
+                "Send at least "
+                    + unit.dropDecimals(precision.dropped()).format(BigInteger.ONE)
+                    + ".",
+                true)
+            : new Warning(
+                "amount-rounded",
+                text,
+                "Your account keeps the remaining " + unit.format(dust) + ".",
+                false));
+  }
+
+  private Warning delayed(LimitBucket bucket, BigInteger amount, long seconds) {
+    boolean isFull = bucket.used().compareTo(bucket.capacity()) >= 0;
+    String advice =
+        bucket
+            .secondsToAvoidQueue(amount)
+            .map(wait ->
+                "Send it in " + roundedUp(wait) + " (it then fits, unless others come first)")
+            .orElse(
+                isFull && amount.compareTo(bucket.capacity()) <= 0 ? "Send later" : "Send less");
+    return new Warning(
+        "limit",
+        String.format(
+            Locale.ROOT,
+            "Chain %s has a rate limit on this token%s: your transfer would wait there for %s%s.",
+            request.to(),
+            isFull ? ", and earlier transfers have exhausted it" : "",
+            roundedUp(seconds),
+            bucket.isExact() ? "" : " or longer"),
+        advice
+            + (request.isCall()
+                ? ", or without a call: a call cannot be delayed."
+                : ", or accept the delay; then any account can release it."),
+        request.isCall());
+  }
+
+  /** Formats a wait, rounded up to whole minutes or hours. The web UI's format.ts must agree. */
+  static String roundedUp(long seconds) {
+    long minutes = Math.ceilDiv(seconds, 60);
+    if (minutes < 120) {
+      return minutes == 1 ? "a minute" : minutes + " minutes";
+    }
+    long hours = Math.ceilDiv(minutes, 60);
+    if (hours < 48) {
+      return hours + " hours";
+    }
+    long rest = hours % 24;
+    String days = hours / 24 + " days";
+    return rest == 0 ? days : days + " and " + rest + (rest == 1 ? " hour" : " hours");
+  }
+
+  private Warning noSlot() {
+    return new Warning(
+        "limit-full",
+        ("The amount exceeds the rate limit on " + destination.label())
+            + ", which has no free slot for another delayed payout.",
+        "Send less or later, release a delayed payout, or pay for more with `mallard token slots`.",
+        true);
+  }
+}

@@ -1,5 +1,0 @@
-/** Implements the family interface for token transfers on EVM chains. */
-@NullMarked
-package dev.mallard.evm.send;
-
-import org.jspecify.annotations.NullMarked;
