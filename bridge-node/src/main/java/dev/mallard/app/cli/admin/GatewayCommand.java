@@ -7,7 +7,6 @@ import dev.mallard.app.cli.CommandGroup;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
-import dev.mallard.app.cli.WritableChains;
 import dev.mallard.chain.MessageId;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.config.input.Eip55;
@@ -18,8 +17,10 @@ import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.evm.gateway.GatewayContract;
 import dev.mallard.evm.gateway.GatewayLink;
 import dev.mallard.evm.gateway.GatewayMessages;
+import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
+import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
@@ -110,33 +111,32 @@ public final class GatewayCommand extends CommandGroup {
       @Mixin TransactionOptions options)
       throws IOException {
     ChainFile file = ChainFile.read(path);
-    try (WritableChains chains = new WritableChains(options.open())) {
-      WritableChain end = chains.open(file);
-      ConnectionComparison.requireNoError(DeploymentCheck.run(end));
-      if (file.gateway().isPresent() && !isReplaced) {
-        BridgeAddress present = GatewayContract.open(end).address();
-        println(
-            "Chain " + file.id() + " already has the gateway " + Eip55.checksummed(present) + ".");
-        return ExitCode.OK;
-      }
-      file.gateway()
-          .ifPresent(old ->
-              println(path + " will no longer name the gateway " + Eip55.checksummed(old) + "."));
-      println("Permanent: " + GatewayContract.describePermanent(end) + ".");
-      Step step =
-          GatewayContract.installStep(
-              end,
-              installed -> {
-                println("  the gateway is " + Eip55.checksummed(installed.gateway().orElseThrow()));
-                installed.write(path);
-              });
-      TransactionOptions.Result result = options.execute(end.plan(List.of(step)));
-      if (result.isDone()) {
-        println(
-            "Next, once the other chain has one too: mallard gateway link " + path + " OTHER.toml");
-      }
-      return result.exitCode();
+    BridgeKey key = options.open();
+    WritableChain end = open(file, key);
+    ConnectionComparison.requireNoError(DeploymentCheck.run(end));
+    if (file.gateway().isPresent() && !isReplaced) {
+      BridgeAddress present = GatewayContract.open(end).address();
+      println(
+          "Chain " + file.id() + " already has the gateway " + Eip55.checksummed(present) + ".");
+      return ExitCode.OK;
     }
+    file.gateway()
+        .ifPresent(old ->
+            println(path + " will no longer name the gateway " + Eip55.checksummed(old) + "."));
+    println("Permanent: " + GatewayContract.describePermanent(end) + ".");
+    Step step =
+        GatewayContract.installStep(
+            end,
+            installed -> {
+              println("  the gateway is " + Eip55.checksummed(installed.gateway().orElseThrow()));
+              installed.write(path);
+            });
+    TransactionOptions.Result result = options.execute(end.plan(List.of(step)));
+    if (result.isDone()) {
+      println(
+          "Next, once the other chain has one too: mallard gateway link " + path + " OTHER.toml");
+    }
+    return result.exitCode();
   }
 
   @Command(
@@ -165,28 +165,27 @@ public final class GatewayCommand extends CommandGroup {
       throws IOException {
     List<ChainFile> files =
         List.of(ChainFile.read(paths.getFirst()), ChainFile.read(paths.getLast()));
-    try (WritableChains chains = new WritableChains(options.open())) {
-      List<WritableChain> ends = chains.open(files);
+    BridgeKey key = options.open();
+    List<WritableChain> ends = List.of(open(files.getFirst(), key), open(files.getLast(), key));
 
-      GatewayLink link = GatewayLink.check(ends.getFirst(), ends.getLast());
-      if (link.state() != GatewayLink.State.LINKED && link.planLinks(ends).isEmpty()) {
-        throw new IOException(link.detail());
-      }
-      TransactionOptions.Result result = options.execute(link.planLinks(ends));
-      if (result == TransactionOptions.Result.ONLY_SHOWN && isSealed) {
-        println("Once both are linked, --seal gives up this account's administrator role.");
-      }
-      if (!result.isDone()) {
-        return result.exitCode();
-      }
-      link = GatewayLink.check(ends.getFirst(), ends.getLast());
-      println(link.describe());
-      if (isSealed && link.state() != GatewayLink.State.LINKED) {
-        throw new IOException(
-            "nothing was sealed: repeat this command once both gateways are linked");
-      }
-      return isSealed ? seal(ends, options) : ExitCode.OK;
+    GatewayLink link = GatewayLink.check(ends.getFirst(), ends.getLast());
+    if (link.state() != GatewayLink.State.LINKED && link.planLinks(ends).isEmpty()) {
+      throw new IOException(link.detail());
     }
+    TransactionOptions.Result result = options.execute(link.planLinks(ends));
+    if (result == TransactionOptions.Result.ONLY_SHOWN && isSealed) {
+      println("Once both are linked, --seal gives up this account's administrator role.");
+    }
+    if (!result.isDone()) {
+      return result.exitCode();
+    }
+    link = GatewayLink.check(ends.getFirst(), ends.getLast());
+    println(link.describe());
+    if (isSealed && link.state() != GatewayLink.State.LINKED) {
+      throw new IOException(
+          "nothing was sealed: repeat this command once both gateways are linked");
+    }
+    return isSealed ? seal(ends, options) : ExitCode.OK;
   }
 
   private int seal(List<WritableChain> ends, TransactionOptions options) throws IOException {
@@ -197,8 +196,8 @@ public final class GatewayCommand extends CommandGroup {
         plans.add(gateway.planSeal(end.wallet()));
       } else {
         println(
-            "The gateway of chain "
-                + gateway.chain()
+            "The gateway of "
+                + end.file().label()
                 + gateway
                     .admin()
                     .map(admin -> " can be sealed only by " + Eip55.checksummed(admin) + ".")
@@ -246,17 +245,15 @@ public final class GatewayCommand extends CommandGroup {
   private int changeCredit(CreditOptions credit, TransactionOptions options, CreditChange change)
       throws IOException {
     ChainFile file = credit.bridge.at(credit.at).getFirst();
-    try (WritableChains chains =
-        new WritableChains(options.open(credit.bridge.testUserKeystore()))) {
-      WritableChain end = chains.open(file);
-      GatewayContract gateway = GatewayContract.open(end);
-      TransactionOptions.Result result = options.execute(change.plan(gateway, end));
-      if (result.isDone()) {
-        BigInteger left = gateway.credit(BridgeAddress.fromHex(end.wallet().address()), credit.app);
-        println("The credit is now " + end.currency().balance(left) + ".");
-      }
-      return result.exitCode();
+    BridgeKey key = options.open(credit.bridge.testUserKeystore());
+    WritableChain end = open(file, key);
+    GatewayContract gateway = GatewayContract.open(end);
+    TransactionOptions.Result result = options.execute(change.plan(gateway, end));
+    if (result.isDone()) {
+      BigInteger left = gateway.credit(BridgeAddress.fromHex(end.wallet().address()), credit.app);
+      println("The credit is now " + end.currency().balance(left) + ".");
     }
+    return result.exitCode();
   }
 
   @Command(
@@ -278,14 +275,14 @@ public final class GatewayCommand extends CommandGroup {
     Hash32 id = Hash32.fromHex("0x" + hex.substring(2));
     List<ChainFile> files =
         bridge.at(null).stream().filter(file -> file.gateway().isPresent()).toList();
-    try (WritableChains chains = new WritableChains(options.open(bridge.testUserKeystore()))) {
-      for (WritableChain end : chains.open(files)) {
-        Plan plan =
-            new GatewayMessages(GatewayContract.open(end))
-                .planPayment(end.wallet(), id, sent -> println("sent " + sent));
-        if (!plan.steps().isEmpty()) {
-          return options.execute(plan).exitCode();
-        }
+    BridgeKey key = options.open(bridge.testUserKeystore());
+    for (ChainFile file : files) {
+      WritableChain end = open(file, key);
+      Plan plan =
+          new GatewayMessages(GatewayContract.open(end))
+              .planPayment(end.wallet(), id, sent -> println("sent " + sent));
+      if (!plan.steps().isEmpty()) {
+        return options.execute(plan).exitCode();
       }
     }
     throw new IOException(
@@ -306,10 +303,13 @@ public final class GatewayCommand extends CommandGroup {
     MessageId id = messageId(text);
     bridge.requireEvm(id.stream().source().value());
     ChainFile file = bridge.named(id.stream().destination());
-    try (WritableChains chains = new WritableChains(options.open(bridge.testUserKeystore()))) {
-      WritableChain end = chains.open(file);
-      GatewayMessages messages = new GatewayMessages(GatewayContract.open(end));
-      return options.execute(messages.planRetry(end.wallet(), id)).exitCode();
-    }
+    BridgeKey key = options.open(bridge.testUserKeystore());
+    WritableChain end = open(file, key);
+    GatewayMessages messages = new GatewayMessages(GatewayContract.open(end));
+    return options.execute(messages.planRetry(end.wallet(), id)).exitCode();
+  }
+
+  private WritableChain open(ChainFile file, BridgeKey key) throws IOException {
+    return EvmDeployment.in(openChains(), file).as(key).chain();
   }
 }

@@ -10,11 +10,11 @@ import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.gateway.GatewayContract;
 import dev.mallard.evm.gateway.GatewayLink;
 import dev.mallard.evm.gateway.GatewayMessages;
+import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
@@ -100,17 +100,9 @@ final class GatewayStatusCommand extends BaseCommand {
         account == null || app != null,
         "--account needs --app: each application has its own credit");
     List<DeployedChain> chains = new ArrayList<>();
-    try {
-      for (ChainFile file : bridge.chains()) {
-        chains.add(new DeployedChain(file, ChainClient.connect(file)));
-      }
-      return report(chains);
-    } finally {
-      chains.forEach(chain -> chain.chain().close());
+    for (ChainFile file : bridge.chains()) {
+      chains.add(EvmDeployment.in(openChains(), file).chain());
     }
-  }
-
-  private int report(List<DeployedChain> chains) throws IOException {
     List<Link> links = new ArrayList<>();
     for (int i = 0; i < chains.size(); i++) {
       for (DeployedChain other : chains.subList(i + 1, chains.size())) {

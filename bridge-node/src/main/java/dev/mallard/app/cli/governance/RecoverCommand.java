@@ -9,9 +9,9 @@ import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.evm.admin.RecoveryStatus;
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.recovery.Divergence;
 import dev.mallard.evm.recovery.FalseCertificates;
 import dev.mallard.evm.recovery.Rewind;
@@ -61,17 +61,9 @@ public final class RecoverCommand extends CommandGroup {
 
     private int forEach(StreamAction action) throws IOException {
       List<DeployedChain> chains = new ArrayList<>();
-      try {
-        for (ChainFile file : bridge.chains(from, null)) {
-          chains.add(new DeployedChain(file, ChainClient.connect(file)));
-        }
-        return forEach(chains, action);
-      } finally {
-        chains.forEach(chain -> chain.chain().close());
+      for (ChainFile file : bridge.chains(from, null)) {
+        chains.add(EvmDeployment.in(bridge.openChains(), file).chain());
       }
-    }
-
-    private int forEach(List<DeployedChain> chains, StreamAction action) throws IOException {
       Long only = from;
       boolean hasStream = false;
       boolean isSuccess = true;
@@ -136,9 +128,8 @@ public final class RecoverCommand extends CommandGroup {
   int report(@Mixin Streams streams, @Mixin TransactionOptions options) throws IOException {
     BridgeKey key = options.open();
     return streams.forEach((source, destination) -> {
-      Plan plan =
-          FalseCertificates.read(Divergence.read(source, destination))
-              .planReport(Wallet.open(source.chain(), key));
+      Wallet wallet = wallet(source, key);
+      Plan plan = FalseCertificates.read(Divergence.read(source, destination)).planReport(wallet);
       return execute(plan, options, name(source, destination) + ": no signer to slash");
     });
   }
@@ -153,9 +144,8 @@ public final class RecoverCommand extends CommandGroup {
   int unwind(@Mixin Streams streams, @Mixin TransactionOptions options) throws IOException {
     BridgeKey key = options.open();
     return streams.forEach((source, destination) -> {
-      Plan plan =
-          Rewind.planCompletion(
-              Divergence.read(source, destination), Wallet.open(destination.chain(), key));
+      Wallet wallet = wallet(destination, key);
+      Plan plan = Rewind.planCompletion(Divergence.read(source, destination), wallet);
       return execute(plan, options, name(source, destination) + ": nothing to unwind");
     });
   }
@@ -171,5 +161,9 @@ public final class RecoverCommand extends CommandGroup {
       return true;
     }
     return options.execute(plan) != TransactionOptions.Result.REFUSED;
+  }
+
+  private Wallet wallet(DeployedChain chain, BridgeKey key) throws IOException {
+    return EvmDeployment.in(openChains(), chain.file()).as(key).chain().wallet();
   }
 }

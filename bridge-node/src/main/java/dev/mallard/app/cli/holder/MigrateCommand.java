@@ -8,13 +8,12 @@ import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.HaltReports;
 import dev.mallard.app.cli.TransactionOptions;
-import dev.mallard.app.cli.WritableChains;
 import dev.mallard.chain.MessageId;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.evm.client.NativeToken;
-import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.transfer.BridgeSuccession;
 import dev.mallard.evm.transfer.Migration;
 import dev.mallard.evm.transfer.MigratorContract;
@@ -119,30 +118,32 @@ public final class MigrateCommand extends BaseCommand {
     List<ChainFile> next = successorFiles();
     List<ChainFile> old = oldFiles(next);
     BridgeKey key = options.open(bridge.testUserKeystore());
-    try (WritableChains chains = new WritableChains(key)) {
-      List<WritableChain> ends = chains.open(old);
-      BridgeSuccession bridges =
-          new BridgeSuccession(ends.getFirst(), ends.getLast(), next.getFirst(), next.getLast());
-      bridges.verify();
-      if (withdraw) {
-        return withdrawFees(migrator(bridges));
-      }
-      BridgeAddress named = NATIVE.equals(token) ? BridgeAddress.ZERO : address("--token", token);
-      for (BridgeSuccession direction :
-          from == null ? List.of(bridges, bridges.reversed()) : List.of(bridges)) {
-        Optional<BridgeAddress> wrapped = direction.wrapped(named);
-        if (wrapped.isPresent() && direction.balance(wrapped.get()).signum() > 0) {
-          BridgeAddress to = recipient == null ? key.address() : recipient;
-          return migrate(direction, wrapped.get(), to);
-        }
-      }
-      throw new IOException(
-          "account "
-              + key.address().toHex()
-              + " holds none of the old bridge's wrapped tokens for --token "
-              + token
-              + (from == null ? "" : " on chain " + from));
+
+    BridgeSuccession bridges =
+        new BridgeSuccession(
+            EvmDeployment.in(openChains(), old.getFirst()).as(key).chain(),
+            EvmDeployment.in(openChains(), old.getLast()).as(key).chain(),
+            next.getFirst(),
+            next.getLast());
+    bridges.verify();
+    if (withdraw) {
+      return withdrawFees(migrator(bridges));
     }
+    BridgeAddress named = NATIVE.equals(token) ? BridgeAddress.ZERO : address("--token", token);
+    for (BridgeSuccession direction :
+        from == null ? List.of(bridges, bridges.reversed()) : List.of(bridges)) {
+      Optional<BridgeAddress> wrapped = direction.wrapped(named);
+      if (wrapped.isPresent() && direction.balance(wrapped.get()).signum() > 0) {
+        BridgeAddress to = recipient == null ? key.address() : recipient;
+        return migrate(direction, wrapped.get(), to);
+      }
+    }
+    throw new IOException(
+        "account "
+            + key.address().toHex()
+            + " holds none of the old bridge's wrapped tokens for --token "
+            + token
+            + (from == null ? "" : " on chain " + from));
   }
 
   /**
@@ -204,8 +205,8 @@ public final class MigrateCommand extends BaseCommand {
     Migration migration = new Migration(bridges, contract, wrapped, units, to);
     RsmId holderChain = bridges.newHolder().id();
     println(
-        "On chain "
-            + holderChain
+        "On "
+            + bridges.newHolder().label()
             + ", "
             + Erc20Metadata.describe(bridges.holder(), wrapped, units)
             + " become token "
