@@ -1,15 +1,11 @@
 package dev.mallard.algorand;
 
 import dev.mallard.algorand.account.AlgorandAccounts;
-import dev.mallard.algorand.audit.AlgorandAuditedChain;
-import dev.mallard.algorand.claim.AlgorandClaims;
 import dev.mallard.algorand.client.AlgorandCapabilities;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.algorand.client.AlgorandTexts;
 import dev.mallard.algorand.client.AlgorandWallet;
-import dev.mallard.algorand.deliver.AlgorandDelivery;
-import dev.mallard.algorand.message.AlgorandMessages;
 import dev.mallard.algorand.node.AlgorandNodeFeeds;
 import dev.mallard.algorand.pause.AlgorandPauses;
 import dev.mallard.algorand.port.AlgorandDeployment;
@@ -26,14 +22,10 @@ import dev.mallard.config.TomlFields;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Family;
 import dev.mallard.family.Network;
-import dev.mallard.family.audit.Audits;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.chain.Currency;
-import dev.mallard.family.claim.Claims;
 import dev.mallard.family.connect.Finding;
-import dev.mallard.family.deliver.Deliveries;
-import dev.mallard.family.message.Messages;
 import dev.mallard.family.model.Access;
 import dev.mallard.family.model.AccountAddress;
 import dev.mallard.family.model.Capabilities;
@@ -160,28 +152,8 @@ public final class AlgorandFamily implements Family {
   }
 
   @Override
-  public Messages messages() {
-    return new AlgorandMessages();
-  }
-
-  @Override
-  public Deliveries deliveries() {
-    return AlgorandDelivery::open;
-  }
-
-  @Override
-  public Claims claims() {
-    return new AlgorandClaims();
-  }
-
-  @Override
   public Pauses pauses() {
     return new AlgorandPauses();
-  }
-
-  @Override
-  public Audits audits() {
-    return AlgorandAuditedChain::open;
   }
 
   @Override

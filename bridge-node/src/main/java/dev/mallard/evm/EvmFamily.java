@@ -8,15 +8,11 @@ import dev.mallard.config.TomlFields;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.admin.EvmPauses;
-import dev.mallard.evm.audit.EvmAuditedChain;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.check.RpcChecks;
-import dev.mallard.evm.claim.EvmClaims;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.NativeToken;
-import dev.mallard.evm.message.EvmDelivery;
-import dev.mallard.evm.message.EvmMessages;
 import dev.mallard.evm.message.MessageReceipts;
 import dev.mallard.evm.node.EvmNodeFeeds;
 import dev.mallard.evm.port.EvmDeployment;
@@ -24,14 +20,10 @@ import dev.mallard.evm.port.EvmNetwork;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Family;
 import dev.mallard.family.Network;
-import dev.mallard.family.audit.Audits;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.chain.Currency;
-import dev.mallard.family.claim.Claims;
 import dev.mallard.family.connect.Finding;
-import dev.mallard.family.deliver.Deliveries;
-import dev.mallard.family.message.Messages;
 import dev.mallard.family.model.Access;
 import dev.mallard.family.model.AccountAddress;
 import dev.mallard.family.model.Capabilities;
@@ -199,28 +191,8 @@ public final class EvmFamily implements Family {
   }
 
   @Override
-  public Messages messages() {
-    return new EvmMessages();
-  }
-
-  @Override
-  public Deliveries deliveries() {
-    return EvmDelivery::open;
-  }
-
-  @Override
-  public Claims claims() {
-    return new EvmClaims();
-  }
-
-  @Override
   public Pauses pauses() {
     return new EvmPauses();
-  }
-
-  @Override
-  public Audits audits() {
-    return EvmAuditedChain::open;
   }
 
   @Override

@@ -40,6 +40,9 @@ public interface Deployment extends AutoCloseable {
 
   History history();
 
+  /** Pins the newest block, and reads the streams to and from a chain there. */
+  Snapshot pin(RsmId remote) throws IOException;
+
   /**
    * Returns the planner of a key. All plans of one key share one wallet. A key without an account
    * on this chain has no role, and its plans fail with the reason.

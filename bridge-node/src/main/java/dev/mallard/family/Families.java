@@ -3,15 +3,12 @@ package dev.mallard.family;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.TomlFields;
 import dev.mallard.config.input.PastedText;
-import dev.mallard.family.audit.AuditedChain;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainFileReader;
-import dev.mallard.family.claim.ClaimChains;
 import dev.mallard.family.model.AccountAddress;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.RekeyedAccount;
 import dev.mallard.keys.StoredKey;
-import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -78,20 +75,6 @@ public final class Families {
   public static Family require(NodeConfig.Chain chain) throws IOException {
     String message = "chain " + chain.id() + " has no contracts, which this command requires";
     return of(chain).orElseThrow(() -> new IOException(message));
-  }
-
-  /** Returns the chains on which a key claims, releases and retries. */
-  public static ClaimChains claimChains(List<ChainDescriptor> files, Optional<AccountKey> payer) {
-    return new ClaimChains(
-        files.stream()
-            .map(file -> new ClaimChains.Member(file, of(file).claims(), of(file).messages()))
-            .toList(),
-        payer);
-  }
-
-  /** Opens a chain of any family for an audit of its connection with another. */
-  public static AuditedChain audited(ChainDescriptor chain, RsmId remote) throws IOException {
-    return of(chain).audits().open(chain, remote);
   }
 
   /** Reads a chain file of any family. */

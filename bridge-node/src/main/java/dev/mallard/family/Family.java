@@ -3,13 +3,9 @@ package dev.mallard.family;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.TomlFields;
-import dev.mallard.family.audit.Audits;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Currency;
-import dev.mallard.family.claim.Claims;
 import dev.mallard.family.connect.Finding;
-import dev.mallard.family.deliver.Deliveries;
-import dev.mallard.family.message.Messages;
 import dev.mallard.family.model.Access;
 import dev.mallard.family.model.AccountAddress;
 import dev.mallard.family.model.Capabilities;
@@ -103,20 +99,8 @@ public interface Family {
   /** Checks a node's own endpoints, as far as its connector's live checks do not. */
   List<Finding> checkEndpoints(NodeConfig.Chain chain);
 
-  /** Returns the operations for finding and counting messages. */
-  Messages messages();
-
-  /** Returns the operations for delivering messages from a user's account. */
-  Deliveries deliveries();
-
-  /** Returns the operations for claims, waiting payouts and retries. */
-  Claims claims();
-
   /** Returns the operations for the guardian's pause. */
   Pauses pauses();
-
-  /** Returns the operations for auditing a connection. */
-  Audits audits();
 
   /** Returns the operations for the data that a running node reads from the contracts. */
   NodeFeeds nodeFeeds();

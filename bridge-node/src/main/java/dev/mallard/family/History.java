@@ -1,6 +1,8 @@
 package dev.mallard.family;
 
 import dev.mallard.chain.MessageId;
+import dev.mallard.family.claim.EntryLog;
+import dev.mallard.family.claim.LoggedEntry;
 import dev.mallard.family.message.Arrival;
 import dev.mallard.family.message.ChainLocation;
 import dev.mallard.family.message.ClaimState;
@@ -16,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Reads the logs and past blocks of a {@link Deployment}. */
 public interface History {
@@ -74,4 +77,28 @@ public interface History {
   /** Adds the details that this chain shows of a message to it. */
   MessageDetails deliveryDetails(MessageId id, MessageDetails sent, Optional<Hash32> deliveredIn)
       throws IOException;
+
+  /**
+   * Searches the entries that the Outbox has sent backwards from an index, which may lie beyond the
+   * stream's end.
+   *
+   * @throws IOException if the search ends at entries that cannot be read
+   */
+  Optional<LoggedEntry> newestSent(RsmId destination, long last, Predicate<LoggedEntry> match)
+      throws IOException;
+
+  /** Returns an entry that is known to have been sent. */
+  default LoggedEntry sent(MessageId id) throws IOException {
+    EntryLog log = (last, match) -> newestSent(id.stream().destination(), last, match);
+    return log.at(id.index());
+  }
+
+  /**
+   * Like {@link #newestSent}, for the entries that the Inbox has accepted, which can be forged. It
+   * is not called on a chain that prunes its entries.
+   */
+  default Optional<LoggedEntry> newestReceived(
+      RsmId source, long last, Predicate<LoggedEntry> match) throws IOException {
+    throw new IOException("the Inbox's chain does not store the entries of chain " + source);
+  }
 }

@@ -1,11 +1,21 @@
 package dev.mallard.family;
 
+import dev.mallard.chain.MessageId;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.claim.ClaimStreams;
+import dev.mallard.family.claim.Claimable;
+import dev.mallard.family.claim.EntryLog;
+import dev.mallard.family.claim.LoggedEntry;
+import dev.mallard.family.claim.Retry;
+import dev.mallard.family.claim.TransferEntry;
+import dev.mallard.family.deliver.SelfDelivery;
 import dev.mallard.family.model.FirstSet;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Plans one key's calls of the Inbox, and sends nothing. */
@@ -27,4 +37,32 @@ public interface InboxPlanner {
    */
   Plan replaceSet(Chains chains, ChainDescriptor remote, Consumer<String> warnings)
       throws IOException;
+
+  /**
+   * Returns a plan after which the target has its outcome.
+   *
+   * @throws IOException if the Inbox would refuse the first transaction, or no node supplies one of
+   *     the bundles
+   */
+  Plan deliver(SelfDelivery delivery) throws IOException;
+
+  /**
+   * Returns the open claims, and the refunds whose answer the Inbox keeps.
+   *
+   * @param only restricts the result to one transfer, which either chain may have sent
+   */
+  List<Claimable> claims(ClaimStreams streams, Optional<TransferEntry> only) throws IOException;
+
+  /**
+   * Returns the claim of an outgoing message whose payload may be too long for an answer ([AVM-4]).
+   */
+  Claimable messageClaim(MessageId id, int answeredBytesMax) throws IOException;
+
+  /** Returns the retry of an incoming message that the Inbox keeps after its failure. */
+  default Optional<Retry> retryMessage(LoggedEntry message) throws IOException {
+    return Optional.empty();
+  }
+
+  /** Returns the retry of the response to an outgoing message, if the Inbox keeps one. */
+  Optional<Retry> retryResponse(MessageId message, EntryLog incoming) throws IOException;
 }

@@ -1,6 +1,7 @@
 package dev.mallard.family;
 
 import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.MessageId;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.family.connect.GasCosts;
@@ -53,4 +54,16 @@ public interface InboxPort {
   /** Returns the warnings that this chain's rules and state give for a message to it. */
   List<Quote.Warning> checkDelivery(QuoteRequest.OfMessage message, ChainDescriptor source)
       throws IOException;
+
+  /**
+   * Describes what an accepted entry without an outcome waits for. It is empty for any other entry.
+   */
+  default Optional<String> pending(MessageId id) throws IOException {
+    return Optional.empty();
+  }
+
+  /** Returns whether a message and all earlier entries have their outcome. */
+  default boolean isSettledUpTo(MessageId id) throws IOException {
+    return stream(id.stream().source()).accepted().last() >= id.index();
+  }
 }

@@ -2,6 +2,8 @@ package dev.mallard.family;
 
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.claim.Claimable;
+import dev.mallard.family.claim.TransferEntry;
 import dev.mallard.family.model.PriceTerms;
 import dev.mallard.family.price.PriceCall;
 import dev.mallard.family.price.PriceSchedule;
@@ -11,6 +13,7 @@ import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Optional;
 
 /** Plans one key's calls of the Outbox, and sends nothing. */
 public interface OutboxPlanner {
@@ -36,4 +39,9 @@ public interface OutboxPlanner {
   /** Returns the administrator's call for a step that was scheduled from the given terms. */
   PriceCall changePrice(ChainDescriptor destination, PriceTerms terms, PriceSchedule.Step step)
       throws IOException;
+
+  /** Plans to send the cancellation of an incoming transfer, if that was deferred. */
+  default Optional<Claimable> sendCancellation(TransferEntry transfer) throws IOException {
+    return Optional.empty();
+  }
 }

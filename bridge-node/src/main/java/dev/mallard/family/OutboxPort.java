@@ -13,11 +13,13 @@ import dev.mallard.family.validator.EpochFees;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.QuoteRequest;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads the Outbox of a {@link Deployment}. */
 public interface OutboxPort {
@@ -90,4 +92,9 @@ public interface OutboxPort {
    * gives.
    */
   Quote quote(QuoteRequest.OfMessage message, ChainDescriptor destination) throws IOException;
+
+  /** Returns the hashes of the incoming entries whose cancellation a rate limit has deferred. */
+  default Set<Hash32> deferredCancellations(RsmId source) throws IOException {
+    return Set.of();
+  }
 }

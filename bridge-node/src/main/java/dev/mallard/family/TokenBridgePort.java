@@ -1,6 +1,10 @@
 package dev.mallard.family;
 
+import dev.mallard.chain.MessageId;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.claim.LoggedEntry;
+import dev.mallard.family.claim.Payout;
+import dev.mallard.family.claim.TransferEntry;
 import dev.mallard.family.model.TokenListing;
 import dev.mallard.family.model.TokenRules;
 import dev.mallard.family.model.TokenSupply;
@@ -112,4 +116,22 @@ public interface TokenBridgePort {
    * @param wanted the tokens, each with the metadata that its origin chain has reported
    */
   TokenListing listForms(Map<TokenId, TokenMetadata> wanted);
+
+  /** Returns the transfer in an outgoing entry, if this chain's TokenBridge has sent it. */
+  Optional<TransferEntry> transferIn(LoggedEntry entry) throws IOException;
+
+  /** Returns all waiting payouts. */
+  List<Payout> payouts() throws IOException;
+
+  /**
+   * Returns a transfer's waiting refunds if this chain is its source, and otherwise its arrival. A
+   * chain that numbers its payouts also returns the others with the same remote chain and index.
+   */
+  List<Payout> payoutsOf(MessageId transfer) throws IOException;
+
+  /** Returns the amount and the token as text. */
+  String describeAmount(Payout payout) throws IOException;
+
+  /** Returns why a third party cannot release the payout now at a bounded cost. */
+  Optional<String> releaseObstacle(Payout payout) throws IOException;
 }

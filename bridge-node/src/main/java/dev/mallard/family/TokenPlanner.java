@@ -1,7 +1,10 @@
 package dev.mallard.family;
 
+import dev.mallard.chain.MessageId;
 import dev.mallard.family.chain.Change;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.claim.Payout;
+import dev.mallard.family.claim.TransferEntry;
 import dev.mallard.family.model.TokenSupply;
 import dev.mallard.family.register.Rate;
 import dev.mallard.family.register.Wrapping;
@@ -13,6 +16,7 @@ import dev.mallard.family.transfer.TransferPlan;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -67,4 +71,24 @@ public interface TokenPlanner {
 
   /** Returns the plan that lets the account hold a token. It has no step if none is needed. */
   Plan optIn(BridgeAddress token) throws IOException;
+
+  /**
+   * Returns why this account cannot release a payout now.
+   *
+   * @param to the account to which the owner redirects the payout
+   */
+  Optional<String> releaseObstacle(Payout payout, Optional<String> to) throws IOException;
+
+  /** Plans to release payouts that have no {@link #releaseObstacle}. */
+  Plan release(List<Payout> payouts, Optional<String> to) throws IOException;
+
+  /** Plans the administrator's cancellation of the payout with the given {@link Payout#name}. */
+  Plan cancelPayout(String name) throws IOException;
+
+  /**
+   * Finds a transfer that the payer has sent without its entry, if the TokenBridge keeps records.
+   */
+  default Optional<TransferEntry> ownTransfer(MessageId id) throws IOException {
+    return Optional.empty();
+  }
 }

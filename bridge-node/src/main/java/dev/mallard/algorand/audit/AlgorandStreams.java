@@ -1,8 +1,8 @@
 package dev.mallard.algorand.audit;
 
+import dev.mallard.algorand.claim.OverflowStack;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.chain.PayloadHash;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.Block;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
@@ -13,10 +13,9 @@ import dev.mallard.chain.algorand.internal.app.Page;
 import dev.mallard.chain.algorand.internal.app.SourceBox;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.family.audit.OpenItem;
-import dev.mallard.family.audit.StreamFault;
-import dev.mallard.family.audit.StreamState;
-import dev.mallard.family.audit.StreamState.Certified;
 import dev.mallard.family.message.Lookup;
+import dev.mallard.family.model.StreamEnds;
+import dev.mallard.family.model.StreamEnds.Certified;
 import dev.mallard.family.model.StreamPosition;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -32,7 +31,7 @@ import java.util.function.Predicate;
 import org.apache.tuweni.bytes.Bytes;
 
 /** An Algorand network's ends of two streams, after one round. */
-final class AlgorandStreams implements StreamState {
+final class AlgorandStreams {
   private static final Duration SCAN_TIMEOUT = Duration.ofMinutes(10);
   private static final int SOURCE_ARGUMENT = 1;
   private static final int HEADER_ARGUMENT = 5;
@@ -71,36 +70,23 @@ final class AlgorandStreams implements StreamState {
             .toList();
   }
 
-  @Override
-  public StreamId outgoing() {
-    return new StreamId(chain.id(), remote);
-  }
-
-  @Override
-  public StreamPosition sent() {
-    return outbox
-        .map(box -> new StreamPosition(BigInteger.valueOf(box.count()), box.acc()))
-        .orElse(StreamPosition.START);
-  }
-
-  @Override
-  public StreamPosition accepted() {
-    return inbox
-        .map(box -> new StreamPosition(BigInteger.valueOf(box.count()), box.acc()))
-        .orElse(StreamPosition.START);
-  }
-
-  @Override
-  public List<Long> pending() {
-    return pending;
+  StreamEnds ends() {
+    return new StreamEnds(
+        new StreamId(chain.id(), remote),
+        outbox
+            .map(box -> new StreamPosition(BigInteger.valueOf(box.count()), box.acc()))
+            .orElse(StreamPosition.START),
+        inbox
+            .map(box -> new StreamPosition(BigInteger.valueOf(box.count()), box.acc()))
+            .orElse(StreamPosition.START),
+        pending);
   }
 
   Optional<Instant> remoteSetExpiry() {
     return inbox.map(box -> Instant.ofEpochSecond(box.tableEnd()));
   }
 
-  @Override
-  public Optional<String> readSent(Predicate<OutboxEntry> reader) throws IOException {
+  Optional<String> readSent(Predicate<OutboxEntry> reader) throws IOException {
     boolean isDone = false;
     for (; !isDone; unread--) {
       Lookup<List<ExecutedTransaction>> block = transactions(unread);
@@ -118,8 +104,7 @@ final class AlgorandStreams implements StreamState {
    * The Inbox neither stores nor logs a bundle header's hash, so it is read from the call's
    * arguments.
    */
-  @Override
-  public Lookup<Certified> lastCertificate() throws IOException {
+  Lookup<Certified> lastCertificate() throws IOException {
     if (inbox.isEmpty() || inbox.get().count() == 0) {
       return new Lookup.NotYet<>();
     }
@@ -137,15 +122,9 @@ final class AlgorandStreams implements StreamState {
       }
     }
     return new Lookup.Unavailable<>(
-        "no recent block of chain "
-            + chain.id()
+        "no recent block of "
+            + chain.file().label()
             + " has a delivery; ask a bridge node with --node");
-  }
-
-  /** Every block of Algorand is final. */
-  @Override
-  public Lookup<StreamFault> findReorg(StreamState destination) {
-    return new Lookup.NotYet<>();
   }
 
   /**
@@ -160,13 +139,12 @@ final class AlgorandStreams implements StreamState {
       Lookup<List<ExecutedTransaction>> block = transactions(at);
       Optional<AppEvent.Overflowed> event =
           events(block, AppEvent.Overflowed.class).stream()
-              .filter(any -> stackAfter(any).equals(wanted))
+              .filter(any -> OverflowStack.hash(any).equals(wanted))
               .findFirst();
       if (event.isEmpty()) {
         items.add(
             new OpenItem.Unreadable(
-                "chain "
-                    + chain.id()
+                chain.file().label()
                     + " keeps entries without a box, which could not be listed: "
                     + block.obstacle().orElse("block " + at + " lacks their log")));
         break;
@@ -176,15 +154,6 @@ final class AlgorandStreams implements StreamState {
       at = event.get().belowRound();
     }
     return items;
-  }
-
-  private static Hash32 stackAfter(AppEvent.Overflowed event) {
-    return PayloadHash.SHA_256.digest(
-        Bytes.concatenate(
-            Bytes.ofUnsignedLong(event.source().value()),
-            Bytes.wrap(event.entryHash().toBytes()),
-            Bytes.wrap(event.below().toBytes()),
-            Bytes.ofUnsignedLong(event.belowRound())));
   }
 
   private boolean isDelivery(ExecutedTransaction call) {
@@ -205,7 +174,10 @@ final class AlgorandStreams implements StreamState {
           .toList();
     } catch (IllegalArgumentException malformed) {
       throw new IOException(
-          "a block of chain " + chain.id() + " has a malformed event: " + malformed.getMessage(),
+          "a block of "
+              + chain.file().label()
+              + " has a malformed event: "
+              + malformed.getMessage(),
           malformed);
     }
   }

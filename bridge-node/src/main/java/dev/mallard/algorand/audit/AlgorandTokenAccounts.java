@@ -26,7 +26,6 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,10 +35,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.tuweni.bytes.Bytes;
 
 /** The accounts of Algorand's TokenBridge after one round ([AVM-6], [AVM-7], [AVM-8]). */
-final class AlgorandTokenAccounts implements TokenAccounts {
+final class AlgorandTokenAccounts {
   private final TokenBoxes boxes;
   private final Reserves reserves;
   private final AlgorandStreams streams;
@@ -56,12 +54,12 @@ final class AlgorandTokenAccounts implements TokenAccounts {
     this.reserves = reserves;
     this.streams = streams;
     this.time = time;
-    this.local = streams.outgoing().source();
-    this.remote = streams.outgoing().destination();
+    this.local = streams.ends().outgoing().source();
+    this.remote = streams.ends().outgoing().destination();
     for (TransferBox sent :
         Stream.concat(boxes.transfers().stream(), boxes.payouts().stream()).toList()) {
       if (sent.chain().equals(remote) && sent.state() != State.DELAYED_ARRIVAL) {
-        Hash32 refund = idOf(sent.index(), sent.payloadHash());
+        Hash32 refund = TokenAccounts.refundId(sent.index(), sent.payloadHash());
         transfers.add(
             new TokenEntry.Transfer(sent.index(), sent.entryHash(), refund, boxes.amountOf(sent)));
         if (sent.state() == State.SENT) {
@@ -72,23 +70,21 @@ final class AlgorandTokenAccounts implements TokenAccounts {
     }
   }
 
-  @Override
-  public BridgeAddress bridge() {
-    return ShortAddresses.ofApplication(reserves.bridge().id());
+  TokenAccounts read() throws IOException {
+    return new TokenAccounts(
+        ShortAddresses.ofApplication(reserves.bridge().id()),
+        boxes.registered(local, remote),
+        boxes.registered(remote, remote),
+        delayedPayouts(),
+        openItems(),
+        List.copyOf(transfers),
+        Map.copyOf(refundsByCause),
+        PayloadHash.SHA_256,
+        /* checksRefunds= */ true,
+        /* voidUntil= */ 0);
   }
 
-  @Override
-  public Set<BridgeAddress> originTokens() {
-    return boxes.registered(local, remote);
-  }
-
-  @Override
-  public Set<BridgeAddress> wrappedTokens() {
-    return boxes.registered(remote, remote);
-  }
-
-  @Override
-  public Escrow escrow(BridgeAddress token) throws IOException {
+  Escrow escrow(BridgeAddress token) throws IOException {
     Origin origin = new Origin(local, token);
     Optional<String> id =
         AlgorandTokenView.assetOf(token).stream().mapToObj(Long::toString).findFirst();
@@ -126,8 +122,7 @@ final class AlgorandTokenAccounts implements TokenAccounts {
   }
 
   /** Units that a holder has sent to the application without a call still count as issued. */
-  @Override
-  public Optional<Supply> supply(BridgeAddress token) throws IOException {
+  Optional<Supply> supply(BridgeAddress token) throws IOException {
     Origin origin = new Origin(remote, token);
     TokenBox box = boxes.token(origin).orElse(null);
     if (box == null) {
@@ -168,8 +163,7 @@ final class AlgorandTokenAccounts implements TokenAccounts {
                 limit.room().multiply(scale)));
   }
 
-  @Override
-  public List<Payout> delayedPayouts() throws IOException {
+  private List<Payout> delayedPayouts() throws IOException {
     List<Payout> payouts = new ArrayList<>();
     for (TransferBox payout : boxes.payouts()) {
       if (payout.state() != State.UNFUNDED_REFUND) {
@@ -184,8 +178,7 @@ final class AlgorandTokenAccounts implements TokenAccounts {
     return payouts;
   }
 
-  @Override
-  public List<OpenItem> openItems() throws IOException {
+  private List<OpenItem> openItems() throws IOException {
     List<OpenItem> items = new ArrayList<>(streams.overflowed());
     boxes.kept().forEach(hash -> items.add(new OpenItem.KeptEntry(hash)));
     for (TransferBox payout : boxes.payouts()) {
@@ -196,54 +189,13 @@ final class AlgorandTokenAccounts implements TokenAccounts {
     return items;
   }
 
-  @Override
-  public List<TokenEntry.Transfer> recordedTransfers() {
-    return List.copyOf(transfers);
-  }
-
-  @Override
-  public Hash32 refundId(long index, Bytes payload) {
-    return idOf(index, PayloadHash.SHA_256.digest(payload));
-  }
-
-  @Override
-  public Optional<Hash32> refundCausedBy(Hash32 entry) {
-    return Optional.ofNullable(refundsByCause.get(entry));
-  }
-
-  @Override
-  public boolean checksRefunds() {
-    return true;
-  }
-
-  @Override
-  public boolean isRefundable(Hash32 refund) {
+  boolean isRefundable(Hash32 refund) {
     return refundable.contains(refund);
   }
 
-  @Override
-  public boolean isKept(OutboxEntry answer) {
+  boolean isKept(OutboxEntry answer) {
     return boxes
         .kept()
-        .contains(new KeccakAccumulator().entryHash(streams.outgoing().reverse(), answer));
-  }
-
-  /** Algorand's Inbox cannot be rewound. */
-  @Override
-  public long voidUntil() {
-    return 0;
-  }
-
-  @Override
-  public boolean isVoid(Hash32 entry) {
-    return false;
-  }
-
-  /** Joins the two values by which the application matches an answer with a record. */
-  private static Hash32 idOf(long index, Hash32 payloadHash) {
-    return PayloadHash.SHA_256.digest(
-        Bytes.concatenate(
-            Bytes.wrap(ByteBuffer.allocate(Long.BYTES).putLong(index).array()),
-            Bytes.wrap(payloadHash.toBytes())));
+        .contains(new KeccakAccumulator().entryHash(streams.ends().outgoing().reverse(), answer));
   }
 }

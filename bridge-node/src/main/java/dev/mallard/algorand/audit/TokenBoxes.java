@@ -11,13 +11,10 @@ import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -58,12 +55,12 @@ record TokenBoxes(
   }
 
   /** Returns the origin addresses of one chain's tokens that have a route to a remote chain. */
-  Set<BridgeAddress> registered(RsmId origin, RsmId remote) {
+  List<BridgeAddress> registered(RsmId origin, RsmId remote) {
     return tokens.keySet().stream()
         .filter(key -> key.getLong(0) == origin.value())
         .map(key -> BridgeAddress.of(key.toArray(), Long.BYTES))
         .filter(token -> route(new Origin(origin, token), remote).isPresent())
-        .collect(Collectors.toCollection(LinkedHashSet::new));
+        .toList();
   }
 
   /** Returns a token's escrow for all chains. */

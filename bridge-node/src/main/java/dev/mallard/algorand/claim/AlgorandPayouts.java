@@ -13,7 +13,6 @@ import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
 import dev.mallard.family.claim.Payout;
-import dev.mallard.family.claim.Payouts;
 import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -30,27 +29,14 @@ import org.bouncycastle.util.BigIntegers;
  * The payouts that wait in Algorand's TokenBridge ([AVM-8]). A transfer has at most one, so its ID
  * names it.
  */
-record AlgorandPayouts(Claimant claimant) implements Payouts {
+public record AlgorandPayouts(Claimant claimant) {
   private static final String GONE = "it has just been paid or cancelled";
 
-  @Override
   public List<Payout> waiting() throws IOException {
     return read(claimant.tokens().payouts());
   }
 
-  @Override
-  public List<Payout> own(RsmId remote) throws IOException {
-    return waiting().stream()
-        .filter(payout -> payout.remote() == remote.value() && isOwn(payout))
-        .toList();
-  }
-
-  @Override
-  public List<Payout> of(MessageId id, TransferLookup transfer) throws IOException {
-    return named(id);
-  }
-
-  @Override
+  /** Returns the amount and the token as text. */
   public String describeAmount(Payout payout) throws IOException {
     long asset = ShortAddresses.applicationId(payout.token()).orElse(0);
     if (asset == 0) {
@@ -65,13 +51,8 @@ record AlgorandPayouts(Claimant claimant) implements Payouts {
         .format(payout.amount(), "asset " + Long.toUnsignedString(asset));
   }
 
-  @Override
-  public Optional<String> obstacle(Payout payout) throws IOException {
-    return obstacleForPayer(payout, Optional.empty());
-  }
-
-  @Override
-  public Optional<String> obstacleForPayer(Payout payout, Optional<String> to) throws IOException {
+  /** Returns why a payout cannot be released now, to its owner or to another account. */
+  public Optional<String> obstacle(Payout payout, Optional<String> to) throws IOException {
     if (to.isPresent() && !to.get().equals(payout.owner()) && !isOwn(payout)) {
       return Optional.of(
           "only its owner, " + payout.owner() + ", may redirect the payout to another account");
@@ -82,7 +63,7 @@ record AlgorandPayouts(Claimant claimant) implements Payouts {
         : new ReleaseCheck(claimant, box.get()).obstacle(receiver(payout, to));
   }
 
-  @Override
+  /** Plans to release payouts that have no obstacle. */
   public Plan planRelease(List<Payout> payouts, Optional<String> to) throws IOException {
     List<Step> steps = new ArrayList<>();
     // An unfunded refund goes last, because it ends the plan if the rate limit delays it.
@@ -95,7 +76,7 @@ record AlgorandPayouts(Claimant claimant) implements Payouts {
     return claimant.plan(steps);
   }
 
-  @Override
+  /** Plans the administrator's cancellation of a payout. */
   public Plan planCancellation(String name) throws IOException {
     RsmId chain = claimant.chain().id();
     Payout payout =
@@ -150,7 +131,8 @@ record AlgorandPayouts(Claimant claimant) implements Payouts {
     }
   }
 
-  private List<Payout> named(MessageId id) throws IOException {
+  /** Returns a transfer's arrival or refund, if it waits. */
+  public List<Payout> named(MessageId id) throws IOException {
     boolean isArrival = id.stream().destination().equals(claimant.chain().id());
     List<Payout> candidates =
         isArrival ? read(List.of(Tickets.ofArrival(id.stream().source(), id.index()))) : waiting();

@@ -15,8 +15,7 @@ import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
 import dev.mallard.family.claim.LoggedEntry;
-import dev.mallard.family.claim.SentTransfer;
-import dev.mallard.keys.AccountKey;
+import dev.mallard.family.claim.TransferEntry;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -28,15 +27,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
-/** A deployment, and the key that pays for claims and releases there. */
-record Claimant(AlgorandChain chain, TokenReader tokens, Optional<AccountKey> key) {
+/** A deployment, and the account that pays for claims and releases there. Reads need no account. */
+public record Claimant(AlgorandChain chain, TokenReader tokens, Optional<AlgorandWallet> payer) {
   /** An estimate of the fee of one call with its inner transactions. */
   static final long CALL_MICROALGOS = 15_000;
 
   private static final int OWN_TRANSFERS_MAX = 10_000;
 
   AlgorandWallet wallet() {
-    return chain.wallet(key.orElseThrow());
+    return payer.orElseThrow();
   }
 
   Signer signer() {
@@ -59,7 +58,7 @@ record Claimant(AlgorandChain chain, TokenReader tokens, Optional<AccountKey> ke
   StreamBox stream(RsmId remote) throws IOException {
     return chain.reader().stream(remote)
         .orElseThrow(
-            () -> new IOException("chain " + chain.id() + " is not connected to chain " + remote))
+            () -> new IOException(chain.file().label() + " is not connected to chain " + remote))
         .value();
   }
 
@@ -90,8 +89,8 @@ record Claimant(AlgorandChain chain, TokenReader tokens, Optional<AccountKey> ke
   }
 
   /** Returns the transfer in an entry, if the TokenBridge's record confirms it. */
-  Optional<SentTransfer> transferIn(LoggedEntry entry) throws IOException {
-    Optional<SentTransfer> claimed = SentTransfer.in(entry, bridge());
+  public Optional<TransferEntry> transferIn(LoggedEntry entry) throws IOException {
+    Optional<TransferEntry> claimed = TransferEntry.in(entry, bridge());
     return claimed.isPresent()
             && recordOf(claimed.get().refundTo())
                 .filter(box -> box.entryHash().equals(entry.hash()))
@@ -101,20 +100,18 @@ record Claimant(AlgorandChain chain, TokenReader tokens, Optional<AccountKey> ke
   }
 
   /** Reads the transfers that the key has sent from their records, which need no block. */
-  List<SentTransfer> ownTransfers() throws IOException {
-    if (key.isEmpty()) {
-      return List.of();
-    }
+  public List<TransferEntry> ownTransfers() throws IOException {
+
     Bytes prefix = Tickets.prefixOf(wallet().address());
     Stream<BridgeAddress> waiting =
         tokens.payouts().stream()
             .filter(name -> Bytes.wrap(name.toBytes(), 0, prefix.size()).equals(prefix));
-    List<SentTransfer> found = new ArrayList<>();
+    List<TransferEntry> found = new ArrayList<>();
     for (BridgeAddress ticket :
         Stream.concat(waiting, tokens.tickets(prefix).stream()).limit(OWN_TRANSFERS_MAX).toList()) {
       recordOf(ticket)
           .ifPresent(box ->
-              found.add(new SentTransfer(idOf(box), box.entryHash(), ticket, Optional.empty())));
+              found.add(new TransferEntry(idOf(box), box.entryHash(), ticket, Optional.empty())));
     }
     return found;
   }

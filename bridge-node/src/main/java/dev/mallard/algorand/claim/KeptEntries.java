@@ -31,7 +31,7 @@ import org.apache.tuweni.bytes.Bytes;
  * The answers and cancellations from one chain that wait for a retry or a claim ([AVM-5]). Algorand
  * stores only their hashes.
  */
-final class KeptEntries {
+public final class KeptEntries {
   private static final long RESTORE_FEE = 2_000;
 
   private final Claimant claimant;
@@ -41,7 +41,7 @@ final class KeptEntries {
   private Hash32 top = Hash32.ZERO;
   private OverflowStack stack = new OverflowStack(List.of(), Optional.empty());
 
-  KeptEntries(Claimant claimant, RsmId remote) {
+  public KeptEntries(Claimant claimant, RsmId remote) {
     this.claimant = claimant;
     this.chain = claimant.chain();
     this.remote = remote;
@@ -81,6 +81,22 @@ final class KeptEntries {
   /** Returns why {@link #find} may have missed entries. */
   List<String> gaps() {
     return List.copyOf(gaps);
+  }
+
+  /** Returns the retry of the response to an outgoing message, if it is kept. */
+  public Optional<Retry> response(MessageId message, EntryLog incoming) throws IOException {
+
+    Optional<LoggedEntry> response =
+        find(incoming).stream()
+            .filter(entry ->
+                entry.answer().filter(answer -> answer.index() == message.index()).isPresent())
+            .findFirst();
+    if (response.isEmpty() && !gaps().isEmpty()) {
+      throw new IOException(gaps().getFirst());
+    }
+    return response.isEmpty()
+        ? Optional.empty()
+        : Optional.of(retry(message, response.get(), _ -> {}));
   }
 
   /** Plans the retry of an answer. */
@@ -174,8 +190,8 @@ final class KeptEntries {
 
   private void noteGap(String why) {
     gaps.add(
-        "not all entries that chain "
-            + chain.id()
+        "not all entries that "
+            + chain.file().label()
             + " keeps from chain "
             + remote
             + " were checked: "

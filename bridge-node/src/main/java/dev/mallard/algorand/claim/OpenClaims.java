@@ -11,12 +11,12 @@ import dev.mallard.chain.algorand.internal.token.TransferBox;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
-import dev.mallard.family.claim.ClaimChain;
+import dev.mallard.family.claim.ClaimStreams;
 import dev.mallard.family.claim.ClaimText;
 import dev.mallard.family.claim.Claimable;
 import dev.mallard.family.claim.LoggedEntry;
 import dev.mallard.family.claim.Retry;
-import dev.mallard.family.claim.SentTransfer;
+import dev.mallard.family.claim.TransferEntry;
 import dev.mallard.guide.AnswerPayload;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
@@ -32,10 +32,10 @@ import java.util.Optional;
  * Turns the entries that are kept from one chain into claims and retries ([DLV-6], [AVM-7]). An
  * instance is used once.
  */
-final class OpenClaims {
+public final class OpenClaims {
   private final Claimant claimant;
-  private final ClaimChain.Streams streams;
-  private final Optional<SentTransfer> only;
+  private final ClaimStreams streams;
+  private final Optional<TransferEntry> only;
   private final StreamId outgoing;
   private final KeptEntries kept;
   private final List<Claimable> found = new ArrayList<>();
@@ -43,7 +43,7 @@ final class OpenClaims {
   /** The cancellations whose subject is not identified yet, by that subject's hash. */
   private final Map<Hash32, LoggedEntry> cancellations = new LinkedHashMap<>();
 
-  OpenClaims(Claimant claimant, ClaimChain.Streams streams, Optional<SentTransfer> only) {
+  public OpenClaims(Claimant claimant, ClaimStreams streams, Optional<TransferEntry> only) {
     this.claimant = claimant;
     this.streams = streams;
     this.only = only;
@@ -51,7 +51,8 @@ final class OpenClaims {
     this.kept = new KeptEntries(claimant, streams.remote());
   }
 
-  List<Claimable> find() throws IOException {
+  /** Returns the claims and retries, and what could not be checked. */
+  public List<Claimable> find() throws IOException {
     for (LoggedEntry entry : kept.find(streams.incoming())) {
       entry.cancelled().ifPresent(subject -> cancellations.put(subject, entry));
       if (entry.answer().isPresent() && only.map(entry::isAbout).orElse(true)) {
@@ -61,7 +62,8 @@ final class OpenClaims {
     if (only.isPresent() && only.get().id().stream().equals(outgoing)) {
       addRefund(only.get());
     } else if (!cancellations.isEmpty()) {
-      for (SentTransfer own : only.isEmpty() ? claimant.ownTransfers() : List.<SentTransfer>of()) {
+      for (TransferEntry own :
+          only.isEmpty() ? claimant.ownTransfers() : List.<TransferEntry>of()) {
         addRefund(own);
       }
       addFromLog();
@@ -86,7 +88,7 @@ final class OpenClaims {
     add(id, retry.obstacle(), retry.plan(), next);
   }
 
-  private void addRefund(SentTransfer transfer) throws IOException {
+  private void addRefund(TransferEntry transfer) throws IOException {
     LoggedEntry cancellation = cancellations.remove(transfer.hash());
     if (cancellation != null
         && claimant
@@ -141,7 +143,10 @@ final class OpenClaims {
     if (gap.isPresent()) {
       found.add(
           new Claimable.Unknown(
-              "not all claims on chain " + outgoing.source() + " were identified: " + gap.get()));
+              "not all claims on "
+                  + claimant.chain().file().label()
+                  + " were identified: "
+                  + gap.get()));
     } else if (only.isEmpty()) {
       cancellations
           .values()
@@ -151,7 +156,7 @@ final class OpenClaims {
   }
 
   private void addSubject(LoggedEntry subject) throws IOException {
-    Optional<SentTransfer> transfer = claimant.transferIn(subject);
+    Optional<TransferEntry> transfer = claimant.transferIn(subject);
     if (transfer.isPresent()) {
       addRefund(transfer.get());
     } else if (subject.answer().isPresent() || subject.cancelled().isPresent()) {
@@ -225,8 +230,8 @@ final class OpenClaims {
             ? new Claimable.Blocked(
                 "The claim for "
                     + id
-                    + " on chain "
-                    + outgoing.source()
+                    + " on "
+                    + claimant.chain().file().label()
                     + " is blocked: "
                     + obstacle.get()
                     + ".")

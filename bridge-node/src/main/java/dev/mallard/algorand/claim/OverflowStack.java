@@ -16,7 +16,7 @@ import org.apache.tuweni.bytes.Bytes;
  *
  * @param gap why the rest of the stack cannot be read
  */
-record OverflowStack(List<AppEvent.Overflowed> entries, Optional<String> gap) {
+public record OverflowStack(List<AppEvent.Overflowed> entries, Optional<String> gap) {
   static final int DEPTH_MAX = 4_096;
 
   /** The events of a deployment. */
@@ -61,7 +61,7 @@ record OverflowStack(List<AppEvent.Overflowed> entries, Optional<String> gap) {
   }
 
   /** Returns the stack's hash while the given entry is its top. */
-  static Hash32 hash(AppEvent.Overflowed top) {
+  public static Hash32 hash(AppEvent.Overflowed top) {
     return PayloadHash.SHA_256.digest(
         Bytes.concatenate(
             Bytes.ofUnsignedLong(top.source().value()),

@@ -1,27 +1,23 @@
 package dev.mallard.algorand.deliver;
 
 import dev.mallard.algorand.client.AlgorandChain;
-import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.algorand.client.Trial;
-import dev.mallard.bundle.BundleSource;
+import dev.mallard.algorand.message.PendingEntries;
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
-import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.InboxClient;
 import dev.mallard.chain.algorand.internal.app.Page;
 import dev.mallard.chain.algorand.internal.app.SourceBox;
 import dev.mallard.chain.algorand.internal.app.StoredTable;
 import dev.mallard.chain.algorand.internal.send.Executions;
-import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
 import dev.mallard.family.deliver.BundleFetch;
 import dev.mallard.family.deliver.BundleNodes;
 import dev.mallard.family.deliver.SelfDelivery;
-import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
@@ -39,54 +35,34 @@ import org.apache.tuweni.bytes.Bytes;
  * ([AVM-3]). Acceptance starts an entry's window, so it also executes the later entries of the
  * target's bundle.
  */
-public final class AlgorandDelivery implements SelfDelivery {
+public final class AlgorandDelivery {
   private static final long MIN_FEE = 1_000;
   private static final long ACCEPT_MICROALGOS = 30_000;
-  private static final int NOTES_MAX = 10;
 
   private final AlgorandChain chain;
   private final AlgorandWallet payer;
   private final MessageId target;
   private final RsmId source;
-  private final BundleNodes nodes;
+  private final SelfDelivery order;
+  private final PendingEntries accepted;
   private final EntrySettlement settlement;
 
   /** A delivery, and the simulated group that accepts it. */
   private record Acceptance(Delivery delivery, Trial trial) {}
 
-  private AlgorandDelivery(
-      AlgorandChain chain, AccountKey key, MessageId target, BundleNodes nodes) {
+  public AlgorandDelivery(AlgorandChain chain, AlgorandWallet payer, SelfDelivery order) {
     this.chain = chain;
-    this.payer = chain.wallet(key);
-    this.target = target;
+    this.payer = payer;
+    this.order = order;
+    this.target = order.target();
     this.source = target.stream().source();
-    this.nodes = nodes;
-    this.settlement = new EntrySettlement(chain, payer, target);
+    this.accepted = new PendingEntries(chain, source);
+    this.settlement = new EntrySettlement(chain, payer, order);
   }
 
-  /** Connects to the destination's algod. */
-  public static SelfDelivery open(
-      ChainDescriptor destination,
-      AccountKey payer,
-      MessageId target,
-      List<? extends BundleSource> nodes)
-      throws IOException {
-    return new AlgorandDelivery(
-        AlgorandChain.connect((AlgorandChainFile) destination),
-        payer,
-        target,
-        new BundleNodes(nodes, target));
-  }
-
-  @Override
-  public boolean isDone() throws IOException {
-    SourceBox inbox = inbox();
-    return inbox.count() >= target.index() && pages(inbox).isEmpty();
-  }
-
-  @Override
+  /** Returns a plan after which the target has its outcome. */
   public Plan plan() throws IOException {
-    SourceBox start = inbox();
+    SourceBox start = accepted.inbox();
     requireOpen(start);
     List<PageEntries> pending = pending(start);
     long cost = pending.stream().mapToLong(page -> cost(page.entries())).sum();
@@ -100,7 +76,7 @@ public final class AlgorandDelivery implements SelfDelivery {
               ? acceptance(start)
               : Optional.empty();
       Delivery delivery =
-          first.isPresent() ? first.get().delivery() : nodes.ask(after(count, sequence));
+          first.isPresent() ? first.get().delivery() : order.nodes().ask(after(count, sequence));
       cost += ACCEPT_MICROALGOS + cost(delivery.entries());
       count = delivery.lastIndex();
       sequence = delivery.sequence();
@@ -112,24 +88,13 @@ public final class AlgorandDelivery implements SelfDelivery {
         count == start.count() ? settle : pending.isEmpty() ? deliver : settle + ", and " + deliver;
     return payer.plan(
         chain.id().toString(),
-        List.of(new Step(description, cost, this::isDone, this::deliverAll)));
+        List.of(
+            new Step(
+                description,
+                cost,
+                () -> accepted.isSettledUpTo(target.index()),
+                this::deliverAll)));
   }
-
-  @Override
-  public Optional<MessageId> reply() {
-    return settlement.reply();
-  }
-
-  @Override
-  public List<String> leftPending() {
-    return settlement.obstacles().keySet().stream()
-        .limit(NOTES_MAX)
-        .map(this::describePending)
-        .toList();
-  }
-
-  @Override
-  public void close() {}
 
   private static long cost(List<OutboxEntry> entries) {
     return MIN_FEE * entries.stream().mapToLong(Executions::transactionsMax).sum();
@@ -139,7 +104,7 @@ public final class AlgorandDelivery implements SelfDelivery {
     // Entries that another account accepts meanwhile are settled from their pages.
     long tried = 0;
     while (tried < target.index()) {
-      SourceBox inbox = inbox();
+      SourceBox inbox = accepted.inbox();
       requireOpen(inbox);
       if (inbox.count() > tried) {
         for (PageEntries page : pending(inbox)) {
@@ -150,8 +115,8 @@ public final class AlgorandDelivery implements SelfDelivery {
         tried = deliverNext(inbox);
       }
     }
-    if (settlement.due(target.index()) != 0) {
-      throw new IOException(describePending(target.index()));
+    if (accepted.due(target.index()) != 0) {
+      throw new IOException(order.describePending(target.index()));
     }
   }
 
@@ -166,11 +131,11 @@ public final class AlgorandDelivery implements SelfDelivery {
       settlement.settle(next.get().delivery().entries(), Bytes.EMPTY);
       return next.get().delivery().lastIndex();
     }
-    if (inbox().count() > inbox.count()) {
+    if (accepted.inbox().count() > inbox.count()) {
       return inbox.count();
     }
     throw new AlgodException.Rejected(
-        Stream.concat(refusal.stream(), leftPending().stream())
+        Stream.concat(refusal.stream(), order.leftPending().stream())
             .collect(Collectors.joining("\n  ")));
   }
 
@@ -185,10 +150,13 @@ public final class AlgorandDelivery implements SelfDelivery {
                   () -> new IOException("the validator set has just changed: repeat this command"));
       BridgeAddress outbox = chain.reader().stream(source).orElseThrow().value().remoteOutbox();
       return Optional.of(
-          nodes.ask(node ->
-              simulate(after(inbox.count(), inbox.sequence()).send(node), set.table(), outbox)));
+          order
+              .nodes()
+              .ask(node ->
+                  simulate(
+                      after(inbox.count(), inbox.sequence()).send(node), set.table(), outbox)));
     } catch (IOException failure) {
-      if (inbox().count() > inbox.count()) {
+      if (accepted.inbox().count() > inbox.count()) {
         return Optional.empty();
       }
       throw failure;
@@ -223,11 +191,13 @@ public final class AlgorandDelivery implements SelfDelivery {
   /** Fetches the pending entries up to the target. Only the target's own page is required. */
   private List<PageEntries> pending(SourceBox inbox) throws IOException {
     List<PageEntries> found = new ArrayList<>();
-    for (Page page : pages(inbox)) {
+    for (Page page : accepted.pages(inbox, target.index())) {
       try {
         PageEntries all =
-            nodes.ask(
-                node -> PageEntries.fetch(node, target.stream(), page, inbox.count(), inbox.acc()));
+            order
+                .nodes()
+                .ask(node ->
+                    PageEntries.fetch(node, target.stream(), page, inbox.count(), inbox.acc()));
         found.add(
             new PageEntries(
                 all.entries().stream().filter(entry -> entry.index() <= target.index()).toList(),
@@ -236,35 +206,10 @@ public final class AlgorandDelivery implements SelfDelivery {
         if (page.due(target.index()) != 0) {
           throw unavailable;
         }
-        settlement.leave(page.pending().getFirst(), String.valueOf(unavailable.getMessage()));
+        order.leave(page.pending().getFirst(), String.valueOf(unavailable.getMessage()));
       }
     }
     return found;
-  }
-
-  /**
-   * Returns the pages with pending entries up to the target. All pages are among a stream's newest.
-   */
-  private List<Page> pages(SourceBox inbox) throws IOException {
-    List<Page> pages = new ArrayList<>();
-    long last = Math.min(inbox.count(), target.index());
-    long oldest = Math.max(0, Page.numberOf(inbox.count()) - inbox.pagesMax() + 1);
-    for (long number = oldest; inbox.pending() > 0 && number <= Page.numberOf(last); number++) {
-      chain
-          .reader()
-          .page(source, number)
-          .map(BridgeReader.At::value)
-          .filter(page -> page.pending().stream().anyMatch(index -> index <= last))
-          .ifPresent(pages::add);
-    }
-    return pages;
-  }
-
-  private String describePending(long index) {
-    return "message "
-        + new MessageId(target.stream(), index)
-        + " is accepted, but still pending: "
-        + settlement.obstacles().getOrDefault(index, "repeat this command");
   }
 
   private void requireOpen(SourceBox inbox) throws IOException {
@@ -283,15 +228,7 @@ public final class AlgorandDelivery implements SelfDelivery {
     }
   }
 
-  private SourceBox inbox() throws IOException {
-    return chain
-        .reader()
-        .source(source)
-        .orElseThrow(() -> new IOException(name() + " is not connected to chain " + source))
-        .value();
-  }
-
   private String name() {
-    return "the Inbox of chain " + chain.id();
+    return "the Inbox of " + chain.file().label();
   }
 }

@@ -3,26 +3,24 @@ package dev.mallard.algorand.deliver;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.algorand.client.Trial;
+import dev.mallard.algorand.message.PendingEntries;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.app.AppEvent;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.InboxClient;
-import dev.mallard.chain.algorand.internal.app.Page;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.app.SourceBox;
 import dev.mallard.chain.algorand.internal.plan.Plan;
 import dev.mallard.chain.algorand.internal.send.Executions;
 import dev.mallard.chain.algorand.internal.send.GroupSender;
+import dev.mallard.family.deliver.SelfDelivery;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Gatherers;
 import org.apache.tuweni.bytes.Bytes;
 
@@ -37,34 +35,20 @@ final class EntrySettlement {
   private final AlgorandWallet payer;
   private final MessageId target;
   private final RsmId source;
+  private final SelfDelivery order;
+  private final PendingEntries pending;
 
-  /** By index. An Inbox has at most 4,032 pending entries of a stream. */
-  private final SortedMap<Long, String> obstacles = new TreeMap<>();
-
-  private Optional<MessageId> reply = Optional.empty();
-
-  EntrySettlement(AlgorandChain chain, AlgorandWallet payer, MessageId target) {
+  EntrySettlement(AlgorandChain chain, AlgorandWallet payer, SelfDelivery order) {
+    this.order = order;
     this.chain = chain;
     this.payer = payer;
-    this.target = target;
+    this.target = order.target();
     this.source = target.stream().source();
-  }
-
-  /** Returns why each entry was left pending. */
-  SortedMap<Long, String> obstacles() {
-    return Collections.unmodifiableSortedMap(obstacles);
-  }
-
-  Optional<MessageId> reply() {
-    return reply;
-  }
-
-  void leave(long index, String obstacle) {
-    obstacles.put(index, obstacle);
+    this.pending = new PendingEntries(chain, source);
   }
 
   void settle(List<OutboxEntry> entries, Bytes pageHashes) throws IOException {
-    entries.forEach(entry -> obstacles.remove(entry.index()));
+    entries.forEach(entry -> order.onAttempt(entry.index()));
     for (List<OutboxEntry> group :
         entries.stream().gather(Gatherers.windowFixed(GROUP_ENTRIES)).toList()) {
       bisect(group, pageHashes);
@@ -76,22 +60,13 @@ final class EntrySettlement {
     try {
       for (AppEvent event : trial.send()) {
         if (event instanceof AppEvent.Sent sent && sent.destination().equals(source)) {
-          reply = Optional.of(new MessageId(target.stream().reverse(), sent.entry().index()));
+          order.onReply(sent.entry().index());
         }
       }
       return Optional.empty();
     } catch (AlgodException.Rejected refused) {
       return Optional.of(String.valueOf(refused.getMessage()));
     }
-  }
-
-  /** Returns the end of an entry's window, or 0 unless it is pending. */
-  long due(long index) throws IOException {
-    return chain
-        .reader()
-        .page(source, Page.numberOf(index))
-        .map(page -> page.value().due(index))
-        .orElse(0L);
   }
 
   private void bisect(List<OutboxEntry> entries, Bytes pageHashes) throws IOException {
@@ -129,7 +104,7 @@ final class EntrySettlement {
   }
 
   private void giveUp(OutboxEntry entry, Bytes pageHashes, String failure) throws IOException {
-    long due = due(entry.index());
+    long due = pending.due(entry.index());
     if (due == 0) {
       return; // Another account has settled it.
     }
@@ -139,7 +114,7 @@ final class EntrySettlement {
     BridgeReader.At<SourceBox> inbox = chain.reader().source(source).orElseThrow();
     long rounds = due + 1 - inbox.value().clock(inbox.round() + 1);
     if (rounds > 0) {
-      leave(
+      order.leave(
           entry.index(),
           failure
               + "; after round "
@@ -163,8 +138,8 @@ final class EntrySettlement {
             ? Optional.of(
                 failure + "; giving it up needs 0.3 ALGO to spare, and a pool without congestion")
             : send(trial);
-    if (refusal.isPresent() && due(entry.index()) != 0) {
-      leave(entry.index(), refusal.get());
+    if (refusal.isPresent() && pending.due(entry.index()) != 0) {
+      order.leave(entry.index(), refusal.get());
     }
   }
 

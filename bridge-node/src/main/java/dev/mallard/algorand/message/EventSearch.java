@@ -6,9 +6,11 @@ import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.Block;
 import dev.mallard.chain.algorand.internal.app.AppEvent;
 import dev.mallard.chain.algorand.internal.app.EventDecoder;
+import dev.mallard.family.claim.LoggedEntry;
 import dev.mallard.family.message.Arrival;
 import dev.mallard.family.message.ChainLocation;
 import dev.mallard.family.message.Lookup;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,6 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Finds an event that the applications' state shows to have happened. */
 public record EventSearch(AlgorandChain chain) {
@@ -51,7 +55,28 @@ public record EventSearch(AlgorandChain chain) {
         : Optional.empty();
   }
 
-  Lookup<Arrival> settled(MessageId id, Optional<Instant> near) throws IOException {
+  /** Searches a stream that has entries backwards, and fails at a block that cannot be read. */
+  public Optional<LoggedEntry> newestSent(StreamId stream, Predicate<LoggedEntry> match)
+      throws IOException {
+    // The search ends with a list of the match, or with an empty list at the stream's first entry.
+    Lookup<List<LoggedEntry>> end =
+        newest(event -> {
+          if (!(event instanceof AppEvent.Sent sent)
+              || !sent.destination().equals(stream.destination())) {
+            return Optional.empty();
+          }
+          List<LoggedEntry> matches =
+              Stream.of(new LoggedEntry(stream, sent.entry(), sent.acc())).filter(match).toList();
+          return matches.isEmpty() && sent.entry().index() > 1
+              ? Optional.empty()
+              : Optional.of(matches);
+        });
+    return end.found().orElseThrow(() -> new IOException(end.obstacle().orElseThrow())).stream()
+        .findFirst();
+  }
+
+  /** Finds the outcome of a settled entry. */
+  public Lookup<Arrival> settled(MessageId id, Optional<Instant> near) throws IOException {
     return find(
         near,
         (location, event) ->

@@ -1,7 +1,6 @@
 package dev.mallard.algorand.node;
 
 import dev.mallard.algorand.client.AlgorandChain;
-import dev.mallard.algorand.message.AlgorandMessages;
 import dev.mallard.algorand.token.AlgorandTokenView;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.AlgorandNotation;
@@ -9,6 +8,7 @@ import dev.mallard.chain.algorand.AlgorandProvider;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.Tickets;
 import dev.mallard.chain.spi.Notation;
+import dev.mallard.family.Families;
 import dev.mallard.guide.ChainTraits;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -55,7 +55,7 @@ final class AlgorandTraits implements ChainTraits {
 
   @Override
   public int answeredBytesMax() {
-    return new AlgorandMessages().answeredBytesMax().orElseThrow();
+    return Families.named(AlgorandProvider.FAMILY).orElseThrow().capabilities().answeredBytesMax();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.mallard.algorand.port;
 
+import dev.mallard.algorand.audit.AlgorandSnapshot;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.algorand.connect.AppCheck;
@@ -13,11 +14,13 @@ import dev.mallard.family.InboxPort;
 import dev.mallard.family.OutboxPort;
 import dev.mallard.family.Planner;
 import dev.mallard.family.RegistryPort;
+import dev.mallard.family.Snapshot;
 import dev.mallard.family.TokenBridgePort;
 import dev.mallard.family.connect.Administrator;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.family.model.Access;
 import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -122,6 +125,11 @@ public final class AlgorandDeployment implements Deployment {
   @Override
   public Planner as(AccountKey key) throws IOException {
     return new AlgorandPlanner(this, chain().wallet(key));
+  }
+
+  @Override
+  public Snapshot pin(RsmId remote) throws IOException {
+    return AlgorandSnapshot.pin(this, chain(), remote);
   }
 
   @Override

@@ -1,13 +1,14 @@
 package dev.mallard.algorand.port;
 
-import dev.mallard.algorand.message.AlgorandMessageReader;
 import dev.mallard.algorand.message.EventSearch;
+import dev.mallard.algorand.message.PendingEntries;
 import dev.mallard.algorand.node.MessageTransactions;
 import dev.mallard.algorand.price.DeliveryMeter;
 import dev.mallard.algorand.transfer.TransferSearch;
 import dev.mallard.chain.MessageId;
 import dev.mallard.family.History;
 import dev.mallard.family.RegistryPort;
+import dev.mallard.family.claim.LoggedEntry;
 import dev.mallard.family.message.Arrival;
 import dev.mallard.family.message.ChainLocation;
 import dev.mallard.family.message.Lookup;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Reads the logs and past blocks of an Algorand network. */
 record AlgorandHistory(AlgorandDeployment deployment) implements History {
@@ -37,12 +39,21 @@ record AlgorandHistory(AlgorandDeployment deployment) implements History {
 
   @Override
   public Lookup<ChainLocation> departure(MessageId id, Optional<Instant> near) throws IOException {
-    return new AlgorandMessageReader(deployment.chain()).departure(id, near);
+    if (id.index() > deployment.outbox().stream(id.stream().destination()).last()) {
+      return new Lookup.NotYet<>();
+    }
+    return new EventSearch(deployment.chain()).sent(id, near, (location, _) -> location);
   }
 
   @Override
   public Lookup<Arrival> arrival(MessageId id, Optional<Instant> near) throws IOException {
-    return new AlgorandMessageReader(deployment.chain()).arrival(id, near);
+    RsmId source = id.stream().source();
+    // The count is read first: an entry that is accepted between the reads must not look settled.
+    if (id.index() > deployment.inbox().stream(source).accepted().last()
+        || new PendingEntries(deployment.chain(), source).due(id.index()) != 0) {
+      return new Lookup.NotYet<>();
+    }
+    return new EventSearch(deployment.chain()).settled(id, near);
   }
 
   @Override
@@ -80,5 +91,16 @@ record AlgorandHistory(AlgorandDeployment deployment) implements History {
   public MessageDetails deliveryDetails(
       MessageId id, MessageDetails sent, Optional<Hash32> deliveredIn) throws IOException {
     return new MessageTransactions(deployment.chain(), id).delivery(sent, deliveredIn);
+  }
+
+  @Override
+  public Optional<LoggedEntry> newestSent(
+      RsmId destination, long last, Predicate<LoggedEntry> match) throws IOException {
+    return deployment.outbox().stream(destination).last() == 0
+        ? Optional.empty()
+        : new EventSearch(deployment.chain())
+            .newestSent(
+                new StreamId(deployment.id(), destination),
+                entry -> entry.index() <= last && match.test(entry));
   }
 }

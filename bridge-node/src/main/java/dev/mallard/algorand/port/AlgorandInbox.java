@@ -4,9 +4,11 @@ import static dev.mallard.algorand.port.AlgorandDeployment.unsigned;
 
 import dev.mallard.algorand.connect.AlgorandPrices;
 import dev.mallard.algorand.connect.SourceRules;
+import dev.mallard.algorand.message.PendingEntries;
 import dev.mallard.algorand.node.GovernanceNotices;
 import dev.mallard.algorand.node.MessageTerms;
 import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
 import dev.mallard.chain.algorand.internal.app.SourceBox;
 import dev.mallard.chain.algorand.internal.app.StoredTable;
@@ -122,5 +124,15 @@ record AlgorandInbox(AlgorandDeployment deployment) implements InboxPort {
   public List<Quote.Warning> checkDelivery(QuoteRequest.OfMessage message, ChainDescriptor source)
       throws IOException {
     return MessageTerms.checkDelivery(message, deployment.connections());
+  }
+
+  @Override
+  public Optional<String> pending(MessageId id) throws IOException {
+    return new PendingEntries(deployment.chain(), id.stream().source()).describe(id.index());
+  }
+
+  @Override
+  public boolean isSettledUpTo(MessageId id) throws IOException {
+    return new PendingEntries(deployment.chain(), id.stream().source()).isSettledUpTo(id.index());
   }
 }

@@ -1,9 +1,14 @@
 package dev.mallard.algorand.port;
 
+import dev.mallard.algorand.claim.Claimant;
+import dev.mallard.algorand.claim.KeptEntries;
+import dev.mallard.algorand.claim.OpenClaims;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.algorand.connect.SetupSteps;
 import dev.mallard.algorand.connect.SourceRules;
+import dev.mallard.algorand.deliver.AlgorandDelivery;
 import dev.mallard.algorand.replace.AlgorandReplacement;
+import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.ledger.NamedTable;
@@ -12,11 +17,18 @@ import dev.mallard.family.Deployment;
 import dev.mallard.family.InboxPlanner;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.claim.ClaimStreams;
+import dev.mallard.family.claim.Claimable;
+import dev.mallard.family.claim.EntryLog;
+import dev.mallard.family.claim.Retry;
+import dev.mallard.family.claim.TransferEntry;
+import dev.mallard.family.deliver.SelfDelivery;
 import dev.mallard.family.model.FirstSet;
 import dev.mallard.family.register.PermanentEffects;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Plans calls of the Inbox of an Algorand network. */
@@ -64,6 +76,34 @@ record AlgorandInboxPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
       throws IOException {
     return new AlgorandReplacement(deployment, deployment.chain(), wallet)
         .planRenewal(chains, remote, warnings);
+  }
+
+  @Override
+  public Plan deliver(SelfDelivery delivery) throws IOException {
+    return new AlgorandDelivery(deployment.chain(), wallet, delivery).plan();
+  }
+
+  @Override
+  public List<Claimable> claims(ClaimStreams streams, Optional<TransferEntry> only)
+      throws IOException {
+    return deployment.inbox().stream(streams.remote()).accepted().last() == 0
+        ? List.of()
+        : new OpenClaims(claimant(), streams, only).find();
+  }
+
+  @Override
+  public Claimable messageClaim(MessageId id, int answeredBytesMax) {
+    return new Claimable.Blocked(
+        "Message " + id + " has no open claim: a message from Algorand is never cancelled.");
+  }
+
+  @Override
+  public Optional<Retry> retryResponse(MessageId message, EntryLog incoming) throws IOException {
+    return new KeptEntries(claimant(), message.stream().destination()).response(message, incoming);
+  }
+
+  private Claimant claimant() throws IOException {
+    return new Claimant(deployment.chain(), deployment.tokens(), Optional.of(wallet));
   }
 
   private static IOException refusal(NamedTable ledger) {

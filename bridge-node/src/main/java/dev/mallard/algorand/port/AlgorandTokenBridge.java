@@ -3,10 +3,13 @@ package dev.mallard.algorand.port;
 import static dev.mallard.algorand.token.AlgorandTokenView.assetOf;
 import static dev.mallard.algorand.token.AlgorandTokenView.origin;
 
+import dev.mallard.algorand.claim.AlgorandPayouts;
+import dev.mallard.algorand.claim.Claimant;
 import dev.mallard.algorand.node.AlgorandTransferTerms;
 import dev.mallard.algorand.node.AssetDirectory;
 import dev.mallard.algorand.token.AlgorandTokenView;
 import dev.mallard.algorand.token.WrappedAssets;
+import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.algod.Asset;
 import dev.mallard.chain.algorand.internal.algod.Holding;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
@@ -16,6 +19,9 @@ import dev.mallard.chain.algorand.internal.token.PeerBox;
 import dev.mallard.chain.algorand.internal.token.RouteBox;
 import dev.mallard.family.TokenBridgePort;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.claim.LoggedEntry;
+import dev.mallard.family.claim.Payout;
+import dev.mallard.family.claim.TransferEntry;
 import dev.mallard.family.model.TokenListing;
 import dev.mallard.family.model.TokenRules;
 import dev.mallard.family.model.TokenSupply;
@@ -200,6 +206,35 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
   public TokenListing listForms(Map<TokenId, TokenMetadata> wanted) {
     // listTokens includes the wrapped tokens.
     return new TokenListing(deployment.assets().describe(), List.of(), /* isComplete= */ true);
+  }
+
+  @Override
+  public Optional<TransferEntry> transferIn(LoggedEntry entry) throws IOException {
+    return claimant().transferIn(entry);
+  }
+
+  @Override
+  public List<Payout> payouts() throws IOException {
+    return new AlgorandPayouts(claimant()).waiting();
+  }
+
+  @Override
+  public List<Payout> payoutsOf(MessageId transfer) throws IOException {
+    return new AlgorandPayouts(claimant()).named(transfer);
+  }
+
+  @Override
+  public String describeAmount(Payout payout) throws IOException {
+    return new AlgorandPayouts(claimant()).describeAmount(payout);
+  }
+
+  @Override
+  public Optional<String> releaseObstacle(Payout payout) throws IOException {
+    return new AlgorandPayouts(claimant()).obstacle(payout, Optional.empty());
+  }
+
+  private Claimant claimant() throws IOException {
+    return new Claimant(deployment.chain(), deployment.tokens(), Optional.empty());
   }
 
   private AlgorandTransferTerms terms() throws IOException {

@@ -4,17 +4,22 @@ import static dev.mallard.algorand.token.AlgorandTokenView.assetOf;
 import static dev.mallard.algorand.token.AlgorandTokenView.origin;
 import static dev.mallard.algorand.token.WrappedAssets.FIRST_SLOTS;
 
+import dev.mallard.algorand.claim.AlgorandPayouts;
+import dev.mallard.algorand.claim.Claimant;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChange;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.algorand.token.WrappedAssets;
 import dev.mallard.algorand.transfer.AssetSender;
+import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.family.TokenPlanner;
 import dev.mallard.family.chain.Change;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
+import dev.mallard.family.claim.Payout;
+import dev.mallard.family.claim.TransferEntry;
 import dev.mallard.family.model.TokenSupply;
 import dev.mallard.family.register.PermanentEffects;
 import dev.mallard.family.register.Rate;
@@ -208,5 +213,29 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
   public Plan optIn(BridgeAddress token) throws IOException {
     return new AssetSender(deployment.chain(), deployment.tokens(), wallet)
         .optIn(token, deployment.tokenBridge().metadata(token).symbol());
+  }
+
+  @Override
+  public Optional<String> releaseObstacle(Payout payout, Optional<String> to) throws IOException {
+    return new AlgorandPayouts(claimant()).obstacle(payout, to);
+  }
+
+  @Override
+  public Plan release(List<Payout> payouts, Optional<String> to) throws IOException {
+    return new AlgorandPayouts(claimant()).planRelease(payouts, to);
+  }
+
+  @Override
+  public Plan cancelPayout(String name) throws IOException {
+    return new AlgorandPayouts(claimant()).planCancellation(name);
+  }
+
+  @Override
+  public Optional<TransferEntry> ownTransfer(MessageId id) throws IOException {
+    return claimant().ownTransfers().stream().filter(own -> own.id().equals(id)).findFirst();
+  }
+
+  private Claimant claimant() throws IOException {
+    return new Claimant(deployment.chain(), deployment.tokens(), Optional.of(wallet));
   }
 }

@@ -21,7 +21,7 @@ import dev.mallard.evm.recovery.ForgedPayouts;
 import dev.mallard.evm.recovery.ProvokedRefunds;
 import dev.mallard.evm.recovery.Rewind;
 import dev.mallard.evm.transfer.DelayedPayouts;
-import dev.mallard.evm.transfer.DelayedPayouts.Payout;
+import dev.mallard.family.claim.Payout;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -122,9 +122,9 @@ public final class RecoveryStatus {
       Optional<String> readyAt) {
     static ForgedPayout of(Payout payout) {
       var readyAt =
-          Optional.of(payout.readyAt()).filter(at -> at.signum() != 0).map(at -> time(at));
+          Optional.of(payout.readySeconds()).filter(at -> at.signum() != 0).map(at -> time(at));
       return new ForgedPayout(
-          payout.number(), payout.token(), payout.amount(), payout.recipient(), readyAt);
+          payout.key(), payout.token().toHex(), payout.amount(), payout.owner(), readyAt);
     }
   }
 
@@ -408,12 +408,14 @@ public final class RecoveryStatus {
 
   private static String describe(Payout payout, String amount) {
     return "forged payout "
-        + payout.number()
+        + payout.key()
         + ": "
         + amount
         + " to "
-        + payout.recipient()
-        + (payout.readyAt().signum() == 0 ? "" : ", delayed until " + time(payout.readyAt()));
+        + payout.owner()
+        + (payout.readySeconds().signum() == 0
+            ? ""
+            : ", delayed until " + time(payout.readySeconds()));
   }
 
   /** The next step. The texts of holding and resuming include any advice on stored forgeries. */
@@ -458,8 +460,7 @@ public final class RecoveryStatus {
     if (!refunds.waiting().isEmpty()) {
       return new NextStep(
           "cancel the refunds: "
-              + adminCommand(
-                  source, "TokenBridge.cancel " + refunds.waiting().getFirst().number()));
+              + adminCommand(source, "TokenBridge.cancel " + refunds.waiting().getFirst().key()));
     }
     if (refunds.inFlight() > 0) {
       return new NextStep(
@@ -512,7 +513,7 @@ public final class RecoveryStatus {
       return false;
     }
     BigInteger end = readyAt().max(ChainTime.now(destination.chain()));
-    return payouts.stream().allMatch(payout -> payout.readyAt().compareTo(end) > 0);
+    return payouts.stream().allMatch(payout -> payout.readySeconds().compareTo(end) > 0);
   }
 
   /**
@@ -521,10 +522,10 @@ public final class RecoveryStatus {
    * gap could be a genuine payout.
    */
   private String cancellation() throws IOException {
-    BigInteger first = payouts.getFirst().number();
+    BigInteger first = payouts.getFirst().key();
     BigInteger last = first;
     for (Payout payout : payouts) {
-      last = payout.number().equals(last.add(BigInteger.ONE)) ? payout.number() : last;
+      last = payout.key().equals(last.add(BigInteger.ONE)) ? payout.key() : last;
     }
     return last.equals(first) || !destination.version().has(CLAIMS)
         ? "TokenBridge.cancel " + first

@@ -2,22 +2,31 @@ package dev.mallard.evm.audit;
 
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
 import static dev.mallard.chain.evm.ContractsFeature.DEFERRED_CANCELLATIONS;
+import static dev.mallard.chain.evm.ContractsFeature.REWIND;
+import static dev.mallard.evm.client.ContractViews.callView;
 
+import dev.mallard.chain.PayloadHash;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.family.audit.OpenItem;
+import dev.mallard.family.audit.TokenAccounts;
+import dev.mallard.family.audit.TokenAccounts.Payout;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.web3j.abi.datatypes.Event;
@@ -31,33 +40,33 @@ import org.web3j.tx.Contract;
  */
 final class BridgeHistory {
   /** The tokens of this chain that are registered for deposits. */
-  final Set<BridgeAddress> originTokens = new LinkedHashSet<>();
+  private final Set<BridgeAddress> originTokens = new LinkedHashSet<>();
 
   /** The origin addresses of the other chain's tokens that are wrapped on this chain. */
-  final Set<BridgeAddress> wrappedTokens = new LinkedHashSet<>();
+  private final Set<BridgeAddress> wrappedTokens = new LinkedHashSet<>();
 
   /** The ids of delayed payouts that have been paid. */
-  final Set<BigInteger> released = new HashSet<>();
+  private final Set<BigInteger> released = new HashSet<>();
 
   /**
    * The entry indexes of the incoming receipts that the application on this chain failed to handle,
    * and that have not been retried successfully. Each maps to the index of the message that it
    * answers.
    */
-  final Map<Long, Long> refusedAnswers = new TreeMap<>();
+  private final Map<Long, Long> refusedAnswers = new TreeMap<>();
 
   /**
    * The claims that were opened on this chain for the audited connection. Each is identified by the
    * hash of the incoming entry that caused it, and maps to its latest subject.
    */
-  final Map<Hash32, Hash32> claims = new LinkedHashMap<>();
+  private final Map<Hash32, Hash32> claims = new LinkedHashMap<>();
 
   /**
    * The payout cancellations that the Outbox deferred instead of reporting them to the other chain
    * at once, because its rate limit on governance entries was exhausted. Each is identified by the
    * hash, in hex, of the incoming entry that caused the payout.
    */
-  final Set<String> deferredCancellations = new LinkedHashSet<>();
+  private final Set<String> deferredCancellations = new LinkedHashSet<>();
 
   private final BigInteger other;
   private long nextBlock;
@@ -114,8 +123,8 @@ final class BridgeHistory {
   private void requireOldestLogs(PinnedChain pinned) throws IOException {
     if (logs(pinned, pinned.outbox(), Outbox.WRITERSSET_EVENT).isEmpty()) {
       throw new IOException(
-          "the RPC of chain "
-              + pinned.id()
+          "the RPC of "
+              + pinned.file().label()
               + " did not return the logs of the deployment: use one that keeps all logs, and check"
               + " deployment-block");
     }
@@ -124,5 +133,67 @@ final class BridgeHistory {
   private List<Log> logs(PinnedChain pinned, Contract contract, Event event, BigInteger... topics)
       throws IOException {
     return pinned.events(contract, event, topics).since(nextBlock).upTo(pinned.block());
+  }
+
+  /** Reads the accounts at a pinned block, beyond which no log must have been scanned. */
+  TokenAccounts accounts(PinnedChain pinned) throws IOException {
+    extend(pinned);
+    return new TokenAccounts(
+        pinned.file().bridge(),
+        List.copyOf(originTokens),
+        List.copyOf(wrappedTokens),
+        delayedPayouts(pinned),
+        openItems(pinned),
+        List.of(),
+        Map.copyOf(claims),
+        PayloadHash.KECCAK,
+        pinned.version().has(CLAIMS),
+        pinned.version().has(REWIND)
+            ? ContractState.recoveryOf(pinned.inbox(), other).voidUntil().longValueExact()
+            : 0);
+  }
+
+  private List<Payout> delayedPayouts(PinnedChain pinned) throws IOException {
+    List<Payout> payouts = new ArrayList<>();
+    long count = callView(pinned.bridge().delayedCount()).longValueExact();
+    for (long next = 1; next <= count; next++) {
+      BigInteger id = BigInteger.valueOf(next);
+      if (released.contains(id)) {
+        continue;
+      }
+      var payout = ContractState.delayedPayout(pinned.bridge(), id);
+      if (payout.amount().signum() != 0) {
+        Optional<Hash32> cause =
+            pinned.version().has(REWIND)
+                ? Optional.of(Hash32.of(callView(pinned.bridge().causeOf(id))))
+                : Optional.empty();
+        payouts.add(
+            new Payout(
+                BridgeAddress.fromHex(payout.token()),
+                payout.amount(),
+                payout.chain().equals(other),
+                cause));
+      }
+    }
+    return payouts;
+  }
+
+  private List<OpenItem> openItems(PinnedChain pinned) throws IOException {
+    List<OpenItem> items = new ArrayList<>();
+    refusedAnswers.forEach(
+        (entry, message) -> items.add(new OpenItem.FailedAnswer(entry, message)));
+    for (Hash32 cause : claims.keySet()) {
+      Hash32 subject = Hash32.of(callView(pinned.outbox().claims(other, cause.toBytes())));
+      if (!subject.equals(Hash32.ZERO)) {
+        items.add(new OpenItem.Claim(cause, subject));
+      }
+    }
+    for (String deferred : deferredCancellations) {
+      Hash32 cause = Hash32.fromHex(deferred);
+      if (callView(pinned.outbox().isCancellationDeferred(other, cause.toBytes()))) {
+        items.add(new OpenItem.DeferredCancellation(cause));
+      }
+    }
+    return items;
   }
 }

@@ -6,7 +6,7 @@ import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
 import dev.mallard.family.audit.StreamFault;
-import dev.mallard.family.audit.StreamState.Certified;
+import dev.mallard.family.model.StreamEnds.Certified;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
@@ -42,7 +42,8 @@ record CertifiedBlock(PinnedChain source, BigInteger destination) {
    *
    * @throws IOException if a chain cannot be read, or an RPC lacks the logs
    */
-  Optional<StreamFault> fault(long count, Certified certified) throws IOException {
+  Optional<StreamFault> fault(long count, Certified certified, String destinationLabel)
+      throws IOException {
     if (certified.header().equals(Hash32.ZERO)) {
       return Optional.empty(); // The Inbox allows a zero hash, which identifies no block.
     }
@@ -50,7 +51,9 @@ record CertifiedBlock(PinnedChain source, BigInteger destination) {
     Sent last = entries.getFirst();
     return matchesRebuiltHeader(certified, entries, source.hashOf(last.block()))
         ? Optional.empty()
-        : Optional.of(StreamFault.ofBlock(last.stream(), count, last.block()));
+        : Optional.of(
+            StreamFault.ofBlock(
+                last.stream(), count, last.block(), source.file().label(), destinationLabel));
   }
 
   /**
@@ -111,6 +114,6 @@ record CertifiedBlock(PinnedChain source, BigInteger destination) {
   }
 
   static IOException missing(PinnedChain chain, String description) {
-    return new IOException("the RPC of chain " + chain.id() + " did not return " + description);
+    return new IOException("the RPC of " + chain.file().label() + " did not return " + description);
   }
 }

@@ -1,86 +1,264 @@
 package dev.mallard.evm.audit;
 
-import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
-import static dev.mallard.evm.client.ContractViews.callAddressView;
+import static dev.mallard.chain.evm.ContractsFeature.RECORDED_TRANSFERS;
 import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.evm.client.ContractViews.callViewIfImplemented;
 
-import dev.mallard.contracts.StakeRegistry;
-import dev.mallard.evm.client.ChainTime;
-import dev.mallard.evm.client.ContractState;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.contracts.BridgedToken;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.evm.client.ContractViews;
+import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.PinnedChain;
-import dev.mallard.evm.port.EvmDeployment;
-import dev.mallard.evm.stake.CoverageReader;
-import dev.mallard.evm.stake.StakeModule;
-import dev.mallard.evm.stake.StakeTrust;
+import dev.mallard.evm.client.SentSearch;
+import dev.mallard.evm.recovery.DeliveryCalldata;
 import dev.mallard.family.Deployment;
+import dev.mallard.family.Snapshot;
 import dev.mallard.family.audit.AuditReport;
-import dev.mallard.family.audit.AuditedChain;
-import dev.mallard.family.audit.StreamState;
+import dev.mallard.family.audit.StreamFault;
 import dev.mallard.family.audit.TokenAccounts;
+import dev.mallard.family.audit.TokenAccounts.Escrow;
+import dev.mallard.family.audit.TokenAccounts.Supply;
+import dev.mallard.family.message.Lookup;
+import dev.mallard.family.model.StreamEnds;
+import dev.mallard.family.model.StreamEnds.Certified;
+import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.web3j.protocol.core.methods.response.Log;
+import org.web3j.protocol.core.methods.response.Transaction;
+import org.web3j.utils.Numeric;
 
-/** An EVM chain at a pinned block. */
-record EvmSnapshot(PinnedChain pinned, RsmId remote, StreamState streams, TokenAccounts tokens)
-    implements AuditedChain.Snapshot {
-  private static final int PROPOSALS_MAX = 1_000;
+/** An EVM chain at a pinned block. Its RPC must keep all logs. */
+public final class EvmSnapshot implements Snapshot {
+  private final PinnedChain pinned;
+  private final Series series;
+  private final BigInteger remote;
+  private final Deployment deployment;
+  private final StreamEnds streams;
+  private @Nullable List<BigInteger> destinations;
+
+  /** What a snapshot shares with those that advance from it. */
+  private record Series(
+      RsmId remote,
+      Function<PinnedChain, Deployment> ports,
+      BridgeHistory history,
+      List<PinnedChain> blocks) {}
+
+  private EvmSnapshot(PinnedChain pinned, Series series) throws IOException {
+    RsmId other = series.remote();
+    this.pinned = pinned;
+    this.series = series;
+    this.remote = BigInteger.valueOf(other.value());
+    this.deployment = series.ports().apply(pinned);
+    // No entry is pending, because the Inbox executes an entry when it accepts it.
+    this.streams =
+        new StreamEnds(
+            new StreamId(pinned.id(), other),
+            deployment.outbox().stream(other),
+            deployment.inbox().stream(other).accepted(),
+            List.of());
+    series.blocks().add(pinned);
+  }
+
+  /** Pins the newest block. {@code ports} creates the ports that read a pinned block. */
+  public static Snapshot pin(
+      DeployedChain chain, RsmId remote, Function<PinnedChain, Deployment> ports)
+      throws IOException {
+    return new EvmSnapshot(
+        PinnedChain.newest(chain.file(), chain.chain(), chain.version()),
+        new Series(remote, ports, new BridgeHistory(chain.file(), remote), new ArrayList<>()));
+  }
 
   @Override
-  public Deployment stakes() {
-    return new EvmDeployment(pinned);
+  public Deployment deployment() {
+    return deployment;
+  }
+
+  @Override
+  public StreamEnds streams() {
+    return streams;
+  }
+
+  @Override
+  public void prepare() throws IOException {
+    series.history().extend(pinned);
+  }
+
+  @Override
+  public Snapshot advance() throws IOException {
+    PinnedChain newest = pinned.advance();
+    series.history().extend(newest);
+    return new EvmSnapshot(newest, series);
+  }
+
+  @Override
+  public boolean isCanonical() throws IOException {
+    for (PinnedChain read : series.blocks()) {
+      // If a reorg has shortened the chain, the history includes blocks beyond the snapshot.
+      if (read.block() > pinned.block() || !read.isCanonical()) {
+        return false;
+      }
+    }
+    return true;
   }
 
   @Override
   public AuditReport.Chain summary() throws IOException {
-    StakeRegistry registry = pinned.registry();
-    BigInteger epoch = callView(registry.epoch());
-    List<StakeRegistry.Validator> set =
-        epoch.signum() == 0 ? List.of() : ContractState.tableOf(registry, epoch).validators();
-    BigInteger stake =
-        set.stream().map(validator -> validator.stake).reduce(BigInteger.ZERO, BigInteger::add);
-    boolean hasLimits = pinned.version().has(STAKE_LIMITS);
-    return new AuditReport.Chain(
-        pinned.id(),
-        pinned.block(),
-        pinned.time(),
-        epoch.longValueExact(),
-        set.size(),
-        hasLimits ? stake.subtract(callView(registry.slashed())) : stake,
-        hasLimits ? Optional.of(callView(registry.stakeFloor())) : Optional.empty(),
-        Optional.of(callView(pinned.inbox().tableEnd(BigInteger.valueOf(remote.value()))))
-            .filter(end -> end.signum() != 0)
-            .map(ChainTime::instant),
-        roles(pinned),
-        GovernanceReader.read(pinned, List.of(remote), PROPOSALS_MAX),
-        validatorSource(pinned),
-        Optional.empty(),
-        pinned.currency().label());
+    return EvmSummary.read(pinned, series.remote());
   }
 
-  private static AuditReport.ValidatorSource validatorSource(PinnedChain pinned)
-      throws IOException {
-    Optional<StakeModule> module = StakeModule.of(pinned.chain(), pinned.registry());
-    return new AuditReport.ValidatorSource(
-        CoverageReader.forAudit(pinned),
-        module.isEmpty()
-            ? Optional.empty()
-            : Optional.of(StakeTrust.describe(module.get().source())));
-  }
-
-  private static List<AuditReport.Roles> roles(PinnedChain pinned) throws IOException {
-    List<AuditReport.Roles> roles = new ArrayList<>();
-    for (var contract : pinned.guarded().entrySet()) {
-      BridgeAddress admin = callAddressView(contract.getValue().admin());
-      BridgeAddress guardian = callAddressView(contract.getValue().guardian());
-      boolean isCouncil = pinned.council(admin.toHex()).isPresent();
-      roles.add(
-          new AuditReport.Roles(contract.getKey(), admin, isCouncil, guardian, Optional.empty()));
+  /**
+   * An RPC that lacks these logs may also lack those that list the tokens, so this fails instead of
+   * reporting a gap.
+   */
+  @Override
+  public Optional<String> readSent(Predicate<OutboxEntry> reader) throws IOException {
+    AtomicLong missing = new AtomicLong(streams.sent().last());
+    Optional<SentSearch.Sent> last =
+        new SentSearch(pinned, remote)
+            .newest(logged -> {
+              long index = logged.entry().index();
+              return missing.compareAndSet(index, index - 1) && reader.test(logged.entry());
+            });
+    if (last.isEmpty()) {
+      throw CertifiedBlock.missing(
+          pinned, "entry " + missing + ": use one that keeps all logs, and check deployment-block");
     }
-    return roles;
+    return Optional.empty();
+  }
+
+  @Override
+  public Lookup<StreamFault> findReorg(Snapshot destination) throws IOException {
+    long count = destination.streams().accepted().last();
+    Lookup<Certified> last = destination.lastCertificate();
+    if (last instanceof Lookup.Unavailable<Certified>(String why)) {
+      return new Lookup.Unavailable<>(why);
+    }
+    Optional<StreamFault> fault =
+        last instanceof Lookup.Found<Certified>(Certified certified)
+            ? new CertifiedBlock(pinned, remote)
+                .fault(count, certified, destination.deployment().label())
+            : Optional.empty();
+    return fault.isPresent() ? new Lookup.Found<>(fault.get()) : new Lookup.NotYet<>();
+  }
+
+  @Override
+  public Lookup<Certified> lastCertificate() throws IOException {
+    if (streams.accepted().count().signum() == 0) {
+      return new Lookup.NotYet<>();
+    }
+    Log delivery = lastDelivery();
+    // They differ if a rewind has undone the last delivery ([EPOCH-9]).
+    return Hash32.of(Inbox.getDeliveredEventFromLog(delivery).acc).equals(streams.accepted().acc())
+        ? new Lookup.Found<>(certificateOf(delivery))
+        : new Lookup.NotYet<>();
+  }
+
+  private Log lastDelivery() throws IOException {
+    return pinned
+        .events(pinned.inbox(), Inbox.DELIVERED_EVENT, remote)
+        .newest(log -> log.getBlockNumber().longValueExact() <= pinned.block())
+        .orElseThrow(() -> CertifiedBlock.missing(pinned, "the log of the last delivery"));
+  }
+
+  /**
+   * Reads a delivery's certificate from its transaction's call data, because the Inbox neither
+   * stores nor logs the header hash.
+   */
+  private Certified certificateOf(Log delivery) throws IOException {
+    String hash = delivery.getTransactionHash();
+    Transaction transaction =
+        pinned.chain().web3j().ethGetTransactionByHash(hash).send().getResult();
+    if (transaction == null
+        || transaction.getInput() == null
+        || !pinned.file().inbox().toHex().equalsIgnoreCase(transaction.getTo())) {
+      throw CertifiedBlock.missing(pinned, "a direct call of the Inbox for delivery " + hash);
+    }
+    DeliveryCalldata call =
+        new DeliveryCalldata(Numeric.hexStringToByteArray(transaction.getInput()));
+    return new Certified(
+        call.epoch().longValue(),
+        Inbox.getDeliveredEventFromLog(delivery).sequence.longValue(),
+        Hash32.of(call.header()));
+  }
+
+  @Override
+  public TokenAccounts accounts() throws IOException {
+    return series.history().accounts(pinned);
+  }
+
+  @Override
+  public Escrow escrow(BridgeAddress token) throws IOException {
+    BigInteger forOthers = BigInteger.ZERO;
+    for (BigInteger chain : thirdChains()) {
+      forOthers = forOthers.add(callView(pinned.bridge().escrowed(token.toHex(), chain)));
+    }
+    BigInteger balance =
+        token.equals(BridgeAddress.ZERO)
+            ? pinned.balance(token, pinned.file().bridge())
+            : callViewIfImplemented(pinned.token(token).balanceOf(pinned.file().bridge().toHex()))
+                .orElse(BigInteger.ZERO);
+    return new Escrow(
+        Optional.empty(),
+        callView(pinned.bridge().escrowed(token.toHex(), remote)),
+        forOthers,
+        balance,
+        pinned.limit(token, remote),
+        Optional.empty(),
+        List.of());
+  }
+
+  @Override
+  public Optional<Supply> supply(BridgeAddress origin) throws IOException {
+    Optional<BridgeAddress> address = pinned.wrapped(remote, origin);
+    if (address.isEmpty()) {
+      return Optional.empty();
+    }
+    BridgedToken wrapped = pinned.token(address.get());
+    return Optional.of(
+        new Supply(
+            address.get(),
+            Optional.empty(),
+            TokenMetadata.sanitize(callView(wrapped.symbol())),
+            callView(wrapped.decimals()).intValueExact(),
+            callView(wrapped.totalSupply()),
+            pinned.limit(address.get(), remote),
+            List.of()));
+  }
+
+  @Override
+  public boolean isRefundable(Hash32 refund) throws IOException {
+    return (!pinned.version().has(RECORDED_TRANSFERS)
+            || callView(pinned.bridge().isSent(remote, refund.toBytes())))
+        && !callView(pinned.bridge().isRefunded(remote, refund.toBytes()));
+  }
+
+  @Override
+  public boolean isKept(OutboxEntry answer) throws IOException {
+    return SentSearch.keptUntil(pinned.inbox(), series.remote(), answer).signum() != 0;
+  }
+
+  @Override
+  public boolean isVoid(Hash32 entry) throws IOException {
+    return callView(pinned.inbox().isVoid(remote, entry.toBytes()));
+  }
+
+  private List<BigInteger> thirdChains() throws IOException {
+    if (destinations == null) {
+      destinations = ContractViews.destinations(pinned.outbox());
+    }
+    return destinations.stream().filter(chain -> !chain.equals(remote)).toList();
   }
 }

@@ -56,7 +56,11 @@ final class Claim {
   }
 
   Claimable toClaimable() throws IOException {
-    String name = "The claim for " + sent.id() + " on chain " + deployment.id();
+    if (deployment.wallet().isReadOnly()) {
+      return Claimable.Blocked.byKey(sent.id(), deployment.file().label());
+    }
+
+    String name = "The claim for " + sent.id() + " on " + deployment.file().label();
     if (ContractState.recoveryOf(deployment.inbox(), remote).isUnwinding()
         || callView(deployment.inbox().isVoid(remote, cause))) {
       return new Claimable.Blocked(
@@ -94,14 +98,7 @@ final class Claim {
 
   private Hash32 accBefore() throws IOException {
     long before = sent.entry().index() - 1;
-    return before == 0
-        ? Hash32.ZERO
-        : new SentSearch(deployment, remote)
-            .at(before)
-            .orElseThrow(() ->
-                new IOException(
-                    "the chain's node lacks the log of entry " + before + ": use an archive RPC"))
-            .acc();
+    return before == 0 ? Hash32.ZERO : new SentSearch(deployment, remote).require(before).acc();
   }
 
   /** Says whether a transaction has paid or delayed the refund of a transfer. */

@@ -4,14 +4,14 @@ import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.message.SentEntries;
-import dev.mallard.family.claim.ClaimChain;
+import dev.mallard.family.claim.ClaimStreams;
 import dev.mallard.family.claim.ClaimText;
 import dev.mallard.family.claim.Claimable;
-import dev.mallard.family.claim.SentTransfer;
+import dev.mallard.family.claim.TransferEntry;
 import dev.mallard.guide.AnswerPayload;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
@@ -31,14 +31,13 @@ import org.web3j.protocol.core.methods.response.Log;
  * Finds one chain's open claims that concern a remote chain. For each claim it also finds the
  * Outbox entry that must be proven to settle the claim.
  */
-final class ClaimSearch {
-  private final DeployedChain deployment;
-  private final Payer payer;
-  private final ClaimChain.Streams streams;
+public final class ClaimSearch {
+  private final WritableChain deployment;
+  private final ClaimStreams streams;
   private final BigInteger remote;
 
-  ClaimSearch(DeployedChain deployment, Payer payer, ClaimChain.Streams streams) {
-    this.payer = payer;
+  public ClaimSearch(WritableChain deployment, ClaimStreams streams) {
+
     this.streams = streams;
     this.deployment = deployment;
     this.remote = BigInteger.valueOf(streams.remote().value());
@@ -51,22 +50,20 @@ final class ClaimSearch {
    * @param only if present, restricts the result to the claims about this transfer, which either
    *     chain may have sent
    */
-  List<Claimable> find(Optional<SentTransfer> only) throws IOException {
+  public List<Claimable> find(Optional<TransferEntry> only) throws IOException {
     Map<Hash32, List<byte[]>> causes = openCausesBySubject();
     List<Claimable> found = new ArrayList<>();
     for (Map.Entry<Hash32, Sent> proof : proofs(causes.keySet()).entrySet()) {
       Sent sent = proof.getValue();
       for (byte[] cause : Objects.requireNonNull(causes.remove(proof.getKey()))) {
-        if (only.isEmpty() || OutboxLog.logged(sent).isAbout(only.get())) {
+        if (only.isEmpty() || sent.logged().isAbout(only.get())) {
           boolean isForRefund = !proof.getKey().equals(sent.hash());
-          found.add(
-              payer.claim(
-                  sent.id(), chain -> new Claim(chain, cause, sent, isForRefund).toClaimable()));
+          found.add(new Claim(deployment, cause, sent, isForRefund).toClaimable());
         }
       }
     }
     if (only.isEmpty() && streams.cancelsMessages()) {
-      found.addAll(new MessageClaims(deployment, payer).list(streams.remote(), causes.keySet()));
+      found.addAll(new MessageClaims(deployment).list(streams.remote(), causes.keySet()));
     } else if (only.isEmpty()) {
       causes.values().stream().flatMap(List::stream).map(this::forged).forEach(found::add);
     }
@@ -121,7 +118,7 @@ final class ClaimSearch {
   private List<Hash32> subjectsOf(Sent sent) {
     OutboxEntry entry = sent.entry();
     if (entry.has(OutboxEntry.SYSTEM)) {
-      return AnswerPayload.of(entry).isPresent() || OutboxLog.logged(sent).cancelled().isPresent()
+      return AnswerPayload.of(entry).isPresent() || sent.logged().cancelled().isPresent()
           ? List.of(sent.hash())
           : List.of();
     }

@@ -23,7 +23,7 @@ import org.web3j.utils.Numeric;
  * One backward search through the entries that an Inbox has accepted. Only an externally owned
  * account can deliver, so they are always in the transactions' call data.
  */
-final class DeliverySearch {
+public final class DeliverySearch {
   private static final int ENTRIES_MAX = 100_000;
 
   private final DeployedChain destination;
@@ -37,14 +37,16 @@ final class DeliverySearch {
   private Optional<LoggedEntry> found = Optional.empty();
   private int entriesRead;
 
-  DeliverySearch(DeployedChain destination, RsmId source, long last, Predicate<LoggedEntry> match) {
+  public DeliverySearch(
+      DeployedChain destination, RsmId source, long last, Predicate<LoggedEntry> match) {
     this.destination = destination;
     this.stream = new StreamId(source, destination.id());
     this.last = last;
     this.match = match;
   }
 
-  Optional<LoggedEntry> run() throws IOException {
+  /** Returns the newest entry that matches. */
+  public Optional<LoggedEntry> run() throws IOException {
     BigInteger source = BigInteger.valueOf(stream.source().value());
     try {
       if (destination
@@ -85,8 +87,8 @@ final class DeliverySearch {
     entriesRead += delivery.outcomes.length;
     if (entriesRead > ENTRIES_MAX) {
       throw new IOException(
-          "the search of chain "
-              + destination.id()
+          "the search of "
+              + destination.file().label()
               + " reached its limit of "
               + ENTRIES_MAX
               + " delivered entries");
@@ -126,6 +128,6 @@ final class DeliverySearch {
 
   private IOException lacks(String what) {
     return new IOException(
-        "the RPC of chain " + destination.id() + " lacks " + what + ": use an archive RPC");
+        "the RPC of " + destination.file().label() + " lacks " + what + ": use an archive RPC");
   }
 }

@@ -4,17 +4,16 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.ChainTime;
-import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.message.EvmMessageReader;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.family.chain.Step;
-import dev.mallard.family.claim.ClaimChain;
+import dev.mallard.family.claim.ClaimStreams;
 import dev.mallard.family.claim.Claimable;
 import dev.mallard.family.claim.EntryLog;
 import dev.mallard.family.claim.LoggedEntry;
 import dev.mallard.family.claim.Retry;
-import dev.mallard.family.claim.SentTransfer;
+import dev.mallard.family.claim.TransferEntry;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -32,17 +31,19 @@ import org.web3j.protocol.core.methods.response.TransactionReceipt;
  * Retries the entries that an Inbox keeps after a failure: messages whose sender asked for that,
  * and responses that the sending contract failed to handle.
  */
-record KeptEntries(DeployedChain deployment, Payer payer) {
+public record KeptEntries(WritableChain deployment) {
   /** The gas estimate includes {@code Inbox.RETRY_GAS}, which must be available. */
   private static final long GAS = 2_300_000;
 
-  Optional<Retry> message(LoggedEntry message) throws IOException {
+  /** Returns the retry of an incoming message, if it is kept. */
+  public Optional<Retry> message(LoggedEntry message) throws IOException {
     return isKept(message)
         ? Optional.of(retry("message " + message.id(), message, _ -> {}))
         : Optional.empty();
   }
 
-  Optional<Retry> response(MessageId id, EntryLog incoming) throws IOException {
+  /** Returns the retry of the response to an outgoing message, if it is kept. */
+  public Optional<Retry> response(MessageId id, EntryLog incoming) throws IOException {
     Optional<LoggedEntry> kept = keptResponse(id, incoming);
     return kept.isEmpty()
         ? Optional.empty()
@@ -50,22 +51,22 @@ record KeptEntries(DeployedChain deployment, Payer payer) {
   }
 
   /** Returns the refunds whose answer is kept: those of one transfer, or else the payer's own. */
-  List<Claimable> refunds(ClaimChain.Streams streams, Optional<SentTransfer> only) {
+  public List<Claimable> refunds(ClaimStreams streams, Optional<TransferEntry> only) {
     List<Claimable> found = new ArrayList<>();
     try {
       for (long index : unhandled(streams.remote(), only)) {
         LoggedEntry sent = streams.outgoing().at(index);
         Optional<BridgeAddress> owner =
-            SentTransfer.in(sent, deployment.file().bridge()).map(SentTransfer::refundTo);
-        if (owner.isPresent() && (only.isPresent() || owner.equals(payer.address()))) {
+            TransferEntry.in(sent, deployment.file().bridge()).map(TransferEntry::refundTo);
+        if (owner.isPresent() && (only.isPresent() || isOwn(owner.get()))) {
           refund(sent, streams.incoming()).ifPresent(found::add);
         }
       }
     } catch (IOException e) {
       found.add(
           new Claimable.Unknown(
-              "not all kept refunds on chain "
-                  + deployment.id()
+              "not all kept refunds on "
+                  + deployment.file().label()
                   + " were checked: "
                   + e.getMessage()));
     }
@@ -73,12 +74,12 @@ record KeptEntries(DeployedChain deployment, Payer payer) {
   }
 
   /** Returns the indexes of the sent messages whose last response has failed. */
-  private Set<Long> unhandled(RsmId remote, Optional<SentTransfer> only) throws IOException {
+  private Set<Long> unhandled(RsmId remote, Optional<TransferEntry> only) throws IOException {
     if (only.isPresent()) {
       MessageId id = only.get().id();
       return id.stream().destination().equals(remote) ? Set.of(id.index()) : Set.of();
     }
-    long sent = new EvmMessageReader(deployment).sentTo(remote);
+    long sent = new SentSearch(deployment, number(remote)).count();
     Set<Long> indexes = new TreeSet<>();
     deployment
         .events(deployment.inbox(), Inbox.ANSWERRECEIVED_EVENT, number(remote))
@@ -109,25 +110,21 @@ record KeptEntries(DeployedChain deployment, Payer payer) {
     if (kept.isEmpty()) {
       return Optional.empty();
     }
+    if (deployment.wallet().isReadOnly()) {
+      return Optional.of(Claimable.Blocked.byKey(id, deployment.file().label()));
+    }
+
+    List<String> next = new ArrayList<>();
+    Retry retry =
+        retry(
+            Retry.responseName(id, kept.get().id()),
+            kept.get(),
+            receipt -> next.addAll(Claim.describeRefund(id, receipt)));
     return Optional.of(
-        payer.claim(
-            id,
-            _ -> {
-              List<String> next = new ArrayList<>();
-              Retry retry =
-                  retry(
-                      Retry.responseName(id, kept.get().id()),
-                      kept.get(),
-                      receipt -> next.addAll(Claim.describeRefund(id, receipt)));
-              return retry.obstacle().isPresent()
-                  ? new Claimable.Blocked(
-                      "The refund of "
-                          + id
-                          + " cannot be paid yet: "
-                          + retry.obstacle().get()
-                          + ".")
-                  : new Claimable.Due(retry.plan(), () -> next);
-            }));
+        retry.obstacle().isPresent()
+            ? new Claimable.Blocked(
+                "The refund of " + id + " cannot be paid yet: " + retry.obstacle().get() + ".")
+            : new Claimable.Due(retry.plan(), () -> next));
   }
 
   private Optional<LoggedEntry> keptResponse(MessageId id, EntryLog incoming) throws IOException {
@@ -155,7 +152,7 @@ record KeptEntries(DeployedChain deployment, Payer payer) {
 
   private Retry retry(String name, LoggedEntry kept, Consumer<TransactionReceipt> onMined)
       throws IOException {
-    Wallet wallet = payer.writable().wallet();
+    Wallet wallet = deployment.wallet();
     var call =
         deployment.inbox().retry(number(kept.stream().source()), InboxCalls.entry(kept.entry()));
     Step step =
@@ -178,6 +175,11 @@ record KeptEntries(DeployedChain deployment, Payer payer) {
           "the Inbox accepts no retry from an account with code (EIP-7702): use another --key");
     }
     return wallet.revertReason(deployment.inbox(), call);
+  }
+
+  private boolean isOwn(BridgeAddress owner) {
+    Wallet wallet = deployment.wallet();
+    return !wallet.isReadOnly() && owner.equals(BridgeAddress.fromHex(wallet.address()));
   }
 
   private boolean isKept(LoggedEntry entry) throws IOException {

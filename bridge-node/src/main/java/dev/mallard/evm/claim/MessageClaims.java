@@ -1,9 +1,9 @@
 package dev.mallard.evm.claim;
 
 import dev.mallard.chain.MessageId;
-import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
+import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.message.CancelledMessage;
 import dev.mallard.family.claim.Claimable;
 import dev.mallard.family.message.ClaimState;
@@ -20,9 +20,9 @@ import java.util.Set;
  * The claims for messages whose destination has reported their failure by a cancellation ([AVM-4]).
  * Only the source is read.
  */
-record MessageClaims(DeployedChain source, Payer payer) {
+public record MessageClaims(WritableChain source) {
   /** Returns the settlement of one message's claim, or the reason why there is none. */
-  Claimable of(MessageId id, int answeredBytesMax) throws IOException {
+  public Claimable of(MessageId id, int answeredBytesMax) throws IOException {
     CancelledMessage message = CancelledMessage.read(id, source);
     if (!message.isOpen()) {
       return new Claimable.Blocked(
@@ -43,15 +43,8 @@ record MessageClaims(DeployedChain source, Payer payer) {
               + " has failed. Its sender is no contract, so there is no callback to run.");
     }
     Claimable claim =
-        payer.claim(
-            id,
-            chain ->
-                new Claim(
-                        chain,
-                        message.cause().orElseThrow().toBytes(),
-                        sent,
-                        /* isForRefund= */ false)
-                    .toClaimable());
+        new Claim(source, message.cause().orElseThrow().toBytes(), sent, /* isForRefund= */ false)
+            .toClaimable();
     // The next steps of a token claim do not apply to whatever the callback logs or sends.
     return claim instanceof Claimable.Due due ? new Claimable.Due(due.plan(), List::of) : claim;
   }
@@ -84,8 +77,8 @@ record MessageClaims(DeployedChain source, Payer payer) {
           new Claimable.Blocked(
               ("The cancelled entry "
                       + subject.toHex()
-                      + " is not in the logs of chain "
-                      + source.id())
+                      + " is not in the logs of "
+                      + source.file().label())
                   + ": the RPC lacks its log, or the cancellation was forged."));
     }
     return found;

@@ -10,6 +10,7 @@ import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.family.claim.LoggedEntry;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -54,6 +55,10 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
       return InboxCalls.entry(entry);
     }
 
+    public LoggedEntry logged() {
+      return new LoggedEntry(stream, entry, acc);
+    }
+
     /** Returns the message ID by which users refer to the entry. */
     public MessageId id() {
       return new MessageId(stream, entry.index());
@@ -87,6 +92,22 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
     return EventLogs.of(logs, file.outbox(), Outbox.SENT_EVENT, destination.longValue()).stream()
         .map(log -> read(file, log))
         .toList();
+  }
+
+  /** Returns the number of entries that the Outbox has sent. */
+  public long count() throws IOException {
+    return ContractState.outgoing(source.outbox(), destination).count().longValueExact();
+  }
+
+  /** Finds an entry that is known to have been sent. */
+  public Sent require(long index) throws IOException {
+    String missing =
+        "the RPC of "
+            + source.file().label()
+            + " lacks the log of entry "
+            + index
+            + ": use an archive RPC";
+    return at(index).orElseThrow(() -> new IOException(missing));
   }
 
   /** Finds the entry with the given index. */

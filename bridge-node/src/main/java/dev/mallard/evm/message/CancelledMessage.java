@@ -25,7 +25,7 @@ public record CancelledMessage(Sent sent, Optional<Hash32> cause, boolean isOpen
   /** Reads a message's claim, and fails if the message or its log does not exist. */
   public static CancelledMessage read(MessageId id, DeployedChain source) throws IOException {
     BigInteger remote = BigInteger.valueOf(id.stream().destination().value());
-    if (id.index() > new EvmMessageReader(source).sentTo(id.stream().destination())) {
+    if (id.index() > new SentSearch(source, remote).count()) {
       throw new IOException("message " + id + " has not been sent: check the ID");
     }
     Sent sent =
@@ -33,8 +33,8 @@ public record CancelledMessage(Sent sent, Optional<Hash32> cause, boolean isOpen
             .at(id.index())
             .orElseThrow(() ->
                 new IOException(
-                    "the RPC of chain "
-                        + source.id()
+                    "the RPC of "
+                        + source.file().label()
                         + " lacks the log of "
                         + id
                         + ": use an archive RPC"));

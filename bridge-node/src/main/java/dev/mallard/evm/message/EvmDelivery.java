@@ -3,27 +3,20 @@ package dev.mallard.evm.message;
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
 import static dev.mallard.evm.client.ContractViews.callView;
 
-import dev.mallard.bundle.BundleSource;
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.DeliveryCost;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.contracts.Inbox;
-import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.RemoteSetStatus;
 import dev.mallard.evm.client.SentSearch;
-import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
-import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
 import dev.mallard.family.deliver.BundleFetch;
-import dev.mallard.family.deliver.BundleNodes;
 import dev.mallard.family.deliver.SelfDelivery;
-import dev.mallard.keys.AccountKey;
-import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
@@ -35,14 +28,13 @@ import org.web3j.protocol.core.methods.response.TransactionReceipt;
  * supply the bundles but are not trusted: each transaction is simulated first, and a node whose
  * bundles the Inbox refuses is skipped.
  */
-public final class EvmDelivery implements SelfDelivery {
+public final class EvmDelivery {
   private final WritableChain destination;
   private final ChainClient chain;
   private final Inbox inbox;
   private final MessageId target;
   private final BigInteger source;
-  private final BundleNodes nodes;
-  private long lastReply;
+  private final SelfDelivery order;
 
   /**
    * The Inbox's entry count, the number of its last bundle, and the epoch of the validator set that
@@ -50,45 +42,20 @@ public final class EvmDelivery implements SelfDelivery {
    */
   private record Position(long count, long sequence, long epoch) {}
 
-  /**
-   * Creates a delivery up to the target message.
-   *
-   * @param nodes bridge nodes of either chain, in the order in which they are asked for bundles
-   */
-  public EvmDelivery(
-      WritableChain destination, MessageId target, List<? extends BundleSource> nodes) {
+  public EvmDelivery(WritableChain destination, SelfDelivery order) {
     this.destination = destination;
     this.chain = destination.chain();
     this.inbox = destination.inbox();
-    this.target = target;
+    this.order = order;
+    this.target = order.target();
     this.source = BigInteger.valueOf(target.stream().source().value());
-    this.nodes = new BundleNodes(nodes, target);
   }
 
-  /** Connects to the destination with a new client. */
-  public static SelfDelivery open(
-      ChainDescriptor destination,
-      AccountKey payer,
-      MessageId target,
-      List<? extends BundleSource> nodes)
-      throws IOException {
-    ChainFile file = (ChainFile) destination;
-    ChainClient client = ChainClient.connect(file);
-    try {
-      return new EvmDelivery(
-          new WritableChain(file, client, Wallet.open(client, payer)), target, nodes);
-    } catch (IOException failure) {
-      client.close();
-      throw failure;
-    }
-  }
-
-  @Override
-  public boolean isDone() throws IOException {
+  private boolean isDone() throws IOException {
     return position().count() >= target.index();
   }
 
-  @Override
+  /** Returns a plan after which the target has its outcome. */
   public Plan plan() throws IOException {
     Position start = position();
     long gas = 0;
@@ -118,17 +85,6 @@ public final class EvmDelivery implements SelfDelivery {
     return destination.plan(List.of(new Step(description, gas, this::isDone, this::deliverAll)));
   }
 
-  @Override
-  public void close() {
-    destination.close();
-  }
-
-  @Override
-  public Optional<MessageId> reply() {
-    StreamId back = target.stream().reverse();
-    return lastReply == 0 ? Optional.empty() : Optional.of(new MessageId(back, lastReply));
-  }
-
   private void deliverAll() throws IOException {
     for (Position at = position(); at.count() < target.index(); at = position()) {
       Position from = at;
@@ -142,7 +98,7 @@ public final class EvmDelivery implements SelfDelivery {
     TransactionReceipt receipt =
         chain.transact(destination.wallet(), inbox.getContractAddress(), BigInteger.ZERO, call);
     SentSearch.in(receipt.getLogs(), destination.file(), source)
-        .forEach(reply -> lastReply = reply.entry().index());
+        .forEach(reply -> order.onReply(reply.entry().index()));
   }
 
   /** Returns the next delivery, after a simulation has shown that the Inbox accepts it. */
@@ -169,18 +125,20 @@ public final class EvmDelivery implements SelfDelivery {
             entries.stream().mapToLong(entry -> Math.min(DeliveryCost.gas(entry), gasMax)).sum()
                     + DeliveryCost.certificateGas(signers.length(), signers.cardinality())
                 <= gasMax;
-    return nodes.ask(node -> {
-      Delivery delivery =
-          new BundleFetch(node, target, at.count(), at.sequence(), capacity).delivery();
-      if (isSimulated) {
-        simulate(delivery, at);
-      }
-      return delivery;
-    });
+    return order
+        .nodes()
+        .ask(node -> {
+          Delivery delivery =
+              new BundleFetch(node, target, at.count(), at.sequence(), capacity).delivery();
+          if (isSimulated) {
+            simulate(delivery, at);
+          }
+          return delivery;
+        });
   }
 
   private void requireOpenInbox(Position at) throws IOException {
-    String name = "the Inbox of chain " + chain.chainId();
+    String name = "the Inbox of " + destination.file().label();
     if (at.epoch() == 0) {
       throw new IOException(name + " is not connected to chain " + source);
     }

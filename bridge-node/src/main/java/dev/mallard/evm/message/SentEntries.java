@@ -1,8 +1,8 @@
 package dev.mallard.evm.message;
 
-import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.PayloadHash;
+import dev.mallard.family.audit.TokenAccounts;
 import dev.mallard.stake.Hash32;
-import java.nio.ByteBuffer;
 import org.apache.tuweni.bytes.Bytes;
 
 /** How the EVM contracts identify refunds among sent entries. */
@@ -14,9 +14,6 @@ public final class SentEntries {
    * SystemPayload.refundOf} computes it.
    */
   public static Hash32 refundOf(long index, Bytes payload) {
-    byte[] words = new byte[2 * Hash32.HASH_BYTES];
-    ByteBuffer.wrap(words).putLong(Hash32.HASH_BYTES - Long.BYTES, index);
-    KeccakAccumulator.keccak(payload.toArray()).copyTo(words, Hash32.HASH_BYTES);
-    return KeccakAccumulator.keccak(words);
+    return TokenAccounts.refundId(index, PayloadHash.KECCAK.digest(payload));
   }
 }

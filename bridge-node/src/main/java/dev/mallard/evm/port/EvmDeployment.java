@@ -3,6 +3,7 @@ package dev.mallard.evm.port;
 import static dev.mallard.evm.client.ContractViews.callAddressView;
 
 import dev.mallard.chain.spi.Notation;
+import dev.mallard.evm.audit.EvmSnapshot;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainTime;
@@ -19,6 +20,7 @@ import dev.mallard.family.History;
 import dev.mallard.family.InboxPort;
 import dev.mallard.family.OutboxPort;
 import dev.mallard.family.RegistryPort;
+import dev.mallard.family.Snapshot;
 import dev.mallard.family.TokenBridgePort;
 import dev.mallard.family.connect.Administrator;
 import dev.mallard.family.connect.Finding;
@@ -103,6 +105,11 @@ public final class EvmDeployment implements Deployment {
   @Override
   public History history() {
     return new EvmHistory(chain);
+  }
+
+  @Override
+  public Snapshot pin(RsmId remote) throws IOException {
+    return EvmSnapshot.pin(chain, remote, EvmDeployment::new);
   }
 
   @Override

@@ -3,13 +3,14 @@ package dev.mallard.evm.port;
 import static dev.mallard.evm.port.EvmDeployment.number;
 
 import dev.mallard.chain.MessageId;
+import dev.mallard.evm.claim.DeliverySearch;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.gateway.GatewayContract;
 import dev.mallard.evm.gateway.GatewayMessages;
 import dev.mallard.evm.message.CancelledMessage;
-import dev.mallard.evm.message.EvmMessageReader;
+import dev.mallard.evm.message.MessageLogs;
 import dev.mallard.evm.message.MessageReceipts;
 import dev.mallard.evm.price.OutboxTerms;
 import dev.mallard.evm.price.RecentDeliveries;
@@ -17,6 +18,7 @@ import dev.mallard.evm.transfer.OverdueCheck;
 import dev.mallard.evm.transfer.TokenSender;
 import dev.mallard.evm.transfer.TransferPayout;
 import dev.mallard.family.History;
+import dev.mallard.family.claim.LoggedEntry;
 import dev.mallard.family.message.Arrival;
 import dev.mallard.family.message.ChainLocation;
 import dev.mallard.family.message.ClaimState;
@@ -33,6 +35,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.web3j.protocol.core.methods.response.EthGasPrice;
 
 /** Reads the logs and past blocks of an EVM chain. */
@@ -50,12 +53,12 @@ record EvmHistory(DeployedChain chain) implements History {
 
   @Override
   public Lookup<ChainLocation> departure(MessageId id, Optional<Instant> near) throws IOException {
-    return new EvmMessageReader(chain).departure(id, near);
+    return new MessageLogs(chain).departure(id);
   }
 
   @Override
   public Lookup<Arrival> arrival(MessageId id, Optional<Instant> near) throws IOException {
-    return new EvmMessageReader(chain).arrival(id, near);
+    return new MessageLogs(chain).arrival(id);
   }
 
   @Override
@@ -109,5 +112,24 @@ record EvmHistory(DeployedChain chain) implements History {
   public MessageDetails deliveryDetails(
       MessageId id, MessageDetails sent, Optional<Hash32> deliveredIn) throws IOException {
     return MessageReceipts.delivery(chain, id, sent, deliveredIn);
+  }
+
+  @Override
+  public Optional<LoggedEntry> newestSent(
+      RsmId destination, long last, Predicate<LoggedEntry> match) throws IOException {
+    return new SentSearch(chain, number(destination))
+        .newest(sent -> sent.entry().index() <= last && match.test(sent.logged()))
+        .map(SentSearch.Sent::logged);
+  }
+
+  @Override
+  public LoggedEntry sent(MessageId id) throws IOException {
+    return new SentSearch(chain, number(id.stream().destination())).require(id.index()).logged();
+  }
+
+  @Override
+  public Optional<LoggedEntry> newestReceived(RsmId source, long last, Predicate<LoggedEntry> match)
+      throws IOException {
+    return new DeliverySearch(chain, source, last, match).run();
   }
 }

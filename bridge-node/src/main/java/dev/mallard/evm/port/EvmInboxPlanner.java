@@ -1,20 +1,34 @@
 package dev.mallard.evm.port;
 
+import dev.mallard.chain.MessageId;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.evm.admin.AdminCalls;
 import dev.mallard.evm.admin.ChainConnection;
 import dev.mallard.evm.admin.CouncilCall;
+import dev.mallard.evm.claim.ClaimSearch;
+import dev.mallard.evm.claim.KeptEntries;
+import dev.mallard.evm.claim.MessageClaims;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ChainCapacity;
+import dev.mallard.evm.message.EvmDelivery;
 import dev.mallard.family.Chains;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.InboxPlanner;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.claim.ClaimStreams;
+import dev.mallard.family.claim.Claimable;
+import dev.mallard.family.claim.EntryLog;
+import dev.mallard.family.claim.LoggedEntry;
+import dev.mallard.family.claim.Retry;
+import dev.mallard.family.claim.TransferEntry;
+import dev.mallard.family.deliver.SelfDelivery;
 import dev.mallard.family.model.FirstSet;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Plans calls of the Inbox of an EVM chain. */
@@ -43,5 +57,34 @@ record EvmInboxPlanner(WritableChain chain) implements InboxPlanner {
         chain.wallet(),
         call,
         calls.encode(call, List.of(remote.id().toString()), /* isByCouncil= */ false));
+  }
+
+  @Override
+  public Plan deliver(SelfDelivery delivery) throws IOException {
+    return new EvmDelivery(chain, delivery).plan();
+  }
+
+  /** Version 1 contracts open no claims, so their logs show none. */
+  @Override
+  public List<Claimable> claims(ClaimStreams streams, Optional<TransferEntry> only)
+      throws IOException {
+    List<Claimable> found = new ArrayList<>(new ClaimSearch(chain, streams).find(only));
+    found.addAll(new KeptEntries(chain).refunds(streams, only));
+    return found;
+  }
+
+  @Override
+  public Claimable messageClaim(MessageId id, int answeredBytesMax) throws IOException {
+    return new MessageClaims(chain).of(id, answeredBytesMax);
+  }
+
+  @Override
+  public Optional<Retry> retryMessage(LoggedEntry message) throws IOException {
+    return new KeptEntries(chain).message(message);
+  }
+
+  @Override
+  public Optional<Retry> retryResponse(MessageId message, EntryLog incoming) throws IOException {
+    return new KeptEntries(chain).response(message, incoming);
   }
 }

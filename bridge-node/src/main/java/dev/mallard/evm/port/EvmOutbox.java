@@ -7,6 +7,7 @@ import static dev.mallard.evm.client.ContractViews.callViewIfImplemented;
 import static dev.mallard.evm.port.EvmDeployment.number;
 
 import dev.mallard.chain.evm.ContractsFeature;
+import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.ContractState;
@@ -33,11 +34,15 @@ import dev.mallard.family.validator.EpochFees;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.QuoteRequest;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.web3j.protocol.core.methods.response.Log;
 
 /** Reads the Outbox of an EVM chain. */
 record EvmOutbox(DeployedChain chain) implements OutboxPort {
@@ -171,5 +176,21 @@ record EvmOutbox(DeployedChain chain) implements OutboxPort {
       throws IOException {
     return MessageQuote.sending(message, chain)
         .withWarnings(MessageQuote.trust(message.stream(), chain, destination).stream().toList());
+  }
+
+  @Override
+  public Set<Hash32> deferredCancellations(RsmId source) throws IOException {
+    if (!chain.version().has(ContractsFeature.DEFERRED_CANCELLATIONS)) {
+      return Set.of();
+    }
+    BigInteger remote = BigInteger.valueOf(source.value());
+    Set<Hash32> causes = new HashSet<>();
+    for (Log log : chain.events(chain.outbox(), Outbox.CANCELLATIONDEFERRED_EVENT, remote).all()) {
+      byte[] cause = Outbox.getCancellationDeferredEventFromLog(log).cause;
+      if (callView(chain.outbox().isCancellationDeferred(remote, cause))) {
+        causes.add(Hash32.of(cause));
+      }
+    }
+    return causes;
   }
 }

@@ -1,7 +1,9 @@
 package dev.mallard.evm.port;
 
+import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.port.EvmDeployment.number;
 
+import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.admin.AdminCalls;
 import dev.mallard.evm.admin.AdminChange;
@@ -18,6 +20,9 @@ import dev.mallard.family.OutboxPlanner;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
+import dev.mallard.family.claim.ClaimText;
+import dev.mallard.family.claim.Claimable;
+import dev.mallard.family.claim.TransferEntry;
 import dev.mallard.family.model.PriceTerms;
 import dev.mallard.family.price.PriceCall;
 import dev.mallard.family.price.PriceSchedule;
@@ -31,6 +36,8 @@ import java.util.Optional;
 
 /** Plans calls of the Outbox of an EVM chain. */
 record EvmOutboxPlanner(WritableChain chain) implements OutboxPlanner {
+  private static final long CANCELLATION_GAS = 200_000;
+
   private static final long PRICE_STEP_GAS = 100_000;
   private static final long RANGE_MOVE_GAS = 200_000;
 
@@ -90,5 +97,26 @@ record EvmOutboxPlanner(WritableChain chain) implements OutboxPlanner {
         ChainTime.planBlockAt(
             chain.wallet(), BigInteger.valueOf(step.notBefore().getEpochSecond()));
     return new PriceCall(change, List.of(chain.plan(List.of(block))));
+  }
+
+  @Override
+  public Optional<Claimable> sendCancellation(TransferEntry transfer) throws IOException {
+    Outbox outbox = chain.outbox();
+    RsmId source = transfer.id().stream().source();
+    BigInteger remote = BigInteger.valueOf(source.value());
+    byte[] cause = transfer.hash().toBytes();
+    Step.Check isSent = () -> !callView(outbox.isCancellationDeferred(remote, cause));
+    if (!chain.version().has(ContractsFeature.DEFERRED_CANCELLATIONS) || isSent.holds()) {
+      return Optional.empty();
+    }
+    String description = "report the cancelled payout of " + transfer.id() + " to chain " + source;
+    if (chain.wallet().isReadOnly()) {
+      return Optional.of(Claimable.Blocked.byKey(transfer.id(), chain.file().label()));
+    }
+
+    Step.Task send = chain.transaction(outbox, outbox.sendCancellation(remote, cause));
+    Step step = new Step(description, CANCELLATION_GAS, isSent, send.unlessPreempted(isSent));
+    return Optional.of(
+        new Claimable.Due(chain.plan(List.of(step)), () -> List.of(ClaimText.thenClaim(source))));
   }
 }

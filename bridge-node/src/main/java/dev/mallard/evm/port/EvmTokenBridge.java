@@ -3,17 +3,22 @@ package dev.mallard.evm.port;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.port.EvmDeployment.number;
 
+import dev.mallard.chain.MessageId;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.admin.EvmFirstLimit;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Erc20Metadata;
+import dev.mallard.evm.transfer.DelayedPayouts;
 import dev.mallard.evm.transfer.EvmTransferTerms;
 import dev.mallard.evm.transfer.TokenList;
 import dev.mallard.evm.transfer.TokenSender;
 import dev.mallard.family.TokenBridgePort;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.claim.LoggedEntry;
+import dev.mallard.family.claim.Payout;
+import dev.mallard.family.claim.TransferEntry;
 import dev.mallard.family.model.TokenListing;
 import dev.mallard.family.model.TokenRules;
 import dev.mallard.family.model.TokenSupply;
@@ -30,6 +35,7 @@ import dev.mallard.guide.TransferRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -185,5 +191,36 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
   @Override
   public TokenListing listForms(Map<TokenId, TokenMetadata> wanted) {
     return tokens.forms(wanted);
+  }
+
+  @Override
+  public Optional<TransferEntry> transferIn(LoggedEntry entry) {
+    return TransferEntry.in(entry, address());
+  }
+
+  @Override
+  public List<Payout> payouts() throws IOException {
+    return new DelayedPayouts(chain).waiting();
+  }
+
+  @Override
+  public List<Payout> payoutsOf(MessageId transfer) throws IOException {
+    StreamId stream = transfer.stream();
+    RsmId remote = chain.id().equals(stream.source()) ? stream.destination() : stream.source();
+    return new DelayedPayouts(chain)
+        .waiting(
+            remote,
+            chain.file().deploymentBlock(),
+            event -> event.index.longValue() == transfer.index());
+  }
+
+  @Override
+  public String describeAmount(Payout payout) {
+    return new DelayedPayouts(chain).describeAmount(payout);
+  }
+
+  @Override
+  public Optional<String> releaseObstacle(Payout payout) throws IOException {
+    return new DelayedPayouts(chain).obstacle(payout);
   }
 }

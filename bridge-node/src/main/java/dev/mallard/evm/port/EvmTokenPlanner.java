@@ -2,15 +2,20 @@ package dev.mallard.evm.port;
 
 import static dev.mallard.evm.port.EvmDeployment.number;
 
+import dev.mallard.evm.admin.AdminCalls;
 import dev.mallard.evm.admin.AdminChange;
+import dev.mallard.evm.admin.CouncilCall;
 import dev.mallard.evm.admin.EvmFirstLimit;
 import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.transfer.DelayedPayouts;
 import dev.mallard.evm.transfer.TokenSender;
 import dev.mallard.family.TokenPlanner;
 import dev.mallard.family.chain.Change;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
+import dev.mallard.family.claim.ClaimText;
+import dev.mallard.family.claim.Payout;
 import dev.mallard.family.model.TokenSupply;
 import dev.mallard.family.register.PermanentEffects;
 import dev.mallard.family.register.Rate;
@@ -25,6 +30,7 @@ import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Plans calls of the TokenBridge of an EVM chain. */
@@ -111,5 +117,26 @@ record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
   @Override
   public Plan optIn(BridgeAddress token) throws IOException {
     return chain.plan(List.of());
+  }
+
+  @Override
+  public Optional<String> releaseObstacle(Payout payout, Optional<String> to) throws IOException {
+    return chain.wallet().isReadOnly()
+        ? Optional.of(ClaimText.missingAccount(chain.file().label()))
+        : new DelayedPayouts(chain)
+            .obstacle(payout, chain.wallet().address(), to.map(BridgeAddress::fromHex));
+  }
+
+  @Override
+  public Plan release(List<Payout> payouts, Optional<String> to) throws IOException {
+    return new DelayedPayouts(chain)
+        .planRelease(payouts, chain.wallet(), to.map(BridgeAddress::fromHex));
+  }
+
+  @Override
+  public Plan cancelPayout(String name) throws IOException {
+    CouncilCall call = CouncilCall.named(CouncilCall.CANCEL).orElseThrow();
+    return AdminCalls.planCall(
+        chain, chain.wallet(), call, call.encode(List.of(name), new byte[0]));
   }
 }

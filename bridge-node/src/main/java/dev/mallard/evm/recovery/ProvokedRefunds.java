@@ -12,7 +12,7 @@ import dev.mallard.evm.client.SentSearch.Sent;
 import dev.mallard.evm.message.SentEntries;
 import dev.mallard.evm.recovery.AcceptedHistory.Delivery;
 import dev.mallard.evm.transfer.DelayedPayouts;
-import dev.mallard.evm.transfer.DelayedPayouts.Payout;
+import dev.mallard.family.claim.Payout;
 import dev.mallard.guide.AnswerPayload;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;

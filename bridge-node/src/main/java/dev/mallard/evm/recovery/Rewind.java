@@ -9,9 +9,9 @@ import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.recovery.AcceptedHistory.AcceptedEntry;
 import dev.mallard.evm.transfer.DelayedPayouts;
-import dev.mallard.evm.transfer.DelayedPayouts.Payout;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
+import dev.mallard.family.claim.Payout;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,10 +76,10 @@ public final class Rewind {
     for (Payout payout : ForgedPayouts.find(divergence, divergence.forged())) {
       steps.add(
           new Step(
-              "cancel the void payout " + payout.number() + " to " + payout.recipient(),
+              "cancel the void payout " + payout.key() + " to " + payout.owner(),
               CALL_GAS,
               () -> new DelayedPayouts(destination).isReleasedOrCancelled(payout),
-              payer.transaction(bridge, bridge.cancel(payout.number()))));
+              payer.transaction(bridge, bridge.cancel(payout.key()))));
     }
     return payer.plan(steps);
   }

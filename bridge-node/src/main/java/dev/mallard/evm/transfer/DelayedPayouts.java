@@ -13,11 +13,11 @@ import dev.mallard.evm.client.IoFunction;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
+import dev.mallard.family.claim.Payout;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -46,33 +46,6 @@ public final class DelayedPayouts {
 
   private final DeployedChain deployment;
   private final TokenBridge bridge;
-
-  /**
-   * A delayed payout.
-   *
-   * @param number the payout's ID in the TokenBridge
-   * @param remote the ID of the chain whose entry caused the payout
-   * @param index the index of the transfer in the stream from that chain or, for a refund, in the
-   *     stream to that chain
-   * @param token the token's address; zero for the native token
-   * @param readyAt the time from which the rate limit allows the release, in seconds since 1970;
-   *     zero if no rate limit applied
-   */
-  public record Payout(
-      BigInteger number,
-      long remote,
-      long index,
-      String token,
-      BigInteger amount,
-      String recipient,
-      BigInteger readyAt) {
-    /**
-     * Returns when the rate limit's delay ends, or empty if no rate limit applied to the payout.
-     */
-    public Optional<Instant> limitEnd() {
-      return readyAt.signum() == 0 ? Optional.empty() : Optional.of(ChainTime.instant(readyAt));
-    }
-  }
 
   /** A predicate that selects payouts by their {@code TransferDelayed} event. */
   public interface Filter extends IoFunction<TokenBridge.TransferDelayedEventResponse, Boolean> {}
@@ -113,13 +86,18 @@ public final class DelayedPayouts {
       if (stored.amount().signum() != 0) { // A zero amount means that the payout was cancelled.
         found.add(
             new Payout(
+                deployment.id(),
                 delayed.id,
+                Optional.empty(),
                 delayed.source.longValue(),
                 delayed.index.longValue(),
-                stored.token(),
+                BridgeAddress.fromHex(stored.token()),
                 stored.amount(),
+                BridgeAddress.fromHex(stored.recipient()),
                 stored.recipient(),
-                delayed.readyAt));
+                Optional.of(delayed.readyAt)
+                    .filter(at -> at.signum() != 0)
+                    .map(ChainTime::instant)));
       }
     }
     return found;
@@ -130,8 +108,7 @@ public final class DelayedPayouts {
    * reports its decimals.
    */
   public String describeAmount(Payout payout) {
-    return Erc20Metadata.describe(
-        deployment, BridgeAddress.fromHex(payout.token()), payout.amount());
+    return Erc20Metadata.describe(deployment, payout.token(), payout.amount());
   }
 
   /**
@@ -163,7 +140,7 @@ public final class DelayedPayouts {
    */
   public Optional<String> obstacle(Payout payout, String payer, Optional<BridgeAddress> to)
       throws IOException {
-    if (!isSame(payer, payout.recipient()) && deployment.chain().hasCode(payer)) {
+    if (!isSame(payer, payout.owner()) && deployment.chain().hasCode(payer)) {
       return Optional.of("an account with code (EIP-7702) can release only its own payouts");
     }
     if (awaitsBlock(payout) && !callView(bridge.isPaused(BigInteger.valueOf(payout.remote())))) {
@@ -180,9 +157,9 @@ public final class DelayedPayouts {
    * can be released.
    */
   private boolean awaitsBlock(Payout payout) throws IOException {
-    return payout.readyAt().signum() > 0
-        && ChainTime.newest(deployment.chain()).compareTo(payout.readyAt()) < 0
-        && ChainTime.now(deployment.chain()).compareTo(payout.readyAt()) >= 0;
+    return payout.readySeconds().signum() > 0
+        && ChainTime.newest(deployment.chain()).compareTo(payout.readySeconds()) < 0
+        && ChainTime.now(deployment.chain()).compareTo(payout.readySeconds()) >= 0;
   }
 
   /**
@@ -195,16 +172,16 @@ public final class DelayedPayouts {
     List<Step> steps = new ArrayList<>();
     for (Payout payout : payouts) {
       if (steps.isEmpty() && awaitsBlock(payout)) {
-        steps.add(ChainTime.planBlockAt(payer, payout.readyAt()));
+        steps.add(ChainTime.planBlockAt(payer, payout.readySeconds()));
       }
     }
     for (Payout payout : payouts) {
       steps.add(
           new Step(
               "release payout "
-                  + payout.number()
+                  + payout.key()
                   + " to "
-                  + to.map(BridgeAddress::toHex).orElse(payout.recipient())
+                  + to.map(BridgeAddress::toHex).orElse(payout.owner())
                   + ": "
                   + describeAmount(payout),
               GAS,
@@ -217,7 +194,7 @@ public final class DelayedPayouts {
   }
 
   private boolean wasReleased(Payout payout) throws IOException {
-    return isReleasedOrCancelled(payout) && releases(payout.number()).newest().isPresent();
+    return isReleasedOrCancelled(payout) && releases(payout.key()).newest().isPresent();
   }
 
   /**
@@ -229,12 +206,12 @@ public final class DelayedPayouts {
 
   /** Returns whether the payout has been released or cancelled. */
   public boolean isReleasedOrCancelled(Payout payout) throws IOException {
-    return ContractState.delayedPayout(bridge, payout.number()).amount().signum() == 0;
+    return ContractState.delayedPayout(bridge, payout.key()).amount().signum() == 0;
   }
 
   private RemoteFunctionCall<?> call(Payout payout, Optional<BridgeAddress> to) {
     return to.isPresent()
-        ? bridge.releaseTo(payout.number(), to.get().toHex())
-        : bridge.release(payout.number());
+        ? bridge.releaseTo(payout.key(), to.get().toHex())
+        : bridge.release(payout.key());
   }
 }

@@ -1,7 +1,7 @@
 package dev.mallard.family.audit;
 
 import dev.mallard.family.Deployment;
-import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.Snapshot;
 import dev.mallard.family.connect.Administrator;
 import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.Finding;
@@ -36,55 +36,56 @@ public final class Audit {
    * @throws IOException if a chain cannot be read, a chain file does not match its chain, or every
    *     attempt is interrupted
    */
-  public static AuditReport run(
-      Audits audits, ChainDescriptor first, ChainDescriptor second, Optional<BigDecimal> coinValue)
+  public static AuditReport run(Deployment first, Deployment second, Optional<BigDecimal> coinValue)
       throws IOException {
-    try (AuditedChain a = audits.open(first, second.id());
-        AuditedChain b = audits.open(second, first.id())) {
-      Comparison.requireNoError(a.view().check());
-      Comparison.requireNoError(b.view().check());
-      for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-        Optional<AuditReport> report = new Audit(coinValue).attempt(a, b);
-        if (report.isPresent()) {
-          return report.get();
-        }
+    Comparison.requireNoError(first.check());
+    Comparison.requireNoError(second.check());
+    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+      Optional<AuditReport> report = new Audit(coinValue).attempt(first, second);
+      if (report.isPresent()) {
+        return report.get();
       }
-      throw new IOException("a reorg interrupted each of " + ATTEMPTS_MAX + " attempts");
     }
+    throw new IOException("a reorg interrupted each of " + ATTEMPTS_MAX + " attempts");
+  }
+
+  private static Snapshot prepare(Deployment chain, Deployment remote) throws IOException {
+    Snapshot start = chain.pin(remote.id());
+    start.prepare();
+    return start;
   }
 
   /** Runs the audit once; returns empty if a reorg has replaced a block that was read. */
-  private Optional<AuditReport> attempt(AuditedChain a, AuditedChain b) throws IOException {
-    a.prepare();
-    b.prepare();
-    ConsistentCut cut = ConsistentCut.of(a, b);
+  private Optional<AuditReport> attempt(Deployment a, Deployment b) throws IOException {
+    ConsistentCut cut = ConsistentCut.of(prepare(a, b), prepare(b, a));
     List<AuditReport.Chain> chains = List.of(cut.first().summary(), cut.second().summary());
     for (AuditReport.Chain chain : chains) {
       StakeCoverage coverage = chain.validatorSource().coverage();
       if (coverage.isBelowTwoThirds()) {
         findings
             .warnings()
-            .add("chain " + chain.id() + ": " + coverage.describe() + ", less than two thirds");
+            .add(chain.label() + ": " + coverage.describe() + ", less than two thirds");
       }
       if (chain.freeSlots().equals(Optional.of(0L))) {
         findings
             .warnings()
             .add(
-                "chain "
-                    + chain.id()
+                chain.label()
                     + " has no free slot for a delayed payout, so transfers above a rate limit are refunded: see `mallard token slots`");
       }
     }
-    checkAdministrator(a.view(), b.view());
-    checkAdministrator(b.view(), a.view());
+    checkAdministrator(a, b);
+    checkAdministrator(b, a);
     Solvency solvency = Solvency.read(cut);
     List<EscrowCover> covers = readCovers(cut, solvency.tokens());
     solvency.check(findings);
     Exposure.missingLimits(solvency.tokens())
-        .forEach(missing -> findings.warnings().add(missing.warning()));
-    Exposure.warning(covers.getFirst(), chains.getLast()).ifPresent(findings.warnings()::add);
-    Exposure.warning(covers.getLast(), chains.getFirst()).ifPresent(findings.warnings()::add);
-    Comparison.compareBindings(a.view(), b.view()).forEach(this::addFinding);
+        .forEach(missing -> findings.warnings().add(missing.warning(cut)));
+    Exposure.warning(covers.getFirst(), a.label(), chains.getLast())
+        .ifPresent(findings.warnings()::add);
+    Exposure.warning(covers.getLast(), b.label(), chains.getFirst())
+        .ifPresent(findings.warnings()::add);
+    Comparison.compareBindings(a, b).forEach(this::addFinding);
     if (chains.stream().anyMatch(chain -> !chain.governance().of(Kind.WEAKNESS).isEmpty())) {
       findings
           .warnings()
@@ -93,7 +94,7 @@ public final class Audit {
                   + " successor bridge, between EVM chains with `mallard migrate`; for Algorand, see"
                   + " \"Move to a successor\" in docs/ALGORAND.md");
     }
-    if (!a.isCanonical() || !b.isCanonical()) {
+    if (!cut.first().isCanonical() || !cut.second().isCanonical()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -112,8 +113,8 @@ public final class Audit {
     Optional<BigDecimal> inverse =
         coinValue.map(rate -> BigDecimal.ONE.divide(rate, MathContext.DECIMAL128));
     return List.of(
-        Exposure.cover(cut.first().stakes(), cut.second().stakes(), tokens, coinValue),
-        Exposure.cover(cut.second().stakes(), cut.first().stakes(), tokens, inverse));
+        Exposure.cover(cut.first().deployment(), cut.second().deployment(), tokens, coinValue),
+        Exposure.cover(cut.second().deployment(), cut.first().deployment(), tokens, inverse));
   }
 
   private void checkAdministrator(Deployment chain, Deployment remote) throws IOException {

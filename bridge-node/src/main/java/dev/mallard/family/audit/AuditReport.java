@@ -49,6 +49,11 @@ public record AuditReport(
     return mismatches.isEmpty() && unverified.isEmpty();
   }
 
+  /** Returns the name of one of the two audited chains for reports. */
+  public String label(RsmId id) {
+    return chain(id).label();
+  }
+
   /** Returns the summary of one of the two audited chains. */
   public Chain chain(RsmId id) {
     return chains.stream().filter(chain -> chain.id().equals(id)).findFirst().orElseThrow();
@@ -92,7 +97,8 @@ public record AuditReport(
       Governance governance,
       ValidatorSource validatorSource,
       Optional<Long> freeSlots,
-      String nativeUnit) {
+      String nativeUnit,
+      String label) {
     public Chain {
       roles = List.copyOf(roles);
     }

@@ -1,6 +1,8 @@
 package dev.mallard.family.audit;
 
-import dev.mallard.family.audit.AuditedChain.Snapshot;
+import dev.mallard.family.Deployment;
+import dev.mallard.family.Snapshot;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.math.BigInteger;
@@ -27,19 +29,18 @@ record ConsistentCut(Snapshot first, Snapshot second) {
    * Finds a consistent pair of blocks, starting from the newest ones. A chain is moved to a newer
    * block only if the other chain has executed more of its entries than it shows as sent.
    */
-  static ConsistentCut of(AuditedChain first, AuditedChain second) throws IOException {
-    AuditedChain[] chains = {first, second};
-    Snapshot[] sides = {first.snapshot(), second.snapshot()};
+  static ConsistentCut of(Snapshot first, Snapshot second) throws IOException {
+    Snapshot[] sides = {first.advance(), second.advance()};
     boolean[] isStuck = {false, false};
     for (int round = 0; round < ROUNDS_MAX; round++) {
       boolean hasMoved = false;
       for (int side = 0; side < 2; side++) {
         BigInteger needed = sides[1 - side].streams().accepted().count();
-        if (!isStuck[side] && isBehind(sides[side].streams(), needed)) {
-          boolean isMissing = isBehind(catchUp(chains[side], needed), needed);
-          sides[side] = chains[side].snapshot();
+        if (!isStuck[side] && isBehind(sides[side], needed)) {
+          boolean isMissing = isBehind(catchUp(sides[side].deployment(), sides[1 - side]), needed);
+          sides[side] = sides[side].advance();
           // Behind a load balancer, the snapshot may be older than the block that was just seen.
-          isStuck[side] = isMissing && isBehind(sides[side].streams(), needed);
+          isStuck[side] = isMissing && isBehind(sides[side], needed);
           hasMoved = true;
         }
       }
@@ -53,12 +54,14 @@ record ConsistentCut(Snapshot first, Snapshot second) {
   }
 
   /**
-   * Returns the source's streams at its newest block, after waiting up to five seconds for its
-   * Outbox to show at least {@code needed} entries sent to the destination. After that time the
-   * result may show fewer.
+   * Pins the source's newest block, after waiting up to five seconds for its Outbox to show at
+   * least as many entries as the destination has accepted. After that time the result may show
+   * fewer.
    */
-  static StreamState catchUp(AuditedChain source, BigInteger needed) throws IOException {
-    StreamState newest = source.streams();
+  static Snapshot catchUp(Deployment source, Snapshot destination) throws IOException {
+    RsmId remote = destination.streams().outgoing().source();
+    BigInteger needed = destination.streams().accepted().count();
+    Snapshot newest = source.pin(remote);
     for (int poll = 0; poll < POLLS_MAX && isBehind(newest, needed); poll++) {
       try {
         Thread.sleep(POLL);
@@ -66,18 +69,23 @@ record ConsistentCut(Snapshot first, Snapshot second) {
         Thread.currentThread().interrupt();
         throw new InterruptedIOException("interrupted");
       }
-      newest = source.streams();
+      newest = source.pin(remote);
     }
-    if (isBehind(newest, needed) && source.isCatchingUp()) {
+    if (isBehind(newest, needed) && newest.isCatchingUp()) {
       throw new IOException(
-          "the node of chain "
-              + newest.outgoing().source()
-              + " is still catching up: try again later");
+          "the node of " + source.label() + " is still catching up: try again later");
     }
     return newest;
   }
 
-  private static boolean isBehind(StreamState source, BigInteger needed) {
-    return source.sent().count().compareTo(needed) < 0;
+  private static boolean isBehind(Snapshot source, BigInteger needed) {
+    return source.streams().sent().count().compareTo(needed) < 0;
+  }
+
+  /** Returns the name of one of the two chains for reports. */
+  String label(RsmId chain) {
+    return (first.streams().outgoing().source().equals(chain) ? first : second)
+        .deployment()
+        .label();
   }
 }

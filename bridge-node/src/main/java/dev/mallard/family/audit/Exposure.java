@@ -29,9 +29,9 @@ public final class Exposure {
    */
   public record MissingLimit(
       String symbol, RsmId origin, BridgeAddress address, RsmId from, RsmId to) {
-    String warning() {
-      return (symbol + " of chain " + origin + " has no rate limit from chain " + from)
-          + (" to chain " + to + ", so a forgery can ")
+    String warning(ConsistentCut cut) {
+      return (symbol + " of " + cut.label(origin) + " has no rate limit from " + cut.label(from))
+          + (" to " + cut.label(to) + ", so a forgery can ")
           + (to.equals(origin) ? "take its whole escrow" : "mint any amount")
           + " at once: see `mallard token limit`";
     }
@@ -83,20 +83,19 @@ public final class Exposure {
    * Returns a warning if remote validators that forge a payout from a non-empty escrow would lose
    * no stake, or less stake than the escrowed native tokens are worth.
    */
-  static Optional<String> warning(EscrowCover cover, AuditReport.Chain remote) {
+  static Optional<String> warning(EscrowCover cover, String local, AuditReport.Chain remote) {
     boolean isFree = cover.slashableStake().filter(stake -> stake.signum() == 0).isPresent();
     if (isFree && cover.escrow().stream().anyMatch(held -> held.amount().signum() > 0)) {
       return Optional.of(
-          ("no stake of chain " + cover.remote() + " can be slashed for the escrow on chain ")
-              + cover.chain());
+          ("no stake of " + remote.label() + " can be slashed for the escrow on ") + local);
     }
     return cover
         .comparison()
         .filter(comparison -> !comparison.isCovered())
         .map(comparison ->
-            ("the native token's escrow on chain " + cover.chain() + " is worth ")
-                + (remote.formatRounded(comparison.escrowValue()) + " of chain ")
-                + (cover.remote() + ", and only ")
+            ("the native token's escrow on " + local + " is worth ")
+                + (remote.formatRounded(comparison.escrowValue()) + " of ")
+                + (remote.label() + ", and only ")
                 + remote.formatRounded(cover.slashableStake().orElseThrow())
                 + (" can be slashed for it, at a rate of " + rate(comparison)));
   }

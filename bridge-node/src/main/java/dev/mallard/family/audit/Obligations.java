@@ -1,7 +1,7 @@
 package dev.mallard.family.audit;
 
+import dev.mallard.family.Snapshot;
 import dev.mallard.family.audit.AuditReport.InFlight;
-import dev.mallard.family.audit.AuditedChain.Snapshot;
 import dev.mallard.family.audit.TokenEntry.Amount;
 import dev.mallard.family.audit.TokenEntry.Answer;
 import dev.mallard.family.audit.TokenEntry.Cancellation;
@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +45,7 @@ final class Obligations {
   /** One chain of the connection, with its outgoing stream. */
   private static final class Side {
     final RsmId id;
+    final Snapshot state;
     final TokenAccounts accounts;
     final TokenEntries sent;
     final Set<Hash32> refundsCounted = new HashSet<>();
@@ -57,16 +59,23 @@ final class Obligations {
     final Map<BridgeAddress, BigInteger> delayedVoid = new HashMap<>();
     final Map<BridgeAddress, BigInteger> delayedElsewhere = new HashMap<>();
 
-    Side(Snapshot own, Snapshot other) {
+    Side(Snapshot own, TokenAccounts accounts, Snapshot other, TokenAccounts others) {
       this.id = own.streams().outgoing().source();
-      this.accounts = own.tokens();
-      this.sent = new TokenEntries(own, other);
+      this.state = own;
+      this.accounts = accounts;
+      this.sent = new TokenEntries(own, accounts, other.streams(), others);
+    }
+
+    boolean isVoid(Hash32 entry) throws IOException {
+      return accounts.voidUntil() > 0 && state.isVoid(entry);
     }
   }
 
   private Obligations(ConsistentCut cut) throws IOException {
-    this.first = new Side(cut.first(), cut.second());
-    this.second = new Side(cut.second(), cut.first());
+    TokenAccounts a = cut.first().accounts();
+    TokenAccounts b = cut.second().accounts();
+    this.first = new Side(cut.first(), a, cut.second(), b);
+    this.second = new Side(cut.second(), b, cut.first(), a);
     this.streams = List.of(first.sent.log().compare(), second.sent.log().compare());
   }
 
@@ -84,6 +93,15 @@ final class Obligations {
     }
     sides.forEach(side -> side.sent.log().gap().ifPresent(all.gaps::add));
     return all;
+  }
+
+  /**
+   * Returns a chain's tokens that are registered there for deposits, or wrapped on the other chain.
+   */
+  Set<BridgeAddress> tokensOf(RsmId origin) {
+    Set<BridgeAddress> addresses = new LinkedHashSet<>(side(origin).accounts.originTokens());
+    addresses.addAll(other(side(origin)).accounts.wrappedTokens());
+    return addresses;
   }
 
   List<StreamProgress> streams() {
@@ -168,7 +186,7 @@ final class Obligations {
     Hash32 cause = payout.cause().get();
     Optional<TokenEntry> genuine = other(side).sent.withHash(cause);
     if (genuine.isEmpty()) {
-      return !side.accounts.isVoid(cause);
+      return !side.isVoid(cause);
     }
     if (genuine.get() instanceof Transfer) {
       return true;
@@ -181,7 +199,7 @@ final class Obligations {
     Side destination = other(source);
     for (TokenEntry entry : source.sent.unexecuted()) {
       boolean isRewound = entry.index() <= destination.accounts.voidUntil();
-      if (isRewound && destination.accounts.isVoid(entry.hash())) {
+      if (isRewound && destination.isVoid(entry.hash())) {
         continue; // Executed before the rewind; its effects are counted elsewhere.
       }
       if (!(entry instanceof Transfer transfer)) {
@@ -216,7 +234,7 @@ final class Obligations {
         add(InFlight.RETRIES, refundOf(side, transfer));
       }
     } else if (other(side).sent.at(failed.entry()).orElse(null) instanceof Answer answer
-        && side.accounts.isKept(answer.whole())) {
+        && side.state.isKept(answer.whole())) {
       add(InFlight.RETRIES, refundOf(other(side), answer));
     }
   }
@@ -224,8 +242,7 @@ final class Obligations {
   private void readClaim(Side side, OpenItem.Claim claim) throws IOException {
     Optional<TokenEntry> cancelled = side.sent.withHash(claim.subject());
     if (cancelled.isPresent()) {
-      if (!side.accounts.isVoid(claim.cause())
-          || other(side).sent.withHash(claim.cause()).isPresent()) {
+      if (!side.isVoid(claim.cause()) || other(side).sent.withHash(claim.cause()).isPresent()) {
         add(InFlight.CLAIMS, refundOf(side, cancelled.get()));
       }
     } else if (side.sent.withRefund(claim.subject()).isPresent()) {
@@ -252,7 +269,7 @@ final class Obligations {
    * Returns the refund that is due because a chain has cancelled the payout of an incoming entry.
    */
   private Optional<Refund> cancelledRefund(Side canceller, Hash32 cause) throws IOException {
-    Optional<Hash32> own = canceller.accounts.refundCausedBy(cause);
+    Optional<Hash32> own = Optional.ofNullable(canceller.accounts.refundsByCause().get(cause));
     if (isHistoryGenuine() && own.isPresent()) {
       Optional<Transfer> transfer = canceller.sent.withRefund(own.get());
       if (transfer.isPresent()) {
@@ -276,7 +293,7 @@ final class Obligations {
   private boolean countOnce(Refund refund) throws IOException {
     Side payer = refund.payer();
     return !payer.accounts.checksRefunds()
-        || (payer.refundsCounted.add(refund.name()) && payer.accounts.isRefundable(refund.name()));
+        || (payer.refundsCounted.add(refund.name()) && payer.state.isRefundable(refund.name()));
   }
 
   private void add(InFlight kind, Optional<Refund> refund) throws IOException {

@@ -2,6 +2,8 @@ package dev.mallard.family.audit;
 
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.family.Snapshot;
+import dev.mallard.family.model.StreamEnds;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
@@ -18,8 +20,8 @@ import java.util.function.BooleanSupplier;
 final class SentLog {
   private static final KeccakAccumulator ACCUMULATOR = new KeccakAccumulator();
 
-  private final StreamState source;
-  private final StreamState destination;
+  private final Snapshot source;
+  private final StreamEnds destination;
   private final BiConsumer<OutboxEntry, Hash32> listener;
   private final long sent;
   private final long accepted;
@@ -31,12 +33,12 @@ final class SentLog {
   private Optional<String> gap = Optional.empty();
 
   /** Creates a log that passes each entry that it reads, and its hash, to the listener once. */
-  SentLog(StreamState source, StreamState destination, BiConsumer<OutboxEntry, Hash32> listener) {
+  SentLog(Snapshot source, StreamEnds destination, BiConsumer<OutboxEntry, Hash32> listener) {
     this.source = source;
     this.destination = destination;
     this.listener = listener;
-    this.sent = source.sent().count().longValueExact();
-    this.accepted = destination.accepted().count().longValueExact();
+    this.sent = source.streams().sent().last();
+    this.accepted = destination.accepted().last();
     this.lowest = sent + 1;
   }
 
@@ -59,8 +61,8 @@ final class SentLog {
     boolean isGenuine =
         accepted == 0
             ? destination.accepted().acc().equals(Hash32.ZERO)
-            : accepted <= sent && acc.equals(source.sent().acc());
-    StreamId stream = source.outgoing();
+            : accepted <= sent && acc.equals(source.streams().sent().acc());
+    StreamId stream = source.streams().outgoing();
     return new StreamProgress(
         stream.source(),
         stream.destination(),
@@ -91,8 +93,8 @@ final class SentLog {
               return lowest == 1 || isEnough.getAsBoolean();
             })
             .map(remedy ->
-                "the RPC of chain "
-                    + source.outgoing().source()
+                "the RPC of "
+                    + source.deployment().label()
                     + " did not return entry "
                     + (lowest - 1)
                     + ": "
@@ -112,7 +114,7 @@ final class SentLog {
   private void addIfContiguous(OutboxEntry entry) {
     if (entry.index() == lowest - 1) {
       lowest--;
-      Hash32 hash = ACCUMULATOR.entryHash(source.outgoing(), entry);
+      Hash32 hash = ACCUMULATOR.entryHash(source.streams().outgoing(), entry);
       addHash(lowest, hash);
       listener.accept(entry, hash);
     }

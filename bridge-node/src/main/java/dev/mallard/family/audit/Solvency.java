@@ -1,5 +1,6 @@
 package dev.mallard.family.audit;
 
+import dev.mallard.family.Snapshot;
 import dev.mallard.family.message.Lookup;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -38,27 +39,28 @@ record Solvency(
    * state, so it must follow every read of that state.
    */
   void check(Findings findings) {
-    checkStream(streams.getFirst(), cut.first().streams(), cut.second().streams(), findings);
-    checkStream(streams.getLast(), cut.second().streams(), cut.first().streams(), findings);
+    checkStream(streams.getFirst(), cut.first(), cut.second(), findings);
+    checkStream(streams.getLast(), cut.second(), cut.first(), findings);
     findings.addAll(tokenFindings);
   }
 
   private static void checkStream(
-      StreamProgress stream, StreamState source, StreamState destination, Findings findings) {
+      StreamProgress stream, Snapshot source, Snapshot destination, Findings findings) {
+    String from = source.deployment().label();
+    String to = destination.deployment().label();
     if (!stream.isCompared()) {
       findings
           .unverified()
           .add(
-              "the entries that chain "
-                  + stream.destination()
-                  + " executed could not be compared with those that chain "
-                  + stream.source()
+              "the entries that "
+                  + to
+                  + " executed could not be compared with those that "
+                  + from
                   + " sent");
     } else if (!stream.isGenuine()) {
-      findings.mismatches().add(StreamFault.ofEntries(stream).text());
+      findings.mismatches().add(StreamFault.ofEntries(stream, from, to).text());
     } else {
-      String unchecked =
-          "the block hashes of chain " + stream.source() + " were not checked for a reorg: ";
+      String unchecked = "the block hashes of " + from + " were not checked for a reorg: ";
       try {
         Lookup<StreamFault> reorg = source.findReorg(destination);
         reorg.found().ifPresent(fault -> findings.mismatches().add(fault.text()));

@@ -1,8 +1,7 @@
 package dev.mallard.family.audit;
 
 import dev.mallard.family.Deployment;
-import dev.mallard.family.Families;
-import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.Snapshot;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -19,26 +18,17 @@ public final class StreamCheck {
    *
    * @throws IOException if a chain cannot be read
    */
-  public static Optional<StreamFault> run(
-      Audits audits, ChainDescriptor source, ChainDescriptor destination) throws IOException {
-    try (AuditedChain from = audits.open(source, destination.id());
-        AuditedChain to = audits.open(destination, source.id())) {
-      StreamState executing = to.streams();
-      StreamState sending = ConsistentCut.catchUp(from, executing.accepted().count());
-      SentLog log = new SentLog(sending, executing, (_, _) -> {});
-      StreamProgress progress = log.compare();
-      if (!progress.isCompared()) {
-        throw new IOException(log.gap().orElseThrow());
-      }
-      return progress.isGenuine()
-          ? sending.findReorg(executing).found()
-          : Optional.of(StreamFault.ofEntries(progress));
-    }
-  }
-
-  /** Checks the stream between two opened chains. */
   public static Optional<StreamFault> run(Deployment source, Deployment destination)
       throws IOException {
-    return run(Families::audited, source.file(), destination.file());
+    Snapshot executing = destination.pin(source.id());
+    Snapshot sending = ConsistentCut.catchUp(source, executing);
+    SentLog log = new SentLog(sending, executing.streams(), (_, _) -> {});
+    StreamProgress progress = log.compare();
+    if (!progress.isCompared()) {
+      throw new IOException(log.gap().orElseThrow());
+    }
+    return progress.isGenuine()
+        ? sending.findReorg(executing).found()
+        : Optional.of(StreamFault.ofEntries(progress, source.label(), destination.label()));
   }
 }

@@ -17,16 +17,13 @@ public record StreamFault(StreamId stream, String text, boolean isReorg) {
    * Returns the fault for an Inbox that has executed entries which the source's Outbox does not
    * have.
    */
-  public static StreamFault ofEntries(StreamProgress stream) {
+  public static StreamFault ofEntries(StreamProgress stream, String source, String destination) {
     boolean isOne = stream.executed() == 1;
     return new StreamFault(
         new StreamId(stream.source(), stream.destination()),
-        ("the first "
-                + (isOne ? "entry" : stream.executed() + " entries")
-                + " that chain "
-                + stream.destination())
-            + (" executed did not match what chain " + stream.source() + " sent: ")
-            + ("a reorg of finalized blocks on chain " + stream.source() + " or a forgery")
+        ("the first " + (isOne ? "entry" : stream.executed() + " entries") + " that " + destination)
+            + (" executed did not match what " + source + " sent: ")
+            + ("a reorg of finalized blocks on " + source + " or a forgery")
             + (stream.executed() > stream.sent() ? ", unless the source's RPC is out of sync" : "")
             + ("; see " + REORG_RUNBOOK + ", and the runbook in docs/SECURITY.md"),
         /* isReorg= */ false);
@@ -36,11 +33,12 @@ public record StreamFault(StreamId stream, String text, boolean isReorg) {
    * Returns the fault for a stream whose executed entries match the source's, but whose last
    * certificate names a different block than the one that now holds entry {@code index}.
    */
-  public static StreamFault ofBlock(StreamId stream, long index, long block) {
+  public static StreamFault ofBlock(
+      StreamId stream, long index, long block, String source, String destination) {
     return new StreamFault(
         stream,
-        ("chain " + stream.source() + " has entry " + index + " in block " + block)
-            + (", but the certificate that chain " + stream.destination() + " accepted for it")
+        (source + " has entry " + index + " in block " + block)
+            + (", but the certificate that " + destination + " accepted for it")
             + " names another block: a reorg of finalized blocks has halted the stream, or its"
             + (" validators signed a false header; see " + REORG_RUNBOOK),
         /* isReorg= */ true);

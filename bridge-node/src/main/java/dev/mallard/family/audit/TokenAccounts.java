@@ -1,70 +1,64 @@
 package dev.mallard.family.audit;
 
-import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.PayloadHash;
 import dev.mallard.family.token.RateLimit;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
-import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
  * A token bridge's accounts with one remote chain, after one block. All amounts are in the unit of
  * the token's origin chain.
+ *
+ * @param originTokens this chain's tokens that are registered for deposits
+ * @param wrappedTokens the origin addresses of the remote chain's tokens that are wrapped here
+ * @param delayedPayouts the payouts that wait, from all chains; they are already deducted from the
+ *     escrow
+ * @param openItems what waits for a retry or a claim
+ * @param recordedTransfers the sent transfers that the state records, and that are therefore known
+ *     without blocks
+ * @param refundsByCause the refunds that may have been cancelled, by the incoming entry that caused
+ *     them
+ * @param payloadHash the hash by which the bridge knows the payload of a transfer that it sent
+ * @param checksRefunds false if the bridge pays a refund for every answer, as version 1 contracts
+ *     do
+ * @param voidUntil the highest incoming index that a rewind has undone, or 0 ([EPOCH-9])
  */
-public interface TokenAccounts {
-  /** Returns the token bridge's address. */
-  BridgeAddress bridge();
-
-  /** Returns this chain's tokens that are registered for deposits. */
-  Set<BridgeAddress> originTokens();
-
-  /** Returns the origin addresses of the remote chain's tokens that are wrapped here. */
-  Set<BridgeAddress> wrappedTokens();
-
-  /** Reads the balances of one of this chain's tokens, which need not be registered. */
-  Escrow escrow(BridgeAddress token) throws IOException;
-
-  /** Reads the wrapped form of a remote token, if it has one. */
-  Optional<Supply> supply(BridgeAddress origin) throws IOException;
-
-  /** Returns the payouts that wait, from all chains. They are already deducted from the escrow. */
-  List<Payout> delayedPayouts() throws IOException;
-
-  /** Returns what waits for a retry or a claim. */
-  List<OpenItem> openItems() throws IOException;
+public record TokenAccounts(
+    BridgeAddress bridge,
+    List<BridgeAddress> originTokens,
+    List<BridgeAddress> wrappedTokens,
+    List<Payout> delayedPayouts,
+    List<OpenItem> openItems,
+    List<TokenEntry.Transfer> recordedTransfers,
+    Map<Hash32, Hash32> refundsByCause,
+    PayloadHash payloadHash,
+    boolean checksRefunds,
+    long voidUntil) {
+  /** Returns the id by which this bridge knows the refund of a transfer that it sent. */
+  public Hash32 refundId(long index, Bytes payload) {
+    return refundId(index, payloadHash.digest(payload));
+  }
 
   /**
-   * Returns the sent transfers that the state records, and that are therefore known without blocks.
+   * Joins the two values by which a bridge matches an answer with a transfer, as {@code
+   * SystemPayload.refundOf} does.
    */
-  List<TokenEntry.Transfer> recordedTransfers();
-
-  /** Returns the id by which this bridge knows the refund of a transfer that it sent. */
-  Hash32 refundId(long index, Bytes payload);
-
-  /** Returns the refund that an incoming entry caused here, if it may have been cancelled. */
-  Optional<Hash32> refundCausedBy(Hash32 entry);
-
-  /** Returns false if the bridge pays a refund for every answer, as version 1 contracts do. */
-  boolean checksRefunds();
-
-  /** Returns whether a bridge that checks refunds would still pay this one. */
-  boolean isRefundable(Hash32 refund) throws IOException;
-
-  /** Returns whether the Inbox keeps an incoming answer for a retry. */
-  boolean isKept(OutboxEntry answer) throws IOException;
-
-  /** Returns the highest incoming index that a rewind has undone, or 0 ([EPOCH-9]). */
-  long voidUntil();
-
-  /** Returns whether a rewind has undone an incoming entry. */
-  boolean isVoid(Hash32 entry) throws IOException;
+  public static Hash32 refundId(long index, Hash32 payloadDigest) {
+    byte[] words = new byte[2 * Hash32.HASH_BYTES];
+    ByteBuffer.wrap(words).putLong(Hash32.HASH_BYTES - Long.BYTES, index);
+    payloadDigest.copyTo(words, Hash32.HASH_BYTES);
+    return KeccakAccumulator.keccak(words);
+  }
 
   /** What an issuer has evidently done to the bridge's holding. */
-  enum IssuerAction {
+  public enum IssuerAction {
     FROZEN,
     CLAWED_BACK,
     DESTROYED
@@ -79,7 +73,7 @@ public interface TokenAccounts {
    * @param balance what the bridge holds, without storage deposits
    * @param warnings the issuer's powers over the escrow
    */
-  record Escrow(
+  public record Escrow(
       Optional<String> asset,
       BigInteger amount,
       BigInteger forOthers,
@@ -94,7 +88,7 @@ public interface TokenAccounts {
    * @param decimals the decimals that it assumes for its original
    * @param controllers the roles that can change holders' balances; there must be none
    */
-  record Supply(
+  public record Supply(
       BridgeAddress address,
       Optional<String> asset,
       String symbol,
@@ -109,6 +103,6 @@ public interface TokenAccounts {
    * @param token the token's address on this chain
    * @param cause the incoming entry that caused it, if a rewind could void or repeat the payout
    */
-  record Payout(
+  public record Payout(
       BridgeAddress token, BigInteger amount, boolean isFromRemote, Optional<Hash32> cause) {}
 }

@@ -1,8 +1,8 @@
 package dev.mallard.family.audit;
 
+import dev.mallard.family.Snapshot;
 import dev.mallard.family.audit.AuditReport.InFlight;
 import dev.mallard.family.audit.AuditReport.Token;
-import dev.mallard.family.audit.AuditedChain.Snapshot;
 import dev.mallard.family.audit.TokenAccounts.Escrow;
 import dev.mallard.family.audit.TokenAccounts.Supply;
 import dev.mallard.stake.BridgeAddress;
@@ -11,25 +11,21 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Computes and checks the balance sheet of each token that originates on one chain of a connection.
  */
 record TokenAudit(Snapshot origin, Snapshot remote, Obligations obligations, Findings findings) {
   List<Token> run() throws IOException {
-    Set<BridgeAddress> addresses = new LinkedHashSet<>(origin.tokens().originTokens());
-    addresses.addAll(remote.tokens().wrappedTokens());
     List<Token> tokens = new ArrayList<>();
-    for (BridgeAddress address : addresses) {
-      Escrow escrow = origin.tokens().escrow(address);
-      Optional<Supply> supply = remote.tokens().supply(address);
+    for (BridgeAddress address : obligations.tokensOf(origin.streams().outgoing().source())) {
+      Escrow escrow = origin.escrow(address);
+      Optional<Supply> supply = remote.supply(address);
       Token token = balanceSheet(address, escrow, supply);
-      String name = token.symbol() + " of chain " + token.origin().chain() + ": ";
+      String name = token.symbol() + " of " + origin.deployment().label() + ": ";
       checkDifference(name, token);
       checkBalance(name, token);
       for (String controller : supply.map(Supply::controllers).orElse(List.of())) {

@@ -1,12 +1,13 @@
 package dev.mallard.family.audit;
 
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.family.audit.AuditedChain.Snapshot;
+import dev.mallard.family.Snapshot;
 import dev.mallard.family.audit.TokenEntry.Amount;
 import dev.mallard.family.audit.TokenEntry.Answer;
 import dev.mallard.family.audit.TokenEntry.Cancellation;
 import dev.mallard.family.audit.TokenEntry.Transfer;
 import dev.mallard.family.claim.LoggedEntry;
+import dev.mallard.family.model.StreamEnds;
 import dev.mallard.guide.AnswerPayload;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
@@ -26,8 +27,9 @@ import org.apache.tuweni.bytes.Bytes;
  * entry, or if the {@linkplain SentLog#gap log has a gap}.
  */
 final class TokenEntries {
-  private final Snapshot source;
-  private final Snapshot destination;
+  private final TokenAccounts sender;
+  private final TokenAccounts payer;
+  private final StreamEnds destination;
   private final SentLog log;
   private final NavigableMap<Long, TokenEntry> byIndex = new TreeMap<>();
   private final Map<Hash32, TokenEntry> byHash = new HashMap<>();
@@ -37,11 +39,16 @@ final class TokenEntries {
   /** The hashes of answers to other applications, at which a search for a kept entry can stop. */
   private final Set<Hash32> otherAnswers = new HashSet<>();
 
-  TokenEntries(Snapshot source, Snapshot destination) {
-    this.source = source;
+  /**
+   * Creates an index. {@code payer} is the destination's bridge, which refunds what the source
+   * answers.
+   */
+  TokenEntries(Snapshot source, TokenAccounts sender, StreamEnds destination, TokenAccounts payer) {
+    this.sender = sender;
+    this.payer = payer;
     this.destination = destination;
-    this.log = new SentLog(source.streams(), destination.streams(), this::decode);
-    for (Transfer transfer : source.tokens().recordedTransfers()) {
+    this.log = new SentLog(source, destination, this::decode);
+    for (Transfer transfer : sender.recordedTransfers()) {
       log.addHash(transfer.index(), transfer.hash());
       add(transfer);
     }
@@ -54,12 +61,11 @@ final class TokenEntries {
   /** Returns the entries that are pending on the destination, or have not reached it. */
   List<TokenEntry> unexecuted() throws IOException {
     List<TokenEntry> entries = new ArrayList<>();
-    for (long index : destination.streams().pending()) {
+    for (long index : destination.pending()) {
       at(index).ifPresent(entries::add);
     }
     log.readUndelivered();
-    entries.addAll(
-        byIndex.tailMap(destination.streams().accepted().count().longValueExact(), false).values());
+    entries.addAll(byIndex.tailMap(destination.accepted().last(), false).values());
     return entries;
   }
 
@@ -99,7 +105,6 @@ final class TokenEntries {
     long index = entry.index();
     Bytes payload = entry.payload();
     if (!entry.has(OutboxEntry.SYSTEM)) {
-      TokenAccounts sender = source.tokens();
       if (entry.sender().equals(Bytes.wrap(sender.bridge().toBytes()))) {
         Amount.of(payload)
             .ifPresent(
@@ -112,7 +117,6 @@ final class TokenEntries {
   }
 
   private void addAnswer(OutboxEntry entry, Hash32 hash, AnswerPayload answer) {
-    TokenAccounts payer = destination.tokens();
     // An answer that reports success to the token bridge can only answer a forged message.
     if (!answer.sender().equals(payer.bridge()) || (answer.isExecuted() && payer.checksRefunds())) {
       otherAnswers.add(hash);

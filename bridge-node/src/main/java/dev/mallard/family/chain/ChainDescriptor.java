@@ -51,6 +51,11 @@ public interface ChainDescriptor {
   /** Returns the details with which the chain is presented to users. */
   ChainListing listing();
 
+  /** Returns the ERC-7786 gateway that the file names. */
+  default Optional<BridgeAddress> gateway() {
+    return Optional.empty();
+  }
+
   /** Returns a copy with another RPC URL. */
   ChainDescriptor withRpc(URI otherRpc);
 

@@ -1,49 +1,78 @@
 package dev.mallard.family.claim;
 
 import dev.mallard.chain.MessageId;
+import dev.mallard.family.Chains;
+import dev.mallard.family.Deployment;
+import dev.mallard.family.Families;
+import dev.mallard.family.History;
+import dev.mallard.family.Planner;
+import dev.mallard.family.TokenBridgePort;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.message.MessageReader;
-import dev.mallard.family.message.Messages;
+import dev.mallard.family.model.Capabilities;
+import dev.mallard.family.model.InboxStream;
 import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
-/** A bridge's chains, each connected at its first use, and closed together. */
-public final class ClaimChains implements AutoCloseable {
-  private final List<Member> members;
+/**
+ * Finds entries, transfers and their payouts across a bridge's chains, each opened at its first
+ * use.
+ */
+public final class ClaimChains {
+  private final Chains chains;
+  private final List<ChainDescriptor> files;
   private final Optional<AccountKey> payer;
-  private final Map<RsmId, ClaimChain> opened = new HashMap<>();
 
-  /** A chain and its family's operations. */
-  public record Member(ChainDescriptor file, Claims claims, Messages messages) {}
-
-  public ClaimChains(List<Member> members, Optional<AccountKey> payer) {
-    this.members = List.copyOf(members);
+  /** Creates the chains. {@code payer} is empty if the caller makes no plan. */
+  public ClaimChains(Chains chains, List<ChainDescriptor> files, Optional<AccountKey> payer) {
+    this.chains = chains;
+    this.files = List.copyOf(files);
     this.payer = payer;
   }
 
-  public ClaimChain get(RsmId id) throws IOException {
-    ClaimChain chain = opened.get(id);
-    if (chain == null) {
-      chain = member(id).claims().open(member(id).file(), payer);
-      opened.put(id, chain);
-    }
-    return chain;
+  public Deployment get(RsmId id) throws IOException {
+    return chains.open(file(id));
+  }
+
+  public Planner planner(RsmId id) throws IOException {
+    return get(id).as(payer.orElseThrow());
+  }
+
+  /**
+   * Returns a transfer's waiting payouts on one of its chains. It reads the transfer only if the ID
+   * alone does not identify them.
+   */
+  public List<Payout> payouts(RsmId chain, MessageId id) throws IOException {
+    TokenBridgePort bridge = get(chain).tokenBridge();
+    return capabilities(chain).numbersPayouts()
+        ? payouts(chain, transfer(id))
+        : bridge.payoutsOf(id);
+  }
+
+  /** Returns a transfer's waiting refunds if the chain is its source, and otherwise its arrival. */
+  public List<Payout> payouts(RsmId chain, TransferEntry transfer) throws IOException {
+    List<Payout> found = get(chain).tokenBridge().payoutsOf(transfer.id());
+    Optional<BridgeAddress> owner =
+        chain.equals(transfer.id().stream().source())
+            ? Optional.of(transfer.refundTo())
+            : transfer.recipient();
+    return capabilities(chain).numbersPayouts() && owner.isPresent()
+        ? found.stream().filter(payout -> payout.recipient().equals(owner.get())).toList()
+        : found;
   }
 
   /**
    * Returns a transfer. Fails if the ID names none, or if an arrival waits whose recipient cannot
    * be confirmed.
    */
-  public SentTransfer transfer(MessageId id) throws IOException {
-    SentTransfer transfer = findTransfer(id).orElseThrow(() -> noTransfer(id));
-    if (transfer.recipient().isEmpty()
-        && !get(id.stream().destination()).payouts().of(id, () -> transfer).isEmpty()) {
+  private TransferEntry transfer(MessageId id) throws IOException {
+    TransferEntry transfer = findTransfer(id).orElseThrow(() -> noTransfer(id));
+    if (transfer.recipient().isEmpty() && !payouts(id.stream().destination(), transfer).isEmpty()) {
       throw new IOException(
           ("the recipient of " + id + " cannot be confirmed, so name its payout on chain ")
               + (id.stream().destination() + " as `mallard release --list` does"));
@@ -56,17 +85,17 @@ public final class ClaimChains implements AutoCloseable {
   }
 
   /** Returns a transfer, or empty if the ID names another kind of entry. */
-  Optional<SentTransfer> findTransfer(MessageId id) throws IOException {
+  Optional<TransferEntry> findTransfer(MessageId id) throws IOException {
     requireSent(id);
-    ClaimChain source = get(id.stream().source());
-    Optional<SentTransfer> logged;
+    TokenBridgePort source = get(id.stream().source()).tokenBridge();
+    Optional<TransferEntry> logged;
     try {
       logged = source.transferIn(log(id.stream()).at(id.index()));
     } catch (IOException unreadable) {
-      return Optional.of(source.ownTransfer(id).orElseThrow(() -> unreadable));
+      return Optional.of(ownTransfer(id).orElseThrow(() -> unreadable));
     }
     // The destination's copy of the entry may be forged.
-    return logged.isPresent() ? logged : source.ownTransfer(id);
+    return logged.isPresent() ? logged : ownTransfer(id);
   }
 
   void requireSent(MessageId id) throws IOException {
@@ -76,41 +105,56 @@ public final class ClaimChains implements AutoCloseable {
   }
 
   long sent(StreamId stream) throws IOException {
-    return get(stream.source()).messages().sentTo(stream.destination());
+    return get(stream.source()).outbox().stream(stream.destination()).last();
   }
 
-  MessageReader.Received received(StreamId stream) throws IOException {
-    return get(stream.destination()).messages().receivedFrom(stream.source());
+  InboxStream received(StreamId stream) throws IOException {
+    return get(stream.destination()).inbox().stream(stream.source());
   }
 
   /** Returns a stream's entries, from whichever of its chains has them. */
   public EntryLog log(StreamId stream) throws IOException {
-    ClaimChain source = get(stream.source());
-    EntryLog originals = source.sentTo(stream.destination());
-    Optional<EntryLog> copies =
-        source.prunesEntries()
-            ? get(stream.destination()).receivedFrom(stream.source())
-            : Optional.empty();
-    return copies.isEmpty()
-        ? originals
-        : (last, match) ->
-            new CombinedLog(originals, sent(stream), copies.get(), received(stream).accepted())
-                .newest(last, match);
+    EntryLog originals = new Originals(get(stream.source()).history(), stream);
+    if (!capabilities(stream.source()).prunesEntries()
+        || capabilities(stream.destination()).prunesEntries()) {
+      return originals;
+    }
+    History destination = get(stream.destination()).history();
+    EntryLog copies = (last, match) -> destination.newestReceived(stream.source(), last, match);
+    return (last, match) ->
+        new CombinedLog(originals, sent(stream), copies, received(stream).accepted().last())
+            .newest(last, match);
   }
 
   List<RsmId> ids() {
-    return members.stream().map(member -> member.file().id()).toList();
+    return files.stream().map(ChainDescriptor::id).toList();
   }
 
-  Member member(RsmId id) {
-    return members.stream()
-        .filter(member -> member.file().id().equals(id))
-        .findFirst()
-        .orElseThrow();
+  ChainDescriptor file(RsmId id) {
+    return ChainDescriptor.find(files, id).orElseThrow();
   }
 
-  @Override
-  public void close() {
-    opened.values().forEach(ClaimChain::close);
+  Capabilities capabilities(RsmId id) {
+    return Families.of(file(id)).capabilities();
+  }
+
+  private Optional<TransferEntry> ownTransfer(MessageId id) throws IOException {
+    return payer.isEmpty()
+        ? Optional.empty()
+        : planner(id.stream().source()).tokenBridge().ownTransfer(id);
+  }
+
+  /** A stream's entries as its source has them. */
+  private record Originals(History source, StreamId stream) implements EntryLog {
+    @Override
+    public Optional<LoggedEntry> newest(long last, Predicate<LoggedEntry> match)
+        throws IOException {
+      return source.newestSent(stream.destination(), last, match);
+    }
+
+    @Override
+    public LoggedEntry at(long index) throws IOException {
+      return source.sent(new MessageId(stream, index));
+    }
   }
 }

@@ -54,4 +54,10 @@ public final class ClaimText {
         + (" matches no transfer to chain " + outgoing.destination())
         + " in the Outbox's logs: its payout was forged. It stays open.";
   }
+
+  public static String missingAccount(String chain) {
+    return "this key has no account on "
+        + chain
+        + ", so repeat the command with any --key that has";
+  }
 }

@@ -1,5 +1,6 @@
 package dev.mallard.family.claim;
 
+import dev.mallard.chain.MessageId;
 import dev.mallard.family.chain.Plan;
 import java.util.List;
 import java.util.function.Supplier;
@@ -22,7 +23,13 @@ public sealed interface Claimable {
    *
    * @param why a sentence that gives the reason
    */
-  record Blocked(String why) implements Claimable {}
+  record Blocked(String why) implements Claimable {
+    /** Returns a step that is due on a chain where the key has no account. */
+    public static Blocked byKey(MessageId id, String chain) {
+      return new Blocked(
+          "The next step for " + id + " is due, but " + ClaimText.missingAccount(chain) + ".");
+    }
+  }
 
   /** A marker for a failed search: the bridge may owe more than was found. */
   record Unknown(String why) implements Claimable {}

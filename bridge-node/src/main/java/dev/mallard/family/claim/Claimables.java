@@ -1,7 +1,10 @@
 package dev.mallard.family.claim;
 
 import dev.mallard.chain.MessageId;
-import dev.mallard.family.message.MessageReader;
+import dev.mallard.family.Planner;
+import dev.mallard.family.TokenPlanner;
+import dev.mallard.family.model.Capabilities;
+import dev.mallard.family.model.InboxStream;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -10,7 +13,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 
 /** Finds what a bridge may owe its holders, even if it cannot be collected now. */
@@ -24,17 +26,18 @@ public record Claimables(ClaimChains chains) {
     List<RsmId> reachable = new ArrayList<>();
     for (RsmId id : chains.ids()) {
       try {
-        reachable.add(chains.get(id).file().id());
+        var _ = chains.planner(id).deployment().tokenBridge().address();
+        reachable.add(id);
       } catch (IOException unreachable) {
         found.add(
-            new Claimable.Unknown("chain " + id + " was not checked: " + unreachable.getMessage()));
+            new Claimable.Unknown(
+                chains.file(id).label() + " was not checked: " + unreachable.getMessage()));
       }
     }
     for (StreamId outgoing : streams(reachable)) {
-      Payouts payouts = chains.get(outgoing.source()).payouts();
       found.addAll(claims(outgoing, Optional.empty()));
-      for (Payout payout : payouts.own(outgoing.destination())) {
-        found.add(release(payouts, payout));
+      for (Payout payout : ownPayouts(outgoing)) {
+        found.add(release(payout));
       }
       found.addAll(deferredCancellations(outgoing.reverse()));
     }
@@ -44,22 +47,29 @@ public record Claimables(ClaimChains chains) {
   /** Returns what is owed to any account for one transfer, or the claim of a cancelled message. */
   public List<Claimable> of(MessageId id) throws IOException {
     StreamId stream = id.stream();
-    Optional<SentTransfer> transfer = chains.findTransfer(id);
+    Optional<TransferEntry> transfer = chains.findTransfer(id);
     if (transfer.isEmpty()) {
-      int bytesMax = answeredBytesMax(stream).orElseThrow(() -> ClaimChains.noTransfer(id));
-      return List.of(chains.get(stream.source()).messageClaim(id, bytesMax));
+      Capabilities destination = chains.capabilities(stream.destination());
+      if (!destination.cancelsMessages()) {
+        throw ClaimChains.noTransfer(id);
+      }
+      return List.of(
+          chains.planner(stream.source()).inbox().messageClaim(id, destination.answeredBytesMax()));
     }
     List<Claimable> found = new ArrayList<>();
     for (StreamId outgoing : List.of(stream, stream.reverse())) {
-      Payouts payouts = chains.get(outgoing.source()).payouts();
       found.addAll(claims(outgoing, transfer));
-      for (Payout payout : payouts.of(id, transfer::orElseThrow)) {
+      for (Payout payout : chains.payouts(outgoing.source(), transfer.get())) {
         boolean isRefund = outgoing.equals(stream);
         boolean paysRecipient = transfer.get().recipient().equals(Optional.of(payout.recipient()));
-        found.add(isRefund || paysRecipient ? release(payouts, payout) : unconfirmed(payout, id));
+        found.add(isRefund || paysRecipient ? release(payout) : unconfirmed(payout, id));
       }
     }
-    chains.get(stream.destination()).deferredCancellation(transfer.get()).ifPresent(found::add);
+    chains
+        .planner(stream.destination())
+        .outbox()
+        .sendCancellation(transfer.get())
+        .ifPresent(found::add);
     return found;
   }
 
@@ -71,8 +81,8 @@ public record Claimables(ClaimChains chains) {
     List<MessageId> last = new ArrayList<>();
     for (StreamId stream : streams(chains.ids())) {
       long sent = chains.sent(stream);
-      MessageReader.Received received = chains.received(stream);
-      if (sent > received.accepted() - received.pending()) {
+      InboxStream received = chains.received(stream);
+      if (sent > received.accepted().last() - received.pending()) {
         last.add(new MessageId(stream, sent));
       }
     }
@@ -86,32 +96,43 @@ public record Claimables(ClaimChains chains) {
         .toList();
   }
 
-  private OptionalInt answeredBytesMax(StreamId stream) {
-    return chains.member(stream.destination()).messages().answeredBytesMax();
-  }
-
-  private List<Claimable> claims(StreamId outgoing, Optional<SentTransfer> only)
+  private List<Claimable> claims(StreamId outgoing, Optional<TransferEntry> only)
       throws IOException {
-    ClaimChain.Streams streams =
-        new ClaimChain.Streams(
+    ClaimStreams streams =
+        new ClaimStreams(
             outgoing.destination(),
-            answeredBytesMax(outgoing).isPresent(),
+            chains.capabilities(outgoing.destination()).cancelsMessages(),
             chains.log(outgoing),
             chains.log(outgoing.reverse()));
-    return chains.get(outgoing.source()).claims(streams, only);
+    return chains.planner(outgoing.source()).inbox().claims(streams, only);
   }
 
-  private static Claimable release(Payouts chain, Payout payout) throws IOException {
-    Optional<String> obstacle = chain.obstacleForPayer(payout, Optional.empty());
+  /** Returns the payer's own payouts on a stream's source that its destination has caused. */
+  private List<Payout> ownPayouts(StreamId outgoing) throws IOException {
+    Planner payer = chains.planner(outgoing.source());
+    return payer.deployment().tokenBridge().payouts().stream()
+        .filter(payout -> payout.remote() == outgoing.destination().value())
+        .filter(payout -> payout.owner().equalsIgnoreCase(payer.account()))
+        .toList();
+  }
+
+  private Claimable release(Payout payout) throws IOException {
+    TokenPlanner chain = chains.planner(payout.chain()).tokenBridge();
+    Optional<String> obstacle = chain.releaseObstacle(payout, Optional.empty());
     return obstacle.isPresent()
-        ? new Claimable.Blocked(payout.describeObstacle(obstacle.get()))
-        : new Claimable.Due(chain.planRelease(List.of(payout), Optional.empty()), List::of);
+        ? new Claimable.Blocked(
+            payout.describeObstacle(chains.file(payout.chain()).label(), obstacle.get()))
+        : new Claimable.Due(chain.release(List.of(payout), Optional.empty()), List::of);
   }
 
   /** A forged transfer has the index of a genuine one. */
-  private static Claimable unconfirmed(Payout payout, MessageId id) {
+  private Claimable unconfirmed(Payout payout, MessageId id) {
     return new Claimable.Blocked(
-        ("Payout " + payout.name() + " on chain " + payout.chain() + " may be forged: it pays ")
+        ("Payout "
+                + payout.name()
+                + " on "
+                + chains.file(payout.chain()).label()
+                + " may be forged: it pays ")
             + (payout.owner() + ", which is not confirmed as the recipient of " + id)
             + (". If that account is right:  mallard release " + payout.name())
             + (" --at " + payout.chain()));
@@ -121,8 +142,9 @@ public record Claimables(ClaimChains chains) {
   private List<Claimable> deferredCancellations(StreamId stream) {
     List<Claimable> found = new ArrayList<>();
     try {
-      ClaimChain destination = chains.get(stream.destination());
-      Set<Hash32> causes = new HashSet<>(destination.deferredCancellations(stream.source()));
+      Planner destination = chains.planner(stream.destination());
+      Set<Hash32> causes =
+          new HashSet<>(destination.deployment().outbox().deferredCancellations(stream.source()));
       List<LoggedEntry> entries = new ArrayList<>();
       if (!causes.isEmpty()) {
         var _ =
@@ -133,16 +155,17 @@ public record Claimables(ClaimChains chains) {
                     sent -> causes.remove(sent.hash()) && entries.add(sent) && causes.isEmpty());
       }
       for (LoggedEntry entry : entries) {
-        Optional<SentTransfer> genuine = chains.get(stream.source()).transferIn(entry);
+        Optional<TransferEntry> genuine =
+            chains.get(stream.source()).tokenBridge().transferIn(entry);
         if (genuine.isPresent()) {
-          destination.deferredCancellation(genuine.get()).ifPresent(found::add);
+          destination.outbox().sendCancellation(genuine.get()).ifPresent(found::add);
         }
       }
     } catch (IOException e) {
       found.add(
           new Claimable.Unknown(
-              "not all deferred cancellations on chain "
-                  + stream.destination()
+              "not all deferred cancellations on "
+                  + chains.file(stream.destination()).label()
                   + " were checked, so give your transfer's ID: "
                   + e.getMessage()));
     }

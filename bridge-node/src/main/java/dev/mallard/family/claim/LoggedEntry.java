@@ -49,7 +49,7 @@ public record LoggedEntry(StreamId stream, OutboxEntry entry, Hash32 acc) {
   }
 
   /** Returns whether this is the transfer itself, its answer, or the cancellation of its payout. */
-  public boolean isAbout(SentTransfer transfer) {
+  public boolean isAbout(TransferEntry transfer) {
     if (stream.equals(transfer.id().stream())) {
       return id().equals(transfer.id());
     }

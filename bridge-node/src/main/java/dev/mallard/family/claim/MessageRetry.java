@@ -2,6 +2,7 @@ package dev.mallard.family.claim;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.message.Arrival;
 import dev.mallard.stake.BridgeAddress;
@@ -20,17 +21,17 @@ public record MessageRetry(ClaimChains chains, MessageId id) {
    * @throws IOException with the reason, if no retry is possible
    */
   public Optional<Plan> plan() throws IOException {
-    ClaimChain destination = chains.get(id.stream().destination());
+    Deployment destination = chains.get(id.stream().destination());
     chains.requireSent(id);
     if (keepsNoMessages()) {
       Optional<Retry> response = response();
       return response.isEmpty() ? Optional.empty() : Optional.of(response.get().orThrow());
     }
-    if (id.index() > chains.received(id.stream()).accepted()) {
+    if (id.index() > chains.received(id.stream()).accepted().last()) {
       throw undelivered();
     }
     LoggedEntry sent = chains.log(id.stream()).at(id.index());
-    Optional<Retry> message = destination.keptMessage(sent);
+    Optional<Retry> message = chains.planner(destination.id()).inbox().retryMessage(sent);
     if (message.isPresent() && message.get().obstacle().isEmpty()) {
       return Optional.of(message.get().plan());
     }
@@ -48,18 +49,21 @@ public record MessageRetry(ClaimChains chains, MessageId id) {
   /** Explains an empty {@link #plan}. */
   public String describeNoRetry() {
     return keepsNoMessages()
-        ? ("Chain " + id.stream().source() + " keeps no response to " + id)
+        ? (chains.file(id.stream().source()).name() + " keeps no response to " + id)
             + (": there is nothing to retry. For its outcome:  mallard message " + id)
         : "Message " + id + " was executed: there is nothing to retry.";
   }
 
   /** An Inbox that defers execution tries a message during its window instead ([AVM-4]). */
   private boolean keepsNoMessages() {
-    return chains.member(id.stream().destination()).messages().defersExecution();
+    return chains.capabilities(id.stream().destination()).defersExecution();
   }
 
   private Optional<Retry> response() throws IOException {
-    return chains.get(id.stream().source()).keptResponse(id, chains.log(id.stream().reverse()));
+    return chains
+        .planner(id.stream().source())
+        .inbox()
+        .retryResponse(id, chains.log(id.stream().reverse()));
   }
 
   private IOException undelivered() {
@@ -67,11 +71,12 @@ public record MessageRetry(ClaimChains chains, MessageId id) {
         "message " + id + " has not been delivered: wait, or run `mallard deliver " + id + "`");
   }
 
-  private void requireExecuted(LoggedEntry sent, ClaimChain destination) throws IOException {
+  private void requireExecuted(LoggedEntry sent, Deployment destination) throws IOException {
     Arrival arrival =
-        destination.messages().arrival(id, Optional.empty()).found().orElseThrow(this::undelivered);
+        destination.history().arrival(id, Optional.empty()).found().orElseThrow(this::undelivered);
     if (arrival.outcome() != Outcome.EXECUTED) {
-      boolean isTransfer = chains.get(id.stream().source()).transferIn(sent).isPresent();
+      boolean isTransfer =
+          chains.get(id.stream().source()).tokenBridge().transferIn(sent).isPresent();
       throw new IOException(
           ("message " + id)
               + (arrival.outcome() == Outcome.FAILED
@@ -80,8 +85,7 @@ public record MessageRetry(ClaimChains chains, MessageId id) {
               + ", and the Inbox has not kept it: "
               + (isTransfer ? "a transfer is refunded instead" : "its sender must send it again"));
     }
-    Optional<BridgeAddress> gateway =
-        chains.member(id.stream().destination()).messages().gateway(destination.file());
+    Optional<BridgeAddress> gateway = destination.file().gateway();
     if (gateway.isPresent()
         && Bytes.wrap(gateway.get().toBytes()).equals(sent.entry().recipient())) {
       throw new IOException(

@@ -39,7 +39,12 @@ public record Payout(
     return transfer.isPresent() ? Optional.empty() : Optional.of(key);
   }
 
-  public String describeObstacle(String obstacle) {
-    return "Payout " + name() + " on chain " + chain + " cannot be released yet: " + obstacle + ".";
+  /** Returns {@link #readyAt} in seconds since 1970, or zero if no rate limit applied. */
+  public BigInteger readySeconds() {
+    return BigInteger.valueOf(readyAt.map(Instant::getEpochSecond).orElse(0L));
+  }
+
+  public String describeObstacle(String chainLabel, String obstacle) {
+    return "Payout " + name() + " on " + chainLabel + " cannot be released yet: " + obstacle + ".";
   }
 }

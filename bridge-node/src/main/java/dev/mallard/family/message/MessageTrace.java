@@ -1,6 +1,7 @@
 package dev.mallard.family.message;
 
 import dev.mallard.chain.MessageId;
+import dev.mallard.family.Deployment;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
@@ -16,20 +17,20 @@ public record MessageTrace(
    * Reads both chains. Returns empty only if the source's state shows that it has not sent the
    * message.
    */
-  public static Optional<MessageTrace> read(
-      MessageId id, MessageReader source, MessageReader destination) throws IOException {
-    Lookup<ChainLocation> departure = source.departure(id, Optional.empty());
+  public static Optional<MessageTrace> read(MessageId id, Deployment source, Deployment destination)
+      throws IOException {
+    Lookup<ChainLocation> departure = source.history().departure(id, Optional.empty());
     if (departure instanceof Lookup.NotYet) {
       return Optional.empty();
     }
-    Optional<String> pending = destination.pending(id);
+    Optional<String> pending = destination.inbox().pending(id);
     Lookup<Arrival> arrival =
         pending.isPresent()
             ? new Lookup.NotYet<>()
-            : destination.arrival(id, departure.found().map(ChainLocation::at));
+            : destination.history().arrival(id, departure.found().map(ChainLocation::at));
     Optional<Instant> arrivedAt = arrival.found().map(found -> found.mark().at());
     if (departure.found().isEmpty() && arrivedAt.isPresent()) {
-      departure = source.departure(id, arrivedAt);
+      departure = source.history().departure(id, arrivedAt);
     }
     return Optional.of(new MessageTrace(departure, pending, arrival));
   }

@@ -2,11 +2,10 @@ package dev.mallard.family.audit;
 
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.fail;
 
-import dev.mallard.family.Deployment;
+import dev.mallard.family.Snapshot;
 import java.io.IOException;
-import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -24,50 +23,21 @@ final class ConsistentCutTest {
 
   @Test
   void aSnapshotThatLacksAnEntryWhichWasSeenIsTakenAgain() throws IOException {
-    AuditedChain source = new RoundRobin(stale, current, stale, current, current);
-    assertSame(current, ConsistentCut.of(source, new RoundRobin(remote)).first());
+    Snapshot source = roundRobin(stale, current, stale, current, current);
+    assertSame(current, ConsistentCut.of(source, remote).first());
   }
 
   @Test
   void thereIsNoVerdictIfEverySnapshotLacksIt() {
-    assertThrows(
-        IOException.class,
-        () -> ConsistentCut.of(new RoundRobin(stale, current), new RoundRobin(remote)));
+    assertThrows(IOException.class, () -> ConsistentCut.of(roundRobin(stale, current), remote));
   }
 
   /** Answers each read from the next node. */
-  private static final class RoundRobin implements AuditedChain {
-    private final List<FakeSnapshot> nodes;
-    private int reads;
-
-    RoundRobin(FakeSnapshot... nodes) {
-      this.nodes = List.of(nodes);
+  private static Snapshot roundRobin(FakeSnapshot... nodes) {
+    AtomicInteger reads = new AtomicInteger();
+    for (FakeSnapshot node : nodes) {
+      node.newest = () -> nodes[reads.getAndIncrement() % nodes.length];
     }
-
-    @Override
-    public Snapshot snapshot() {
-      return nodes.get(reads++ % nodes.size());
-    }
-
-    @Override
-    public StreamState streams() {
-      return snapshot().streams();
-    }
-
-    @Override
-    public Deployment view() {
-      return fail("a cut depends only on the streams");
-    }
-
-    @Override
-    public void prepare() {}
-
-    @Override
-    public boolean isCanonical() {
-      return true;
-    }
-
-    @Override
-    public void close() {}
+    return nodes[0];
   }
 }

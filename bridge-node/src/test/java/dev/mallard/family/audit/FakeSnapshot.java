@@ -4,19 +4,22 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.PayloadHash;
 import dev.mallard.family.Deployment;
-import dev.mallard.family.audit.StreamState.Certified;
+import dev.mallard.family.Snapshot;
 import dev.mallard.family.audit.TokenAccounts.Escrow;
 import dev.mallard.family.audit.TokenAccounts.IssuerAction;
-import dev.mallard.family.audit.TokenAccounts.Payout;
 import dev.mallard.family.audit.TokenAccounts.Supply;
 import dev.mallard.family.message.Lookup;
+import dev.mallard.family.model.StreamEnds;
+import dev.mallard.family.model.StreamEnds.Certified;
 import dev.mallard.family.model.StreamPosition;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -24,12 +27,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.tuweni.bytes.Bytes;
 
 /** One chain of a connection, whose only token is the native token of chain 1. */
-final class FakeSnapshot implements AuditedChain.Snapshot, StreamState, TokenAccounts {
+final class FakeSnapshot implements Snapshot {
   private static final KeccakAccumulator ACCUMULATOR = new KeccakAccumulator();
   private static final Bytes BRIDGE = Bytes.repeat((byte) 7, 20);
 
@@ -39,6 +42,7 @@ final class FakeSnapshot implements AuditedChain.Snapshot, StreamState, TokenAcc
   final List<String> controllers = new ArrayList<>();
   StreamPosition accepted = StreamPosition.START;
   Optional<IssuerAction> issuerAction = Optional.empty();
+  Supplier<Snapshot> newest = () -> this;
   boolean isPruned;
   boolean isReorgSearchSlow;
   long voidUntil;
@@ -64,7 +68,7 @@ final class FakeSnapshot implements AuditedChain.Snapshot, StreamState, TokenAcc
         new TokenEntry.Transfer(
             entries.size(),
             hash,
-            refundId(entries.size(), payload),
+            accounts().refundId(entries.size(), payload),
             TokenEntry.Amount.of(payload).orElseThrow()));
     return records.getLast();
   }
@@ -105,13 +109,47 @@ final class FakeSnapshot implements AuditedChain.Snapshot, StreamState, TokenAcc
   }
 
   @Override
-  public StreamState streams() {
-    return this;
+  public StreamEnds streams() {
+    return new StreamEnds(outgoing, sent, accepted, pending);
   }
 
   @Override
-  public TokenAccounts tokens() {
-    return this;
+  public Deployment deployment() {
+    return (Deployment)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {Deployment.class},
+            (_, method, _) ->
+                switch (method.getName()) {
+                  case "pin" -> advance();
+                  case "label" -> "chain " + outgoing.source();
+                  default -> fail("solvency does not depend on " + method);
+                });
+  }
+
+  @Override
+  public Snapshot advance() {
+    return newest.get();
+  }
+
+  @Override
+  public boolean isCanonical() {
+    return true;
+  }
+
+  @Override
+  public TokenAccounts accounts() {
+    return new TokenAccounts(
+        bridge(),
+        isOrigin() ? List.of(BridgeAddress.ZERO) : List.of(),
+        List.of(),
+        List.of(),
+        open,
+        records,
+        refundsByCause,
+        PayloadHash.KECCAK,
+        /* checksRefunds= */ true,
+        voidUntil);
   }
 
   @Override
@@ -119,29 +157,8 @@ final class FakeSnapshot implements AuditedChain.Snapshot, StreamState, TokenAcc
     return fail("solvency does not depend on governance");
   }
 
-  @Override
-  public Deployment stakes() {
-    return fail("solvency does not depend on stakes");
-  }
-
-  @Override
-  public StreamId outgoing() {
-    return outgoing;
-  }
-
-  @Override
-  public StreamPosition sent() {
+  StreamPosition sent() {
     return sent;
-  }
-
-  @Override
-  public StreamPosition accepted() {
-    return accepted;
-  }
-
-  @Override
-  public List<Long> pending() {
-    return pending;
   }
 
   @Override
@@ -157,24 +174,13 @@ final class FakeSnapshot implements AuditedChain.Snapshot, StreamState, TokenAcc
   }
 
   @Override
-  public Lookup<StreamFault> findReorg(StreamState destination) {
+  public Lookup<StreamFault> findReorg(Snapshot destination) {
     isStateDropped = isReorgSearchSlow;
     return new Lookup.NotYet<>();
   }
 
-  @Override
-  public BridgeAddress bridge() {
+  BridgeAddress bridge() {
     return BridgeAddress.of(BRIDGE.toArray());
-  }
-
-  @Override
-  public Set<BridgeAddress> originTokens() {
-    return isOrigin() ? Set.of(BridgeAddress.ZERO) : Set.of();
-  }
-
-  @Override
-  public Set<BridgeAddress> wrappedTokens() {
-    return Set.of();
   }
 
   @Override
@@ -206,37 +212,6 @@ final class FakeSnapshot implements AuditedChain.Snapshot, StreamState, TokenAcc
   }
 
   @Override
-  public List<Payout> delayedPayouts() {
-    return List.of();
-  }
-
-  @Override
-  public List<OpenItem> openItems() {
-    return open;
-  }
-
-  @Override
-  public List<TokenEntry.Transfer> recordedTransfers() {
-    return records;
-  }
-
-  @Override
-  public Hash32 refundId(long index, Bytes payload) {
-    return KeccakAccumulator.keccak(
-        Bytes.concatenate(Bytes.ofUnsignedLong(index), payload).toArray());
-  }
-
-  @Override
-  public Optional<Hash32> refundCausedBy(Hash32 entry) {
-    return Optional.ofNullable(refundsByCause.get(entry));
-  }
-
-  @Override
-  public boolean checksRefunds() {
-    return true;
-  }
-
-  @Override
   public boolean isRefundable(Hash32 refund) {
     return records.stream().anyMatch(transfer -> transfer.refund().equals(refund));
   }
@@ -244,11 +219,6 @@ final class FakeSnapshot implements AuditedChain.Snapshot, StreamState, TokenAcc
   @Override
   public boolean isKept(OutboxEntry answer) {
     return false;
-  }
-
-  @Override
-  public long voidUntil() {
-    return voidUntil;
   }
 
   @Override

@@ -23,6 +23,7 @@ import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.message.EvmDelivery;
+import dev.mallard.family.deliver.SelfDelivery;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.app.HolderChains.Result;
 import dev.mallard.testnet.localnet.process.FreePorts;
@@ -143,7 +144,9 @@ final class DeliverCommandTest extends HolderTestBase {
           }
         };
 
-    new EvmDelivery(end, MessageId.parse(id).orElseThrow(), List.of(overtaken)).plan().execute();
+    new EvmDelivery(end, new SelfDelivery(MessageId.parse(id).orElseThrow(), List.of(overtaken)))
+        .plan()
+        .execute();
     assertEquals(tokens(1), wrappedBalance(v2));
     assertEquals(BigInteger.ONE, chains.b.nonce(HOLDER));
     assertEquals(BigInteger.ZERO, chains.b.nonce(OTHER));

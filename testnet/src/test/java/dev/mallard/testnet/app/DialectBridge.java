@@ -11,7 +11,9 @@ import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.message.MessageTracker;
+import dev.mallard.family.Chains;
+import dev.mallard.family.Deployment;
+import dev.mallard.family.model.Access;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.node.MallardNode;
@@ -261,10 +263,15 @@ final class DialectBridge implements AutoCloseable {
         condition);
   }
 
-  private MessageTracker.Count count(int from) {
-    try (MessageTracker records =
-        MessageTracker.open(unproxiedChainFile(from), unproxiedChainFile(1 - from))) {
-      return records.count();
+  private record Count(long sent, long arrived) {}
+
+  private Count count(int from) {
+    try (Chains opened = new Chains(Access.COMMAND)) {
+      Deployment source = opened.open(unproxiedChainFile(from));
+      Deployment destination = opened.open(unproxiedChainFile(1 - from));
+      return new Count(
+          source.outbox().stream(destination.id()).last(),
+          destination.inbox().stream(source.id()).accepted().last());
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }

@@ -20,7 +20,6 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.EntryProof;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.WritableChain;
-import dev.mallard.family.Families;
 import dev.mallard.family.audit.AuditReport;
 import dev.mallard.family.audit.AuditReport.InFlight;
 import dev.mallard.family.audit.StreamCheck;
@@ -197,10 +196,10 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
     OutboxEntry forged = withAmount(bridge.evm.sent().getLast().entry(), amount(ETHER, 9));
     bridge.accept(forged);
     cli.expect(1, AUDIT, "that chain 4160 executed did not match what chain 31337 sent");
-    assertTrue(StreamCheck.run(Families::audited, evmFile(), proxied()).isPresent());
+    assertTrue(StreamCheck.run(chains.open(evmFile()), chains.open(proxied())).isPresent());
     bridge.execute(forged);
     bridge.deliverToEvm();
-    assertEquals(Optional.empty(), StreamCheck.run(Families::audited, proxied(), evmFile()));
+    assertEquals(Optional.empty(), StreamCheck.run(chains.open(proxied()), chains.open(evmFile())));
 
     OutboxEntry sent =
         new EventSearch(bridge.algorand)
@@ -220,11 +219,14 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
 
   @Test
   void trafficBetweenRequestsCausesNoMismatch() throws IOException {
-    AtomicInteger bursts = new AtomicInteger();
+    // The first three scans read the streams, before the audit chooses its round.
+    AtomicInteger bursts = new AtomicInteger(-3);
     proxy.hook =
         request -> {
           if (request.contains("/v2/accounts/")
-              || (request.contains("include=values") && bursts.incrementAndGet() <= 8)) {
+              || (request.contains("include=values")
+                  && bursts.incrementAndGet() > 0
+                  && bursts.get() <= 8)) {
             toEvm(ALGO, 1, Fate.ARRIVES);
             toAlgorand(ETHER, 1, Fate.ARRIVES);
             deliverAll();

@@ -13,12 +13,13 @@ import dev.mallard.chain.algorand.internal.token.Origin;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.SentSearch;
-import dev.mallard.family.Families;
+import dev.mallard.family.Chains;
 import dev.mallard.family.audit.Audit;
 import dev.mallard.family.audit.AuditReport;
 import dev.mallard.family.audit.AuditReport.InFlight;
 import dev.mallard.family.audit.AuditReport.Token;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.model.Access;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -43,6 +44,7 @@ abstract class AlgorandAuditTestBase extends ManualBridgeTestBase {
   ManualTokens tokens;
   AlgorandWallet user;
   @AutoClose PruningAlgod proxy;
+  @AutoClose final Chains chains = new Chains(Access.COMMAND);
 
   @BeforeEach
   void deposit() throws IOException {
@@ -128,7 +130,7 @@ abstract class AlgorandAuditTestBase extends ManualBridgeTestBase {
   }
 
   AuditReport audit() throws IOException {
-    return Audit.run(Families::audited, proxied(), evmFile(), Optional.empty());
+    return Audit.run(chains.open(proxied()), chains.open(evmFile()), Optional.empty());
   }
 
   AuditReport assertSolvent(String step) throws IOException {

@@ -9,7 +9,7 @@ import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.algorand.port.AlgorandDeployment;
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
-import dev.mallard.family.Families;
+import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.family.audit.Audit;
 import dev.mallard.family.audit.AuditReport;
 import dev.mallard.testnet.localnet.process.CommandResult;
@@ -149,7 +149,10 @@ final class AlgorandReleasedProgramsTest extends ManualBridgeTestBase {
 
   private static List<BigInteger> wrappedSupplies(ManualBridge of) throws IOException {
     AuditReport report =
-        Audit.run(Families::audited, of.algorand.file(), of.evm.chain().file(), Optional.empty());
+        Audit.run(
+            new AlgorandDeployment(of.algorand),
+            new EvmDeployment(of.evm.chain()),
+            Optional.empty());
     assertTrue(report.isOk(), report::toString);
     return report.tokens().stream().map(token -> token.wrapped().supply()).sorted().toList();
   }

@@ -8,7 +8,6 @@ import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.HaltReports;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.NodeUrlOptions;
-import dev.mallard.family.Families;
 import dev.mallard.family.audit.Audit;
 import dev.mallard.family.audit.AuditReport;
 import dev.mallard.family.chain.ChainDescriptor;
@@ -70,7 +69,10 @@ public final class AuditCommand extends BaseCommand {
       Path folder = files.isEmpty() ? bridge.folder() : Path.of("");
       HaltReports halts = HaltReports.read(nodes, folder, first, second);
       report =
-          Audit.run(Families::audited, first, second, Optional.ofNullable(coinValue))
+          Audit.run(
+                  openChains().openUnchecked(first),
+                  openChains().openUnchecked(second),
+                  Optional.ofNullable(coinValue))
               .with(halts.reorgs(), halts.warnings());
       chainsWithoutStatus =
           Stream.of(stream, stream.reverse())

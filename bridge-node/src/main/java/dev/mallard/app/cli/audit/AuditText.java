@@ -1,5 +1,7 @@
 package dev.mallard.app.cli.audit;
 
+import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
+
 import dev.mallard.config.input.Amounts;
 import dev.mallard.family.audit.AuditReport;
 import dev.mallard.family.audit.AuditReport.InFlight;
@@ -21,7 +23,11 @@ import java.util.function.Function;
 final class AuditText {
   private final List<String> lines = new ArrayList<>();
 
-  private AuditText() {}
+  private final AuditReport report;
+
+  private AuditText(AuditReport report) {
+    this.report = report;
+  }
 
   /**
    * Returns the lines of the report.
@@ -30,21 +36,21 @@ final class AuditText {
    *     none of their bridge nodes reported its status
    */
   static List<String> lines(AuditReport report, List<RsmId> chainsWithoutStatus) {
-    AuditText text = new AuditText();
+    AuditText text = new AuditText(report);
     report.chains().forEach(text::chain);
     text.streams(report.streams());
     report.tokens().forEach(text::token);
     report.covers().forEach(cover -> text.lines.addAll(EscrowCoverText.lines(cover, report)));
     chainsWithoutStatus.forEach(text::chainWithoutStatus);
-    text.verdict(report);
+    text.verdict();
     return text.lines;
   }
 
   private void chain(AuditReport.Chain chain) {
     String version = chain.governance().version();
     lines.add(
-        "Chain "
-            + chain.id()
+        Character.toUpperCase(chain.label().charAt(0))
+            + chain.label().substring(1)
             + " at block "
             + chain.block()
             + " ("
@@ -123,12 +129,13 @@ final class AuditText {
             : origin.asset().map(id -> "asset " + id).orElseGet(origin.address()::toHex);
     TextTable table =
         new TextTable(
-            List.of(token.symbol() + " of chain " + origin.chain() + " (" + address + ")", ""));
+            List.of(
+                token.symbol() + " of " + report.label(origin.chain()) + " (" + address + ")", ""));
     table.row("  escrow", token.format(origin.escrow()));
     rowUnlessZero(table, token, "void payouts, which return to escrow", origin.voidPayouts());
     table.row(
-        "  wrapped supply on chain "
-            + token.wrapped().chain()
+        "  wrapped supply on "
+            + report.label(token.wrapped().chain())
             + token.wrapped().asset().map(id -> " (asset " + id + ")").orElse(""),
         token.format(token.wrapped().supply()));
     for (InFlight kind : InFlight.values()) {
@@ -163,8 +170,8 @@ final class AuditText {
 
   private void limit(Token token, RsmId chain, Optional<RateLimit> limit) {
     lines.add(
-        "  rate limit on chain "
-            + chain
+        "  rate limit on "
+            + report.label(chain)
             + ": "
             + limit
                 .map(set ->
@@ -177,11 +184,13 @@ final class AuditText {
 
   private void chainWithoutStatus(RsmId chain) {
     lines.add(
-        ("Not checked: whether the bridge nodes of chain " + chain + " have halted its stream.")
+        ("Not checked: whether the bridge nodes of "
+                + report.label(chain)
+                + " have halted its stream.")
             + " Name one with --node; a public node reports only a halt, not its absence.");
   }
 
-  private void verdict(AuditReport report) {
+  private void verdict() {
     report.warnings().forEach(warning -> lines.add("Warning: " + warning + "."));
     report.unverified().forEach(open -> lines.add("UNVERIFIED: " + open + "."));
     report.mismatches().forEach(mismatch -> lines.add("MISMATCH: " + mismatch + "."));

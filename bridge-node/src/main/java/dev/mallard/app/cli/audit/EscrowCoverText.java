@@ -19,7 +19,7 @@ final class EscrowCoverText {
     AuditReport.Chain remote = report.chain(cover.remote());
     List<String> lines = new ArrayList<>();
     lines.add(
-        ("Escrow on chain " + cover.chain() + " that a quorum of chain " + cover.remote())
+        ("Escrow on " + report.label(cover.chain()) + " that a quorum of " + remote.label())
             + "'s validators could take");
     for (AuditReport.Token token : report.tokens()) {
       AuditReport.Origin held = token.origin();
@@ -49,7 +49,7 @@ final class EscrowCoverText {
   }
 
   private static String amount(BigInteger wei, AuditReport.Chain chain) {
-    return chain.formatRounded(wei) + " of chain " + chain.id();
+    return chain.formatRounded(wei) + " of " + chain.label();
   }
 
   private static String stake(EscrowCover cover, AuditReport.Chain remote) {

@@ -19,10 +19,9 @@ import dev.mallard.evm.client.Wallet;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
 import dev.mallard.family.Planner;
+import dev.mallard.family.TokenPlanner;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
-import dev.mallard.family.claim.ClaimChain;
-import dev.mallard.family.claim.Claims;
 import dev.mallard.family.pause.Holds;
 import dev.mallard.family.pause.Part;
 import dev.mallard.family.pause.PauseSession;
@@ -311,8 +310,7 @@ public final class CouncilCommand extends CommandGroup {
       var _ = named(what);
     }
     ChainDescriptor file = at.descriptor();
-    Claims claims = Families.of(file).claims();
-    if (isTransfer == claims.numbersPayouts()) {
+    if (isTransfer == Families.of(file).capabilities().numbersPayouts()) {
       throw usageError(
           "chain "
               + file.id()
@@ -320,9 +318,10 @@ public final class CouncilCommand extends CommandGroup {
               + (isTransfer ? "its number" : "its transfer's ID")
               + ": see `mallard release --list`, and name the paying chain with --at");
     }
-    try (ClaimChain chain = claims.open(file, Optional.of(options.openAccount()))) {
-      return options.execute(chain.payouts().planCancellation(what.getLast())).exitCode();
-    }
+    AccountKey key = options.openAccount();
+    var _ = Families.of(file).requireAccountOf(key);
+    TokenPlanner bridge = openChains().open(file).as(key).tokenBridge();
+    return options.execute(bridge.cancelPayout(what.getLast())).exitCode();
   }
 
   private static RsmId remoteId(String remote, ChainDescriptor file) throws IOException {

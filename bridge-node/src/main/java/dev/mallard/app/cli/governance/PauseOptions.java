@@ -9,7 +9,6 @@ import dev.mallard.config.input.PastedText;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
-import dev.mallard.family.claim.ClaimChain;
 import dev.mallard.family.claim.Payout;
 import dev.mallard.family.pause.Part;
 import dev.mallard.family.pause.PauseSession;
@@ -188,8 +187,8 @@ final class PauseOptions extends CommandSupport {
     String advice =
         ". Once the pause ends, any account can release those that are due. After a forgery,"
             + " cancel the forged ones first: see `mallard release --list` and docs/SECURITY.md";
-    try (ClaimChain chain = Families.of(file).claims().open(file, Optional.empty())) {
-      List<Payout> waiting = chain.payouts().waiting();
+    try {
+      List<Payout> waiting = openChains().open(file).tokenBridge().payouts();
       for (PauseSwitch pauseSwitch : resumed) {
         long count =
             waiting.stream().filter(payout -> payout.remote() == pauseSwitch.remote()).count();

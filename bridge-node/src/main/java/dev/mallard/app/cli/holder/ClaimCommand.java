@@ -5,7 +5,6 @@ import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.chain.MessageId;
-import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.claim.ClaimChains;
 import dev.mallard.family.claim.Claimable;
@@ -46,18 +45,18 @@ public final class ClaimCommand extends BaseCommand {
   public Integer call() throws IOException {
     Optional<MessageId> id = Optional.ofNullable(text).map(this::messageId);
     List<ChainDescriptor> files = id.isPresent() ? bridge.ends(id.get()) : bridge.descriptors();
-    try (ClaimChains chains =
-        Families.claimChains(files, Optional.of(options.openAccount(bridge.testUserKeystore())))) {
-      Claimables search = new Claimables(chains);
-      List<Claimable> found = id.isPresent() ? search.of(id.get()) : search.all();
-      if (found.isEmpty()) {
-        println("There is no open claim and no delayed payout.");
-        for (MessageId last : search.inFlight()) {
-          println("Entries in flight may still create one:  mallard deliver " + last);
-        }
+    ClaimChains chains =
+        new ClaimChains(
+            openChains(), files, Optional.of(options.openAccount(bridge.testUserKeystore())));
+    Claimables search = new Claimables(chains);
+    List<Claimable> found = id.isPresent() ? search.of(id.get()) : search.all();
+    if (found.isEmpty()) {
+      println("There is no open claim and no delayed payout.");
+      for (MessageId last : search.inFlight()) {
+        println("Entries in flight may still create one:  mallard deliver " + last);
       }
-      return collect(found);
     }
+    return collect(found);
   }
 
   /**

@@ -7,10 +7,10 @@ import dev.mallard.app.cli.NodeUrlOptions;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.chain.MessageId;
 import dev.mallard.client.NodeApi;
-import dev.mallard.family.Families;
+import dev.mallard.family.Deployment;
+import dev.mallard.family.InboxPlanner;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.deliver.SelfDelivery;
-import dev.mallard.family.message.MessageReader;
 import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.util.List;
@@ -46,32 +46,27 @@ public final class DeliverCommand extends BaseCommand {
     ChainDescriptor destination = bridge.descriptor(id.stream().destination());
     List<NodeApi> nodes = nodeOptions.nodes(bridge.folder());
     AccountKey payer = options.openAccount(bridge.testUserKeystore());
-    try (SelfDelivery delivery =
-        Families.of(destination).deliveries().open(destination, payer, id, nodes)) {
-      return deliver(id, destination, delivery, !nodes.isEmpty());
-    }
-  }
-
-  private int deliver(
-      MessageId id, ChainDescriptor destination, SelfDelivery delivery, boolean hasNodes)
-      throws IOException {
+    Deployment chain = openChains().openUnchecked(destination);
+    var _ = chain.family().requireAccountOf(payer);
+    InboxPlanner planner = chain.as(payer).inbox();
+    SelfDelivery delivery = new SelfDelivery(id, nodes);
     Optional<ChainDescriptor> source =
         ChainDescriptor.find(bridge.findDescriptors(), id.stream().source());
-    boolean wasDone = delivery.isDone();
+    boolean wasDone = chain.inbox().isSettledUpTo(id);
     if (!wasDone) {
       if (source.isPresent() && isUnsent(id, source.get())) {
         throw new IOException("message " + id + " has not been sent: check the ID");
       }
-      if (!hasNodes) {
+      if (nodes.isEmpty()) {
         throw new IOException("name a node of either chain with --node URL");
       }
-      TransactionOptions.Result end = options.execute(delivery.plan());
+      TransactionOptions.Result end = options.execute(planner.deliver(delivery));
       if (!end.isDone()) {
         return end.exitCode();
       }
     }
     delivery.leftPending().forEach(this::warn);
-    String outcome = source.map(_ -> outcome(id, destination)).orElse("");
+    String outcome = source.map(_ -> outcome(id, chain)).orElse("");
     println("message " + id + (wasDone ? " was already delivered" : " is delivered") + outcome);
     delivery
         .reply()
@@ -86,17 +81,19 @@ public final class DeliverCommand extends BaseCommand {
    * cannot be read, so that an unreachable source chain does not prevent the delivery: the bundles
    * come from bridge nodes.
    */
-  private static boolean isUnsent(MessageId id, ChainDescriptor source) {
-    try (MessageReader reader = Families.of(source).messages().open(source)) {
-      return reader.sentTo(id.stream().destination()) < id.index();
+  private boolean isUnsent(MessageId id, ChainDescriptor source) {
+    try {
+      return openChains().openUnchecked(source).outbox().stream(id.stream().destination()).last()
+          < id.index();
     } catch (IOException unreachable) {
       return false;
     }
   }
 
-  private static String outcome(MessageId id, ChainDescriptor destination) {
-    try (MessageReader reader = Families.of(destination).messages().open(destination)) {
-      return reader
+  private static String outcome(MessageId id, Deployment destination) {
+    try {
+      return destination
+          .history()
           .arrival(id, Optional.empty())
           .found()
           .map(arrival ->

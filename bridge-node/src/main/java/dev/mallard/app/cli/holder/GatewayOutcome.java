@@ -3,10 +3,8 @@ package dev.mallard.app.cli.holder;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Printable;
 import dev.mallard.client.NodeApi;
-import dev.mallard.family.Families;
+import dev.mallard.family.Chains;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.message.MessageReader;
-import dev.mallard.family.message.Messages;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -44,13 +42,10 @@ record GatewayOutcome(Optional<String> failure, Optional<String> error) {
    * Reads the outcome from the destination chain if the message's recipient is that chain's
    * gateway, and returns {@link #NONE} otherwise.
    */
-  static GatewayOutcome ofRecipient(MessageId id, ChainDescriptor destination, String recipient) {
-    return Families.of(destination)
-            .messages()
-            .gateway(destination)
-            .filter(one -> one.toHex().equalsIgnoreCase(recipient))
-            .isPresent()
-        ? ofChain(id, destination, destination.deploymentBlock())
+  static GatewayOutcome ofRecipient(
+      Chains chains, MessageId id, ChainDescriptor destination, String recipient) {
+    return destination.gateway().filter(one -> one.toHex().equalsIgnoreCase(recipient)).isPresent()
+        ? ofChain(chains, id, destination, destination.deploymentBlock())
         : NONE;
   }
 
@@ -60,13 +55,15 @@ record GatewayOutcome(Optional<String> failure, Optional<String> error) {
    *
    * @param fromBlock the first block to search, which must not be after the delivery
    */
-  static GatewayOutcome ofChain(MessageId id, ChainDescriptor destination, long fromBlock) {
-    Messages messages = Families.of(destination).messages();
-    if (messages.gateway(destination).isEmpty()) {
+  static GatewayOutcome ofChain(
+      Chains chains, MessageId id, ChainDescriptor destination, long fromBlock) {
+    if (destination.gateway().isEmpty()) {
       return NONE;
     }
-    try (MessageReader chain = messages.open(destination)) {
-      return new GatewayOutcome(chain.gatewayFailure(id, fromBlock), Optional.empty());
+    try {
+      return new GatewayOutcome(
+          chains.openUnchecked(destination).history().gatewayFailure(id, fromBlock),
+          Optional.empty());
     } catch (IOException unreadable) {
       return new GatewayOutcome(
           Optional.empty(), Optional.of(String.valueOf(unreadable.getMessage())));

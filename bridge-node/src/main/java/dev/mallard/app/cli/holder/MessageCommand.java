@@ -10,11 +10,11 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.client.MessageLifecycle;
 import dev.mallard.client.NodeApi;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.message.Arrival;
-import dev.mallard.family.message.MessageReader;
 import dev.mallard.family.message.MessageTrace;
 import java.io.IOException;
 import java.util.Collection;
@@ -116,7 +116,7 @@ public final class MessageCommand extends BaseCommand {
       return Settlement.NONE;
     }
     try {
-      return Settlement.read(id, bridge.findDescriptors(), lifecycle);
+      return Settlement.read(openChains(), id, bridge.findDescriptors(), lifecycle);
     } catch (IOException unusable) {
       warn(String.valueOf(unusable.getMessage()));
       return Settlement.NONE;
@@ -139,7 +139,9 @@ public final class MessageCommand extends BaseCommand {
       return reported.get();
     }
     return ChainDescriptor.find(bridge.findDescriptors(), id.stream().destination())
-        .map(file -> GatewayOutcome.ofRecipient(id, file, lifecycle.field("recipient").orElse("")))
+        .map(file ->
+            GatewayOutcome.ofRecipient(
+                openChains(), id, file, lifecycle.field("recipient").orElse("")))
         .orElse(GatewayOutcome.NONE);
   }
 
@@ -157,31 +159,32 @@ public final class MessageCommand extends BaseCommand {
     }
     Family from = Families.of(source);
     Family to = Families.of(destination);
-    try (MessageReader sender = from.messages().open(source);
-        MessageReader receiver = to.messages().open(destination)) {
-      MessageTrace trace = MessageTrace.read(id, sender, receiver).orElse(null);
-      if (trace == null) {
-        return false;
-      }
-      Optional<Arrival> executed =
-          trace.arrival().found().filter(arrived -> arrived.outcome() == Outcome.EXECUTED);
-      GatewayOutcome gateway =
-          executed
-              .map(arrived -> GatewayOutcome.ofChain(id, destination, arrived.mark().block()))
-              .orElse(GatewayOutcome.NONE);
-      Settlement settlement =
-          executed.isPresent()
-              ? Settlement.NONE
-              : Settlement.withClaim(id, trace.pending(), Optional.of(source), to.messages());
-      TraceReport report =
-          new TraceReport(
-              id,
-              trace,
-              from.notation(),
-              to.notation(),
-              new TransferTrace(openChains(), id, trace, source, destination).read());
-      show(id, report.lines(), report.toJson(), gateway, settlement);
-      return true;
+    Deployment sender = openChains().openUnchecked(source);
+    Deployment receiver = openChains().openUnchecked(destination);
+    MessageTrace trace = MessageTrace.read(id, sender, receiver).orElse(null);
+    if (trace == null) {
+      return false;
     }
+    Optional<Arrival> executed =
+        trace.arrival().found().filter(arrived -> arrived.outcome() == Outcome.EXECUTED);
+    GatewayOutcome gateway =
+        executed
+            .map(arrived ->
+                GatewayOutcome.ofChain(openChains(), id, destination, arrived.mark().block()))
+            .orElse(GatewayOutcome.NONE);
+    Settlement settlement =
+        executed.isPresent()
+            ? Settlement.NONE
+            : Settlement.withClaim(
+                openChains(), id, trace.pending(), Optional.of(source), to.capabilities());
+    TraceReport report =
+        new TraceReport(
+            id,
+            trace,
+            from.notation(),
+            to.notation(),
+            new TransferTrace(openChains(), id, trace, source, destination).read());
+    show(id, report.lines(), report.toJson(), gateway, settlement);
+    return true;
   }
 }

@@ -9,11 +9,12 @@ import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.chain.MessageId;
 import dev.mallard.config.input.PastedText;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
+import dev.mallard.family.Planner;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.claim.ClaimChains;
 import dev.mallard.family.claim.Payout;
-import dev.mallard.family.claim.Payouts;
 import dev.mallard.family.model.AccountAddress;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
@@ -100,10 +101,9 @@ public final class ReleaseCommand extends BaseCommand {
     List<ChainDescriptor> files = chains();
     Optional<AccountKey> key =
         isListing ? Optional.empty() : Optional.of(options.openAccount(bridge.testUserKeystore()));
-    try (ClaimChains chains = Families.claimChains(bridge.findDescriptors(), key)) {
-      for (ChainDescriptor file : files) {
-        process(chains, file.id());
-      }
+    ClaimChains chains = new ClaimChains(openChains(), bridge.findDescriptors(), key);
+    for (ChainDescriptor file : files) {
+      process(chains, file);
     }
     if (!isAnyFound && errors.isEmpty()) {
       json.printText(
@@ -118,21 +118,23 @@ public final class ReleaseCommand extends BaseCommand {
     return errors.isEmpty() && !isRefused && !isMissing ? ExitCode.OK : ExitCode.FAILED;
   }
 
-  private void process(ClaimChains chains, RsmId id) throws IOException {
+  private void process(ClaimChains chains, ChainDescriptor file) throws IOException {
     try {
-      Payouts chain = chains.get(id).payouts();
+      Deployment chain = chains.get(file.id());
+      Optional<Planner> payer =
+          isListing ? Optional.empty() : Optional.of(chains.planner(file.id()));
       List<Payout> payouts = find(chains, chain);
       isAnyFound |= !payouts.isEmpty();
-      if (isListing) {
+      if (payer.isEmpty()) {
         list(chain, payouts);
       } else {
-        release(chain, payouts);
+        release(payer.get(), payouts);
       }
     } catch (IOException failure) {
       if (text != null) {
         throw failure;
       }
-      errors.add("chain " + id + ": " + failure.getMessage());
+      errors.add(file.label() + ": " + failure.getMessage());
       err().println("mallard: " + errors.getLast());
     }
   }
@@ -153,7 +155,7 @@ public final class ReleaseCommand extends BaseCommand {
         "each chain numbers its own payouts: name one with --at");
     require(
         number.isEmpty() || numbersPayouts(files.getFirst()),
-        "chain " + files.getFirst().id() + " does not number its payouts: give the transfer's ID");
+        files.getFirst().label() + " does not number its payouts: give the transfer's ID");
     if (transfer.isPresent()) {
       files = bridge.ends(transfer.get()).stream().filter(files::contains).toList();
       require(!files.isEmpty(), "--at " + at + " is not a chain of " + transfer.get());
@@ -178,54 +180,54 @@ public final class ReleaseCommand extends BaseCommand {
   }
 
   private static boolean numbersPayouts(ChainDescriptor file) {
-    return Families.of(file).claims().numbersPayouts();
+    return Families.of(file).capabilities().numbersPayouts();
   }
 
-  private List<Payout> find(ClaimChains chains, Payouts chain) throws IOException {
+  private List<Payout> find(ClaimChains chains, Deployment chain) throws IOException {
     if (transfer.isPresent()) {
-      MessageId id = transfer.get();
-      return chain.of(id, () -> chains.transfer(id));
+      return chains.payouts(chain.id(), transfer.get());
     }
-    return chain.waiting().stream()
+    return chain.tokenBridge().payouts().stream()
         .filter(payout -> number.isEmpty() || number.equals(payout.number()))
         .toList();
   }
 
-  private void release(Payouts delayed, List<Payout> payouts) throws IOException {
+  private void release(Planner payer, List<Payout> payouts) throws IOException {
+    Deployment chain = payer.deployment();
     Optional<String> alternateRecipient = Optional.ofNullable(to).map(AccountAddress::text);
     List<Payout> ready = new ArrayList<>();
     for (Payout payout : payouts) {
-      Optional<String> obstacle = delayed.obstacleForPayer(payout, alternateRecipient);
+      Optional<String> obstacle = payer.tokenBridge().releaseObstacle(payout, alternateRecipient);
       if (obstacle.isEmpty() && text == null) {
-        obstacle = delayed.obstacle(payout);
+        obstacle = chain.tokenBridge().releaseObstacle(payout);
       }
       if (obstacle.isEmpty()) {
         ready.add(payout);
       } else {
         isRefused |= text != null;
-        json.printText(payout.describeObstacle(obstacle.get()));
+        json.printText(payout.describeObstacle(chain.label(), obstacle.get()));
       }
     }
     if (!ready.isEmpty()) {
       isRefused |=
-          options.execute(delayed.planRelease(ready, alternateRecipient))
+          options.execute(payer.tokenBridge().release(ready, alternateRecipient))
               == TransactionOptions.Result.REFUSED;
     }
   }
 
-  private void list(Payouts delayed, List<Payout> payouts) throws IOException {
+  private void list(Deployment chain, List<Payout> payouts) throws IOException {
 
     for (Payout payout : payouts) {
-      Optional<String> obstacle = delayed.obstacle(payout);
+      Optional<String> obstacle = chain.tokenBridge().releaseObstacle(payout);
       json.printText(
           "Payout "
               + payout.name()
-              + " on chain "
-              + payout.chain()
+              + " on "
+              + chain.label()
               + ", from chain "
               + payout.remote()
               + ": "
-              + delayed.describeAmount(payout)
+              + chain.tokenBridge().describeAmount(payout)
               + " to "
               + payout.owner());
       json.printText("  " + obstacle.map(why -> "waits: " + why).orElse("ready"));

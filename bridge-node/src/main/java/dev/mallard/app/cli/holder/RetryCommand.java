@@ -5,7 +5,6 @@ import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.chain.MessageId;
-import dev.mallard.family.Families;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.claim.ClaimChains;
 import dev.mallard.family.claim.MessageRetry;
@@ -41,16 +40,17 @@ public final class RetryCommand extends BaseCommand {
   @Override
   public Integer call() throws IOException {
     MessageId id = messageId(text);
-    try (ClaimChains chains =
-        Families.claimChains(
-            bridge.ends(id), Optional.of(options.openAccount(bridge.testUserKeystore())))) {
-      MessageRetry retry = new MessageRetry(chains, id);
-      Optional<Plan> plan = retry.plan();
-      if (plan.isEmpty()) {
-        println(retry.describeNoRetry());
-        return ExitCode.OK;
-      }
-      return options.execute(plan.get()).exitCode();
+    ClaimChains chains =
+        new ClaimChains(
+            openChains(),
+            bridge.ends(id),
+            Optional.of(options.openAccount(bridge.testUserKeystore())));
+    MessageRetry retry = new MessageRetry(chains, id);
+    Optional<Plan> plan = retry.plan();
+    if (plan.isEmpty()) {
+      println(retry.describeNoRetry());
+      return ExitCode.OK;
     }
+    return options.execute(plan.get()).exitCode();
   }
 }

@@ -2,17 +2,17 @@ package dev.mallard.app.cli.holder;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.client.MessageLifecycle;
+import dev.mallard.family.Chains;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
+import dev.mallard.family.History;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.message.ClaimState;
-import dev.mallard.family.message.MessageReader;
-import dev.mallard.family.message.Messages;
+import dev.mallard.family.model.Capabilities;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /**
  * The remaining steps of a message whose destination executes entries after it has accepted them.
@@ -30,9 +30,10 @@ record Settlement(
    * Completes the nodes' report. It reads no chain if the destination's family settles entries at
    * once.
    */
-  static Settlement read(MessageId id, List<ChainDescriptor> chains, MessageLifecycle reported) {
-    Optional<ChainDescriptor> source = ChainDescriptor.find(chains, id.stream().source());
-    Optional<ChainDescriptor> destination = ChainDescriptor.find(chains, id.stream().destination());
+  static Settlement read(
+      Chains chains, MessageId id, List<ChainDescriptor> files, MessageLifecycle reported) {
+    Optional<ChainDescriptor> source = ChainDescriptor.find(files, id.stream().source());
+    Optional<ChainDescriptor> destination = ChainDescriptor.find(files, id.stream().destination());
     Optional<Family> family =
         destination
             .map(Families::of)
@@ -40,9 +41,8 @@ record Settlement(
     if (family.isEmpty()) {
       return NONE;
     }
-    Messages messages = family.get().messages();
-    if (source.isEmpty()
-        && reported.payloadBytes() > messages.answeredBytesMax().orElse(Integer.MAX_VALUE)) {
+    Capabilities inbox = family.get().capabilities();
+    if (source.isEmpty() && reported.payloadBytes() > inbox.answeredBytesMax()) {
       String unchecked =
           ("its payload is too long for an answer, so its sender may need `mallard claim " + id)
               + ("`: to check that, give the file of chain "
@@ -52,31 +52,34 @@ record Settlement(
     }
     if (destination.isEmpty()
         || reported.field("outcome").isPresent()
-        || !messages.defersExecution()) {
-      return withClaim(id, Optional.empty(), source, messages);
+        || !inbox.defersExecution()) {
+      return withClaim(chains, id, Optional.empty(), source, inbox);
     }
-    try (MessageReader reader = messages.open(destination.get())) {
-      return withClaim(id, reader.pending(id), source, messages);
+    try {
+      return withClaim(
+          chains, id, chains.openUnchecked(destination.get()).inbox().pending(id), source, inbox);
     } catch (IOException unreadable) {
       return new Settlement(
           Optional.empty(),
-          withClaim(id, Optional.empty(), source, messages).claim(),
+          withClaim(chains, id, Optional.empty(), source, inbox).claim(),
           error("is pending", unreadable));
     }
   }
 
   /** Reads the claim from the source, if the destination's family can cause one. */
   static Settlement withClaim(
+      Chains chains,
       MessageId id,
       Optional<String> pending,
       Optional<ChainDescriptor> source,
-      Messages destination) {
-    OptionalInt bytesMax = destination.answeredBytesMax();
-    if (source.isEmpty() || bytesMax.isEmpty()) {
+      Capabilities destination) {
+    if (source.isEmpty() || !destination.cancelsMessages()) {
       return new Settlement(pending, Optional.empty(), Optional.empty());
     }
-    try (MessageReader reader = Families.of(source.get()).messages().open(source.get())) {
-      return new Settlement(pending, reader.claim(id, bytesMax.getAsInt()), Optional.empty());
+    try {
+      History history = chains.openUnchecked(source.get()).history();
+      return new Settlement(
+          pending, history.claim(id, destination.answeredBytesMax()), Optional.empty());
     } catch (IOException unreadable) {
       return new Settlement(pending, Optional.empty(), error("needs a claim", unreadable));
     }

@@ -12,10 +12,10 @@ import dev.mallard.client.TransferText;
 import dev.mallard.family.Chains;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.claim.ClaimChain;
 import dev.mallard.family.claim.ClaimChains;
 import dev.mallard.family.claim.LoggedEntry;
-import dev.mallard.family.claim.SentTransfer;
+import dev.mallard.family.claim.Payout;
+import dev.mallard.family.claim.TransferEntry;
 import dev.mallard.family.message.Arrival;
 import dev.mallard.family.message.Lookup;
 import dev.mallard.family.message.MessageTrace;
@@ -116,10 +116,10 @@ record TransferTrace(
     Optional<TransferJson> transfer = Optional.empty();
     Optional<String> refund = Optional.empty();
     TokenMetadata token = TokenMetadata.UNKNOWN;
-    try (ClaimChains chains =
-        Families.claimChains(List.of(source, destination), Optional.empty())) {
+    ClaimChains chains = new ClaimChains(opened, List.of(source, destination), Optional.empty());
+    try {
       LoggedEntry entry = chains.log(id.stream()).at(id.index());
-      Optional<SentTransfer> sent = chains.get(source.id()).transferIn(entry);
+      Optional<TransferEntry> sent = chains.get(source.id()).tokenBridge().transferIn(entry);
       if (sent.isEmpty()) {
         return entry.entry().has(OutboxEntry.SYSTEM) ? Fields.withoutTokens(true) : Fields.NONE;
       }
@@ -175,9 +175,9 @@ record TransferTrace(
         traits);
   }
 
-  private Optional<String> payout(ClaimChains chains, SentTransfer sent) throws IOException {
+  private Optional<String> payout(ClaimChains chains, TransferEntry sent) throws IOException {
     if (trace.arrival().obstacle().isPresent()) {
-      return waiting(chains.get(destination.id()), sent);
+      return waiting(chains.payouts(destination.id(), sent));
     }
     Optional<Arrival> executed = execution();
     if (executed.isEmpty()) {
@@ -194,7 +194,7 @@ record TransferTrace(
         });
   }
 
-  private Optional<String> refund(ClaimChains chains, SentTransfer sent) throws IOException {
+  private Optional<String> refund(ClaimChains chains, TransferEntry sent) throws IOException {
     Optional<TransferFeed> records = records(source);
     if (records.isEmpty() && records(destination).isEmpty()) {
       // Between EVM chains, the state of a transfer that was not executed stays its outcome.
@@ -203,7 +203,7 @@ record TransferTrace(
     if (records.isEmpty()) {
       // An arrival of the reverse stream can have the same index and owner.
       boolean mayHaveFailed = execution().isEmpty() && !(trace.arrival() instanceof Lookup.NotYet);
-      return mayHaveFailed ? waiting(chains.get(source.id()), sent) : Optional.empty();
+      return mayHaveFailed ? waiting(chains.payouts(source.id(), sent)) : Optional.empty();
     }
     return records
         .get()
@@ -220,8 +220,8 @@ record TransferTrace(
     return trace.arrival().found().filter(arrival -> arrival.outcome() == Outcome.EXECUTED);
   }
 
-  private Optional<String> waiting(ClaimChain chain, SentTransfer sent) throws IOException {
-    return chain.payouts().of(id, () -> sent).stream().findAny().map(_ -> DELAYED);
+  private static Optional<String> waiting(List<Payout> payouts) {
+    return payouts.stream().findAny().map(_ -> DELAYED);
   }
 
   private static Optional<TransferFeed> records(ChainDescriptor chain) {

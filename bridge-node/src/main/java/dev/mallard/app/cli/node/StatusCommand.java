@@ -9,9 +9,8 @@ import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.NodeOptions;
 import dev.mallard.client.Diagnosis;
 import dev.mallard.client.NodeApi;
-import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.message.MessageReader;
+import dev.mallard.family.model.InboxStream;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.TextTable;
 import java.io.IOException;
@@ -88,8 +87,8 @@ public final class StatusCommand extends BaseCommand {
     }
     TextTable table = new TextTable(List.of("from", "to", "sent", "arrived", "in flight"));
     for (Traffic stream : streams) {
-      String from = "chain " + stream.source();
-      String to = "chain " + stream.destination();
+      String from = label(chains, stream.source());
+      String to = label(chains, stream.destination());
       stream
           .counts()
           .ifPresentOrElse(
@@ -102,20 +101,25 @@ public final class StatusCommand extends BaseCommand {
       long pending = stream.counts().map(Counts::pending).orElse(0L);
       if (pending > 0) {
         json.printText(
-            ("chain " + stream.destination() + " has accepted, but not yet executed, " + pending)
-                + (" of those in flight from chain " + stream.source()));
+            (label(chains, stream.destination())
+                    + " has accepted, but not yet executed, "
+                    + pending)
+                + (" of those in flight from " + label(chains, stream.source())));
       }
     }
     streams.stream().flatMap(stream -> stream.error().stream()).distinct().forEach(json::printText);
     return streams;
   }
 
-  private static Traffic count(ChainDescriptor from, ChainDescriptor to) {
-    try (MessageReader source = Families.of(from).messages().open(from);
-        MessageReader destination = Families.of(to).messages().open(to)) {
-      long sent = source.sentTo(to.id());
-      MessageReader.Received received = destination.receivedFrom(from.id());
-      long arrived = received.accepted() - received.pending();
+  private static String label(List<ChainDescriptor> chains, RsmId id) {
+    return ChainDescriptor.find(chains, id).orElseThrow().label();
+  }
+
+  private Traffic count(ChainDescriptor from, ChainDescriptor to) {
+    try {
+      long sent = openChains().openUnchecked(from).outbox().stream(to.id()).last();
+      InboxStream received = openChains().openUnchecked(to).inbox().stream(from.id());
+      long arrived = received.accepted().last() - received.pending();
       Counts counts = new Counts(sent, arrived, Math.max(0, sent - arrived), received.pending());
       return new Traffic(from.id(), to.id(), Optional.of(counts), Optional.empty());
     } catch (IOException unreachable) {

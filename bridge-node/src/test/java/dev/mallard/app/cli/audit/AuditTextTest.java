@@ -35,7 +35,8 @@ final class AuditTextTest {
             new AuditReport.ValidatorSource(
                 new StakeCoverage(source, Optional.empty()), Optional.of("trust")),
             Optional.empty(),
-            "ETH");
+            "ETH",
+            "chain 1");
     var report =
         new AuditReport(
             List.of(chain), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());

@@ -7,6 +7,8 @@ import dev.mallard.api.json.Json;
 import dev.mallard.app.cli.FakeRpc;
 import dev.mallard.chain.MessageId;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.family.Chains;
+import dev.mallard.family.model.Access;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import io.vertx.core.json.JsonObject;
@@ -25,13 +27,15 @@ final class GatewayOutcomeTest {
 
   @Test
   void anUnreadableGatewayIsNotReportedAsSuccess() throws IOException {
-    try (FakeRpc wrongChain = new FakeRpc(3, 0)) {
+    try (Chains chains = new Chains(Access.COMMAND);
+        FakeRpc wrongChain = new FakeRpc(3, 0)) {
       URI rpc = URI.create(wrongChain.url());
       ChainFile file =
           new ChainFile(new RsmId(2), rpc, OTHER, OTHER, OTHER, OTHER, 1, List.of())
               .withGateway(GATEWAY);
-      assertEquals(GatewayOutcome.NONE, GatewayOutcome.ofRecipient(ID, file, OTHER.toHex()));
-      GatewayOutcome unread = GatewayOutcome.ofRecipient(ID, file, GATEWAY.toHex());
+      assertEquals(
+          GatewayOutcome.NONE, GatewayOutcome.ofRecipient(chains, ID, file, OTHER.toHex()));
+      GatewayOutcome unread = GatewayOutcome.ofRecipient(chains, ID, file, GATEWAY.toHex());
       assertEquals(
           Set.of("gatewayError"), new JsonObject(Json.write(unread.toJson(ID))).fieldNames());
       assertTrue(unread.addTo(ID, REPORT).getLast().contains("could not check"));

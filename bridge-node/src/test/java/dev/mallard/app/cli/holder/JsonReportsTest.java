@@ -42,24 +42,7 @@ final class JsonReportsTest {
 
   @Test
   void anAuditReportHasTheExpectedFields() {
-    AuditReport.Chain chain =
-        new AuditReport.Chain(
-            A,
-            7,
-            Instant.EPOCH,
-            3,
-            4,
-            TEN,
-            Optional.of(TWO),
-            Optional.empty(),
-            List.of(new AuditReport.Roles("Inbox", ACCOUNT, true, ACCOUNT, Optional.empty())),
-            new Governance("2.0", List.of()),
-            new AuditReport.ValidatorSource(
-                new StakeCoverage(
-                    StakeSource.SONIC_SFC, Optional.of(new StakeCoverage.Amounts(TWO, TEN))),
-                Optional.of("owner")),
-            Optional.empty(),
-            "ETH");
+    AuditReport.Chain chain = auditedChain();
     AuditReport.Token token =
         new AuditReport.Token(
             "T",
@@ -164,5 +147,26 @@ final class JsonReportsTest {
             summary,
             new GatewayOutcome.Fields(Optional.empty(), Optional.of("e")),
             Settlement.NONE));
+  }
+
+  private static AuditReport.Chain auditedChain() {
+    return new AuditReport.Chain(
+        A,
+        7,
+        Instant.EPOCH,
+        3,
+        4,
+        TEN,
+        Optional.of(TWO),
+        Optional.empty(),
+        List.of(new AuditReport.Roles("Inbox", ACCOUNT, true, ACCOUNT, Optional.empty())),
+        new Governance("2.0", List.of()),
+        new AuditReport.ValidatorSource(
+            new StakeCoverage(
+                StakeSource.SONIC_SFC, Optional.of(new StakeCoverage.Amounts(TWO, TEN))),
+            Optional.of("owner")),
+        Optional.empty(),
+        "ETH",
+        "chain 1");
   }
 }

@@ -7,13 +7,10 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.gateway.GatewayContract;
-import dev.mallard.evm.gateway.GatewayMessages;
+import dev.mallard.evm.client.SentSearch;
 import dev.mallard.family.message.Arrival;
 import dev.mallard.family.message.ChainLocation;
-import dev.mallard.family.message.ClaimState;
 import dev.mallard.family.message.Lookup;
-import dev.mallard.family.message.MessageReader;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -22,27 +19,14 @@ import java.util.Optional;
 import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.methods.response.Log;
 
-/** Reads messages from the logs of one EVM chain. Closing it closes the chain's client. */
-public record EvmMessageReader(DeployedChain deployment) implements MessageReader {
+/** Reads messages from the logs of one EVM chain. */
+public record MessageLogs(DeployedChain deployment) {
   private static final ContractErrors ERRORS = new ContractErrors();
 
-  @Override
-  public long sentTo(RsmId destination) throws IOException {
-    return ContractState.outgoing(deployment.outbox(), number(destination))
-        .count()
-        .longValueExact();
-  }
-
-  @Override
-  public Received receivedFrom(RsmId source) throws IOException {
-    return new Received(
-        ContractState.incoming(deployment.inbox(), number(source)).count().longValueExact(), 0);
-  }
-
-  @Override
-  public Lookup<ChainLocation> departure(MessageId id, Optional<Instant> near) throws IOException {
+  /** Finds where the chain sent a message. */
+  public Lookup<ChainLocation> departure(MessageId id) throws IOException {
     RsmId destination = id.stream().destination();
-    if (id.index() > sentTo(destination)) {
+    if (id.index() > new SentSearch(deployment, number(destination)).count()) {
       return new Lookup.NotYet<>();
     }
     Optional<Log> sent =
@@ -56,10 +40,11 @@ public record EvmMessageReader(DeployedChain deployment) implements MessageReade
     return sent.isEmpty() ? missingLog() : new Lookup.Found<>(locationOf(sent.get()));
   }
 
-  @Override
-  public Lookup<Arrival> arrival(MessageId id, Optional<Instant> near) throws IOException {
+  /** Finds the outcome of an incoming message. */
+  public Lookup<Arrival> arrival(MessageId id) throws IOException {
     RsmId source = id.stream().source();
-    if (id.index() > receivedFrom(source).accepted()) {
+    if (id.index()
+        > ContractState.incoming(deployment.inbox(), number(source)).count().longValueExact()) {
       return new Lookup.NotYet<>();
     }
     Optional<Log> delivered =
@@ -71,20 +56,10 @@ public record EvmMessageReader(DeployedChain deployment) implements MessageReade
     return delivered.isEmpty() ? missingLog() : new Lookup.Found<>(outcomeIn(id, delivered.get()));
   }
 
-  @Override
-  public Optional<ClaimState> claim(MessageId id, int answeredBytesMax) throws IOException {
-    return CancelledMessage.read(id, deployment).state(answeredBytesMax);
-  }
-
-  @Override
-  public Optional<String> gatewayFailure(MessageId id, long fromBlock) throws IOException {
-    return new GatewayMessages(GatewayContract.open(deployment)).failure(id, fromBlock);
-  }
-
   private <T> Lookup<T> missingLog() {
     return new Lookup.Unavailable<>(
-        "the RPC of chain "
-            + deployment.id()
+        "the RPC of "
+            + deployment.file().label()
             + " lacks the log: use one that keeps all logs, and check deployment-block");
   }
 
@@ -126,14 +101,9 @@ public record EvmMessageReader(DeployedChain deployment) implements MessageReade
         .newest();
   }
 
-  ChainLocation locationOf(Log log) throws IOException {
+  private ChainLocation locationOf(Log log) throws IOException {
     long block = log.getBlockNumber().longValueExact();
     long seconds = deployment.chain().block(block).getTimestamp().longValueExact();
     return new ChainLocation(Instant.ofEpochSecond(seconds), block, log.getTransactionHash());
-  }
-
-  @Override
-  public void close() {
-    deployment.close();
   }
 }

@@ -8,19 +8,19 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A transfer that its source has really sent. The addresses are those in its payload.
+ * The entry of a transfer that its source has really sent. The addresses are those in its payload.
  *
  * @param hash its entry's hash
  * @param recipient empty if only the source's record of the transfer could be read
  */
-public record SentTransfer(
+public record TransferEntry(
     MessageId id, Hash32 hash, BridgeAddress refundTo, Optional<BridgeAddress> recipient) {
   /** Decodes an entry, if its sender is the given TokenBridge. */
-  public static Optional<SentTransfer> in(LoggedEntry logged, BridgeAddress bridge) {
+  public static Optional<TransferEntry> in(LoggedEntry logged, BridgeAddress bridge) {
     return TokenTransfer.read(logged.entry().payload())
         .filter(_ -> logged.entry().sender().equals(Bytes.wrap(bridge.toBytes())))
         .map(tokens ->
-            new SentTransfer(
+            new TransferEntry(
                 logged.id(), logged.hash(), tokens.refundTo(), Optional.of(tokens.recipient())));
   }
 }

@@ -1,0 +1,88 @@
+package dev.mallard.family;
+
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.family.audit.AuditReport;
+import dev.mallard.family.audit.StreamFault;
+import dev.mallard.family.audit.TokenAccounts;
+import dev.mallard.family.audit.TokenAccounts.Escrow;
+import dev.mallard.family.audit.TokenAccounts.Supply;
+import dev.mallard.family.message.Lookup;
+import dev.mallard.family.model.StreamEnds;
+import dev.mallard.family.model.StreamEnds.Certified;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * A {@link Deployment}'s side of one connection, pinned to one block. A chain's node keeps a
+ * block's state only briefly, so read the state before a long search. Not thread-safe.
+ */
+public interface Snapshot {
+  /**
+   * Returns the ports, which need no closing. They read the pinned block if the chain's node can
+   * serve every read at a past block, and otherwise the newest one.
+   */
+  Deployment deployment();
+
+  StreamEnds streams();
+
+  /**
+   * Does the reads that may take longer than a node keeps a block's state, so that {@link #advance}
+   * is quick.
+   */
+  default void prepare() throws IOException {}
+
+  /**
+   * Pins the newest block, with all that the reads of tokens need. This snapshot must no longer be
+   * used.
+   */
+  Snapshot advance() throws IOException;
+
+  /** Returns false if a reorg has replaced this block, or a block from which it has advanced. */
+  boolean isCanonical() throws IOException;
+
+  /** Returns whether the node is known to be behind its chain. */
+  default boolean isCatchingUp() throws IOException {
+    return false;
+  }
+
+  /** Returns the validators, roles and governance, which may be those of a later block. */
+  AuditReport.Chain summary() throws IOException;
+
+  /**
+   * Passes sent entries to a reader, newest first, at least until it returns true. Entries of an
+   * earlier call may be repeated or left out.
+   *
+   * @return what is needed to read further, if the entries ended before the reader returned true
+   */
+  Optional<String> readSent(Predicate<OutboxEntry> reader) throws IOException;
+
+  /** Finds the certificate that the Inbox accepted for its newest entry. */
+  Lookup<Certified> lastCertificate() throws IOException;
+
+  /**
+   * Looks for a reorg of the block from which the destination's last delivery came. The caller must
+   * have checked that the destination's entries are genuine.
+   */
+  Lookup<StreamFault> findReorg(Snapshot destination) throws IOException;
+
+  /** Reads the token bridge's accounts with the remote chain. */
+  TokenAccounts accounts() throws IOException;
+
+  /** Reads the balances of one of this chain's tokens, which need not be registered. */
+  Escrow escrow(BridgeAddress token) throws IOException;
+
+  /** Reads the wrapped form of a remote token, if it has one. */
+  Optional<Supply> supply(BridgeAddress origin) throws IOException;
+
+  /** Returns whether a bridge that checks refunds would still pay this one. */
+  boolean isRefundable(Hash32 refund) throws IOException;
+
+  /** Returns whether the Inbox keeps an incoming answer for a retry. */
+  boolean isKept(OutboxEntry answer) throws IOException;
+
+  /** Returns whether a rewind has undone an incoming entry. Requires that there was a rewind. */
+  boolean isVoid(Hash32 entry) throws IOException;
+}
