@@ -1,6 +1,9 @@
 package dev.mallard.guide;
 
+import dev.mallard.family.model.ReplacementNotice;
 import dev.mallard.stake.RsmId;
+import java.time.Instant;
+import java.util.Optional;
 
 /**
  * Words a chain's notices about replaced validator sets.
@@ -38,5 +41,24 @@ public record ReplacementText(RsmId chain, RsmId remote, boolean hasTokens) {
             : "any account can withdraw it")
         + (" with `mallard council call Outbox.withdrawReplacement " + remote)
         + (" --at " + chain + "`");
+  }
+
+  /** Describes this chain's own announcement at the time {@code now}. */
+  public Governance.Notice announcement(ReplacementNotice notice, Instant now) {
+    if (notice.isLapsed()) {
+      String text = notice.describeLapse(chain, remote) + "; " + withdrawal();
+      return new Governance.Notice(
+          Governance.Kind.LAPSED, Optional.of(remote), notice.lapsesAt(), text);
+    }
+    Instant ready = notice.readyAt().orElseThrow();
+    String text =
+        ("the administrator of chain "
+                + chain
+                + " can replace the validator set of chain "
+                + remote)
+            + (ready.isAfter(now) ? " from " : " at any time since ")
+            + (ready + notice.lapsesAt().map(last -> " until " + last).orElse("") + risk());
+    return new Governance.Notice(
+        Governance.Kind.REPLACEMENT, Optional.of(remote), notice.readyAt(), text);
   }
 }

@@ -10,9 +10,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Presents plain objects as ports, so that a fake has only the methods that its tests reach. */
 public final class FakePorts {
+  private static final Map<Class<?>, Method[]> METHODS = new ConcurrentHashMap<>();
+
   private FakePorts() {}
 
   /** Runs before each call that could send a request to a chain. */
@@ -47,7 +50,7 @@ public final class FakePorts {
   private static Object call(Object proxy, Method method, Object[] arguments, Object[] fakes)
       throws Throwable {
     for (Object fake : fakes) {
-      for (Method own : fake.getClass().getMethods()) {
+      for (Method own : METHODS.computeIfAbsent(fake.getClass(), Class::getMethods)) {
         if (own.getName().equals(method.getName())
             && Arrays.equals(own.getParameterTypes(), method.getParameterTypes())) {
           try {

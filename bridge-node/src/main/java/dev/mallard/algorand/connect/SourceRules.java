@@ -49,7 +49,7 @@ public final class SourceRules {
       rules.checkOpening(source, destination);
     } else {
       rules.refuse(
-          "chain " + source.id() + " has version 1 contracts, and Algorand needs 2.0 or later",
+          source.label() + " has version 1 contracts, and Algorand needs 2.0 or later",
           "deploy the current version there, and see `mallard migrate`");
     }
     return List.copyOf(rules.findings);
@@ -60,7 +60,7 @@ public final class SourceRules {
     if (!(source instanceof AlgorandChainFile)
         && ShortAddresses.applicationId(source.outbox()).isPresent()) {
       refuse(
-          ("the Outbox's address on chain " + source.id() + " begins with 12 zero bytes, as an")
+          ("the Outbox's address on " + source.label() + " begins with 12 zero bytes, as an")
               + " Algorand application's does, so an oversized message would block the stream",
           "deploy again there, with `mallard deploy`");
     }
@@ -70,7 +70,7 @@ public final class SourceRules {
     SourceLimits limits = source.outbox().limitsTo(destination);
     if (limits.validatorsMax() > StoredTable.VALIDATORS_MAX) {
       refuse(
-          ("the registry of chain " + source.id() + " allows " + limits.validatorsMax())
+          ("the registry of " + source.label() + " allows " + limits.validatorsMax())
               + (" validators, and a set of more than " + StoredTable.VALIDATORS_MAX)
               + " would block the stream",
           "deploy again there, with fewer places");
@@ -78,7 +78,7 @@ public final class SourceRules {
     if (source.outbox().priceState(destination) != PriceState.FREE) {
       return;
     }
-    String remedy = "the administrator of chain " + source.id() + " must set a price above 0";
+    String remedy = "the administrator of " + source.label() + " must set a price above 0";
     if (limits.backlog().isCountedInFees()) {
       refuse(
           "contracts 2.0 at a price of 0 do not bound their backlog, so senders can delay a validator set update until the set expires",
@@ -112,7 +112,7 @@ public final class SourceRules {
           "its first validator set, of epoch " + epoch + ", has expired",
           opening.isPresent()
               ? deployAgain
-              : "run the nodes of chain " + source.id() + " until they begin a new epoch");
+              : "run the nodes of " + source.label() + " until they begin a new epoch");
     }
   }
 

@@ -4,6 +4,7 @@ import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.price.StreamTerms;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
+import dev.mallard.family.model.ReplacementNotice;
 import dev.mallard.family.quote.SetTrust;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Governance.Kind;
@@ -62,7 +63,7 @@ public final class GovernanceNotices {
   List<Notice> all(Duration noticePeriod) {
     List<Notice> notices = new ArrayList<>();
     if (state.outgoing().isAnnounced()) {
-      notices.add(replacement(noticePeriod));
+      notices.add(wording.announcement(replacement(noticePeriod), state.blockTime()));
     }
     if (state.outgoing().isAnnouncedThere()) {
       String text = wording.remoteAnnouncement();
@@ -100,28 +101,16 @@ public final class GovernanceNotices {
     return notices;
   }
 
-  private Notice replacement(Duration noticePeriod) {
+  private ReplacementNotice replacement(Duration noticePeriod) {
     StreamBox stream = state.outgoing();
+    if (!stream.isAnnounced()) {
+      return ReplacementNotice.none(stream.isAnnouncedThere());
+    }
     long quietSince =
         Math.max(stream.announcedAt(), Math.max(stream.disturbedUntil(), stream.payoutsResumeAt()));
     Instant ready = ConnectionState.time(quietSince).plus(noticePeriod);
-    Instant lapse = ready.plus(REPLACEMENT_PERIOD);
-    String action = " replace the validator set of chain " + remote;
-    if (state.blockTime().isAfter(lapse)) {
-      return notice(
-          Kind.LAPSED,
-          lapse,
-          ("the announcement on chain " + chain + " to" + action + " lapsed at " + lapse)
-              + "; "
-              + wording.withdrawal());
-    }
-    return notice(
-        Kind.REPLACEMENT,
-        ready,
-        ("the administrator of chain " + chain + " can" + action)
-            + (ready.isAfter(state.blockTime()) ? " from " : " at any time since ")
-            + (ready + " until " + lapse)
-            + wording.risk());
+    return ReplacementNotice.announced(
+        ready, Optional.of(ready.plus(REPLACEMENT_PERIOD)), state.blockTime());
   }
 
   private Notice notice(Kind kind, Instant time, String text) {
@@ -138,20 +127,15 @@ public final class GovernanceNotices {
                 new IOException("chain " + chain.id() + " is not connected to chain " + remote));
     BridgeReader.Globals globals = chain.reader().globals();
     Duration period = Duration.ofSeconds(globals.settings().noticeSeconds());
-    List<Notice> notices = new GovernanceNotices(chain.id(), remote, state).all(period);
+
     return new SetTrust(
         chain.id(),
         remote,
-        Optional.of(state.trustedUntil()).filter(_ -> state.isExpired()),
+        Optional.of(state.trustedUntil()),
+        state.isExpired(),
         state.ownSetExpiredAt(),
-        timeOf(Kind.REPLACEMENT, notices),
-        timeOf(Kind.LAPSED, notices),
-        state.outgoing().isAnnouncedThere() && !state.outgoing().isAnnounced(),
+        new GovernanceNotices(chain.id(), remote, state).replacement(period),
         /* sharesNotices= */ true,
         AlgorandChain.oldContracts(globals));
-  }
-
-  private static Optional<Instant> timeOf(Kind kind, List<Notice> notices) {
-    return notices.stream().filter(notice -> notice.kind() == kind).findAny().flatMap(Notice::time);
   }
 }

@@ -91,8 +91,7 @@ record AlgorandRegistry(AlgorandDeployment deployment) implements RegistryPort {
   @Override
   public List<String> describeStake(Set<BridgeAddress> excluded) {
     return List.of(
-        "Chain "
-            + deployment.id()
+        deployment.file().title()
             + ": "
             + new StakeCoverage(StakeSource.BONDS, Optional.empty()).describe()
             + ".");

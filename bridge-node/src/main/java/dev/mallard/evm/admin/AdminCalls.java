@@ -11,12 +11,11 @@ import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.IoFunction;
+import dev.mallard.evm.client.OpenedChain;
 import dev.mallard.evm.client.RemoteSet;
-import dev.mallard.evm.client.ReplacementNotice;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ChainCapacity;
-import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.recovery.Divergence;
 import dev.mallard.evm.recovery.FalseCertificates;
 import dev.mallard.family.Chains;
@@ -27,6 +26,7 @@ import dev.mallard.family.chain.Step;
 import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.SetVerdict;
 import dev.mallard.family.model.Opening;
+import dev.mallard.family.model.ReplacementNotice;
 import dev.mallard.family.register.OriginToken;
 import dev.mallard.family.replace.ReplacementCheck;
 import dev.mallard.family.token.TokenMetadata;
@@ -128,6 +128,10 @@ public final class AdminCalls {
         table);
   }
 
+  private Deployment ports() throws IOException {
+    return chains.openUnchecked(local.file());
+  }
+
   private Deployment open(String id) throws IOException {
     return chains.openUnchecked(files.apply(id));
   }
@@ -138,7 +142,7 @@ public final class AdminCalls {
 
   /** A rewind needs the whole history of the stream, which is read from EVM logs. */
   private static DeployedChain rewindable(Deployment remote) throws IOException {
-    if (remote instanceof EvmDeployment evm) {
+    if (remote instanceof OpenedChain evm) {
       return evm.chain();
     }
     throw onlyEvm(REANCHOR, remote.file());
@@ -193,7 +197,7 @@ public final class AdminCalls {
     Deployment remote = open(invocation.arguments().getFirst());
     if (call.name().equals(OPEN)) {
       requireSame(invocation, openArguments(remote), subject);
-      Comparison.requireNoError(Comparison.compare(new EvmDeployment(local), remote));
+      Comparison.requireNoError(Comparison.compare(ports(), remote));
     } else {
       requireGenuineSet(invocation, remote, subject);
     }
@@ -235,8 +239,8 @@ public final class AdminCalls {
         invocation,
         List.of(remote.id().toString(), remote.tokenBridge().address().toHex()),
         subject);
-    Comparison.requireNoError(Comparison.compare(new EvmDeployment(local), remote));
-    if (!SetVerdict.areBothValid(new EvmDeployment(local), remote)) {
+    Comparison.requireNoError(Comparison.compare(ports(), remote));
+    if (!SetVerdict.areBothValid(ports(), remote)) {
       throw new IOException(
           subject
               + " would allow deposits before both Inboxes trust the other chain's validator"
@@ -311,7 +315,7 @@ public final class AdminCalls {
       String opening = (remote.outbox().hasOpening() ? OPEN : ADD_SOURCE) + " " + local.id();
       throw new IOException(
           "first execute `"
-              + (remote instanceof EvmDeployment ? opening : "mallard connect")
+              + (remote instanceof OpenedChain ? opening : "mallard connect")
               + "` on chain "
               + remote.id()
               + ", and wait until that is final");
@@ -330,25 +334,24 @@ public final class AdminCalls {
 
   private void verifyReplacement(Invocation invocation, Deployment remote, String subject)
       throws IOException {
-    ReplacementNotice notice = ReplacementNotice.read(local, local.version(), number(remote));
-    if (notice.isLapsed(ChainTime.now(local.chain()))) {
+    ReplacementNotice notice = ports().inbox().trust(remote.id()).notice();
+    if (notice.isLapsed()) {
       throw new IOException(
-          notice.describeLapse() + ": start the notice again with Outbox.announceReplacement");
+          notice.describeLapse(local.id(), remote.id())
+              + ": start the notice again with Outbox.announceReplacement");
     }
-    if (remote instanceof EvmDeployment || invocation.call().name().equals(REANCHOR)) {
-      verifyAgainstHistory(invocation, rewindable(remote), subject);
+    if (remote instanceof OpenedChain || invocation.call().name().equals(REANCHOR)) {
+      verifyAgainstHistory(invocation, remote, subject);
     } else {
-      var _ =
-          new ReplacementCheck(new EvmDeployment(local), remote, warnings)
-              .verify(invocation.epoch());
+      var _ = new ReplacementCheck(ports(), remote, warnings).verify(invocation.epoch());
     }
   }
 
-  private void verifyAgainstHistory(Invocation invocation, DeployedChain remote, String subject)
+  private void verifyAgainstHistory(Invocation invocation, Deployment remote, String subject)
       throws IOException {
-    Divergence divergence = Divergence.read(remote, local);
+    Divergence divergence = Divergence.read(rewindable(remote), local);
     if (invocation.call().name().equals(REANCHOR)) {
-      if (!divergence.hasDiverged() && !divergence.hasForgedSet()) {
+      if (!divergence.hasDiverged() && !SetVerdict.isForged(remote, ports())) {
         throw new IOException(
             "the Inbox agrees with chain "
                 + remote.id()
@@ -361,7 +364,8 @@ public final class AdminCalls {
               + remote.id()
               + ", which a new set alone does not repair: use Inbox.reanchor");
     }
-    requireTrustworthy(invocation, remote, FalseCertificates.read(divergence), subject);
+    requireTrustworthy(
+        invocation, divergence.source(), FalseCertificates.read(divergence), subject);
   }
 
   /**
@@ -393,7 +397,7 @@ public final class AdminCalls {
   private void checkBundleLimits(Deployment remote) throws IOException {
     if (remote.inbox().trustedSet(local.id()).isEmpty()) {
       // Receipts travel from the remote chain.
-      var _ = new EvmDeployment(local).inbox().fit(remote.outbox().limitsTo(local.id()));
+      var _ = ports().inbox().fit(remote.outbox().limitsTo(local.id()));
     }
     Optional<ChainCapacity.Choice> choice = ChainCapacity.chooseLimits(local, remote);
     if (choice.isPresent() && !choice.get().fitsAsRecorded()) {

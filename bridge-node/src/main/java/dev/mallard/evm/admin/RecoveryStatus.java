@@ -5,14 +5,13 @@ import static dev.mallard.chain.evm.ContractsFeature.EXPIRY_STOPS_RETRIES;
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
 import static dev.mallard.evm.client.ContractViews.callView;
-import static dev.mallard.evm.client.RemoteSetStatus.time;
 
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.RemoteSetStatus;
-import dev.mallard.evm.client.ReplacementNotice;
+import dev.mallard.evm.client.OpenedChain;
+import dev.mallard.evm.client.TrustReader;
 import dev.mallard.evm.recovery.AcceptedHistory;
 import dev.mallard.evm.recovery.AcceptedHistory.AcceptedEntry;
 import dev.mallard.evm.recovery.Divergence;
@@ -22,10 +21,15 @@ import dev.mallard.evm.recovery.ProvokedRefunds;
 import dev.mallard.evm.recovery.Rewind;
 import dev.mallard.evm.transfer.DelayedPayouts;
 import dev.mallard.family.claim.Payout;
+import dev.mallard.family.connect.SetVerdict;
+import dev.mallard.family.model.ReplacementNotice;
+import dev.mallard.family.quote.SetTrust;
+import dev.mallard.guide.ReplacementText;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,15 +53,15 @@ public final class RecoveryStatus {
   private final boolean hasForgedSet;
   private final OptionalLong rewind;
   private final ReplacementNotice notice;
-  private final RemoteSetStatus trustedSet;
+  private final SetTrust trustedSet;
 
   /**
    * Creates the status from a comparison of a stream's Inbox with its Outbox. It reads the rest
    * from both chains: the forged payouts, the refunds that forged transfers caused, the signers
    * that can be slashed, and the notice.
    */
-  public RecoveryStatus(Divergence divergence) throws IOException {
-    this.divergence = divergence;
+  public RecoveryStatus(OpenedChain from, OpenedChain to) throws IOException {
+    this.divergence = Divergence.read(from.chain(), to.chain());
     this.source = divergence.source();
     this.destination = divergence.destination();
     this.forged = divergence.forged();
@@ -65,9 +69,9 @@ public final class RecoveryStatus {
     this.refunds = ProvokedRefunds.find(divergence);
     this.certificates = FalseCertificates.read(divergence);
     this.slashable = certificates.canBeReported() ? certificates.slashable() : List.of();
-    this.hasForgedSet = divergence.hasForgedSet();
+    this.hasForgedSet = SetVerdict.isForged(from, to);
     this.rewind = Rewind.target(divergence);
-    this.trustedSet = RemoteSetStatus.read(destination, source.number());
+    this.trustedSet = to.inbox().trust(from.id());
     this.notice = trustedSet.notice();
   }
 
@@ -204,9 +208,14 @@ public final class RecoveryStatus {
     if (!divergence.falseDeliveries().isEmpty() && !certificates.canBeReported()) {
       lines.add("  no signer can be slashed: the source's Outbox does not know this Inbox");
     }
-    if (trustedSet.isLapsed()) {
-      String remedy = needsReanchor() ? "" : "; " + notice.describeWithdrawal();
-      lines.add("  " + notice.describeLapse() + remedy);
+    if (notice.isLapsed()) {
+      String remedy =
+          needsReanchor()
+              ? ""
+              : "; "
+                  + new ReplacementText(destination.id(), source.id(), /* hasTokens= */ true)
+                      .withdrawal();
+      lines.add("  " + notice.describeLapse(destination.id(), source.id()) + remedy);
     }
     if (!isHealthy()) {
       NextStep next = nextStep();
@@ -238,21 +247,21 @@ public final class RecoveryStatus {
     if (!trustedSet.isExpired() && !isPaused()) {
       lines.add(
           "  Payouts are not held, and the forgers' validator set is trusted until "
-              + (time(trustedSet.end()) + ": " + pauseAdvice()));
+              + (trustedSet.trustedUntil().orElse(Instant.EPOCH) + ": " + pauseAdvice()));
     }
   }
 
   /** The reverse stream carries the updates that keep the destination's set trusted. */
   private Optional<String> reverseStreamAdvice() throws IOException {
-    RemoteSetStatus reverse = RemoteSetStatus.read(source, destination.number());
-    if (reverse.end().signum() == 0 || reverse.isExpired()) {
+    SetTrust reverse = TrustReader.read(source, destination.id());
+    if (reverse.trustedUntil().isEmpty() || reverse.isExpired()) {
       return Optional.empty();
     }
     BigInteger sent = ContractState.outgoing(destination.outbox(), source.number()).count();
     String last = destination.id() + "-" + source.id() + "-" + sent;
     String trust =
         ("Chain " + source.id() + " trusts the validator set of chain " + destination.id())
-            + (" until " + time(reverse.end()) + ": deliver its updates weekly");
+            + (" until " + reverse.trustedUntil().get() + ": deliver its updates weekly");
     if (refunds.inFlight() > 0 && !isSourcePaused()) {
       return Optional.of(
           (trust + ", but only after payouts on chain " + source.id() + " are paused,")
@@ -334,7 +343,7 @@ public final class RecoveryStatus {
   }
 
   private boolean isAnnounced() {
-    return notice.readyAt().isPresent() && !trustedSet.isLapsed();
+    return notice.readyAt().isPresent() && !notice.isLapsed();
   }
 
   private boolean hasNoticePassed() throws IOException {
@@ -354,7 +363,7 @@ public final class RecoveryStatus {
    */
   private String holdAdvice() throws IOException {
     return ("keep payouts held until the forgers' validator set has expired ("
-            + time(trustedSet.end()))
+            + trustedSet.trustedUntil().orElse(Instant.EPOCH))
         + ") and the last forged payout is cancelled"
         + (", by running " + adminCommand(destination, "TokenBridge.prolongPause " + source.id()))
         + " before each pause ends; "
@@ -499,7 +508,7 @@ public final class RecoveryStatus {
                 + "; a pause or cancellation restarts it"
             : "the notice has passed: "
                 + adminCommand(destination, "Inbox.reanchor " + source.id())
-                + notice.lapsesAt().map(last -> "; it must execute by " + time(last)).orElse(""));
+                + notice.lapsesAt().map(last -> "; it must execute by " + last).orElse(""));
   }
 
   /**
@@ -533,7 +542,7 @@ public final class RecoveryStatus {
   }
 
   private BigInteger readyAt() {
-    return notice.readyAt().orElseThrow();
+    return BigInteger.valueOf(notice.readyAt().orElseThrow().getEpochSecond());
   }
 
   /**
@@ -563,5 +572,9 @@ public final class RecoveryStatus {
 
   private static String command(DeployedChain deployment, String verb, String call) {
     return "`mallard council " + verb + " " + call + " --at " + deployment.id() + "`";
+  }
+
+  private static String time(BigInteger seconds) {
+    return ChainTime.instant(seconds).toString();
   }
 }

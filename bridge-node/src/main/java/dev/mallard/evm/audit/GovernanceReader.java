@@ -11,8 +11,9 @@ import dev.mallard.evm.admin.CouncilCall;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.PinnedChain;
-import dev.mallard.evm.client.ReplacementNotice;
+import dev.mallard.evm.client.TrustReader;
 import dev.mallard.evm.price.PriceNotices;
+import dev.mallard.family.model.ReplacementNotice;
 import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Governance.Kind;
@@ -100,29 +101,12 @@ final class GovernanceReader {
   }
 
   private void readReplacement(RsmId remote) throws IOException {
-    var notice =
-        ReplacementNotice.read(pinned, pinned.version(), BigInteger.valueOf(remote.value()));
-    Optional<Instant> lapse = notice.lapsesAt().map(ChainTime::instant);
+    ReplacementNotice notice = TrustReader.notice(pinned, pinned.version(), remote, now);
 
     if (notice.isOnlyRemote()) {
       add(Kind.REMOTE_REPLACEMENT, remote, Optional.empty(), wording(remote).remoteAnnouncement());
-    } else if (notice.isLapsed(BigInteger.valueOf(now.getEpochSecond()))) {
-      String advice = wording(remote).withdrawal();
-      add(Kind.LAPSED, remote, lapse, notice.describeLapse() + "; " + advice);
     } else if (notice.readyAt().isPresent()) {
-      Instant ready = ChainTime.instant(notice.readyAt().get());
-      add(
-          Kind.REPLACEMENT,
-          remote,
-          Optional.of(ready),
-          "the administrator of chain "
-              + pinned.id()
-              + " can replace the validator set of chain "
-              + remote
-              + (ready.isAfter(now) ? " from " : " at any time since ")
-              + ready
-              + lapse.map(last -> " until " + last).orElse("")
-              + wording(remote).risk());
+      notices.add(wording(remote).announcement(notice, now));
     }
   }
 

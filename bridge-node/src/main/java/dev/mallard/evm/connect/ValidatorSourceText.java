@@ -27,7 +27,7 @@ public final class ValidatorSourceText {
    */
   public static List<String> lines(DeployedChain chain, Set<BridgeAddress> excluded)
       throws IOException {
-    String prefix = "Chain " + chain.id() + ": ";
+    String prefix = chain.file().title() + ": ";
     List<String> keys = new ArrayList<>(CoverageReader.members(chain.registry()));
     if (callView(chain.registry().epoch()).signum() == 0) {
       for (Object candidate : callView(chain.registry().candidates())) {
@@ -48,8 +48,8 @@ public final class ValidatorSourceText {
     return List.of(
         prefix + StakeTrust.describe(module.get().source()) + ".",
         coverage.isBelowTwoThirds()
-            ? "Warning, chain "
-                + chain.id()
+            ? "Warning, "
+                + chain.file().label()
                 + ": "
                 + share
                 + ", less than two thirds, so the bridge is weaker than the chain. More validators"

@@ -4,8 +4,8 @@ import static dev.mallard.evm.client.ContractViews.callAddressView;
 
 import dev.mallard.config.input.Eip55;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.OpenedChain;
 import dev.mallard.evm.client.WritableChain;
-import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.Finding;
@@ -73,15 +73,15 @@ public final class GatewayLink {
    *
    * @throws IOException if a chain is unreachable
    */
-  public static GatewayLink check(DeployedChain one, DeployedChain other) throws IOException {
-    for (Finding finding : ConnectionComparison.compareBindings(one, other)) {
+  public static GatewayLink check(OpenedChain one, OpenedChain other) throws IOException {
+    for (Finding finding : Comparison.compareBindings(one, other)) {
       if (finding.severity() == Severity.ERROR) {
         return new GatewayLink(
             State.BROKEN, finding.part() + ": " + finding.detail() + "; " + finding.remedy());
       }
     }
     List<GatewayContract> gateways = new ArrayList<>();
-    for (DeployedChain side : List.of(one, other)) {
+    for (DeployedChain side : List.of(one.chain(), other.chain())) {
       Optional<GatewayContract> found = GatewayContract.find(side);
       if (found.isEmpty() && side.file().gateway().isPresent()) {
         return new GatewayLink(State.BROKEN, GatewayContract.describeMissing(side.file()));
@@ -89,7 +89,7 @@ public final class GatewayLink {
       found.ifPresent(gateways::add);
     }
     if (gateways.size() < 2) {
-      DeployedChain lacking = one.file().gateway().isEmpty() ? one : other;
+      DeployedChain lacking = (one.chain().file().gateway().isEmpty() ? one : other).chain();
       return new GatewayLink(State.INCOMPLETE, GatewayContract.describeMissing(lacking.file()));
     }
     GatewayContract first = gateways.getFirst();

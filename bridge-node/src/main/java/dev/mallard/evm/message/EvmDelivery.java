@@ -10,13 +10,15 @@ import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ContractState;
-import dev.mallard.evm.client.RemoteSetStatus;
 import dev.mallard.evm.client.SentSearch;
+import dev.mallard.evm.client.TrustReader;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
 import dev.mallard.family.deliver.BundleFetch;
 import dev.mallard.family.deliver.SelfDelivery;
+import dev.mallard.family.quote.SetTrust;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
@@ -142,7 +144,7 @@ public final class EvmDelivery {
     if (at.epoch() == 0) {
       throw new IOException(name + " is not connected to chain " + source);
     }
-    RemoteSetStatus set = RemoteSetStatus.read(destination, source);
+    SetTrust set = TrustReader.read(destination, new RsmId(source.longValueExact()));
     if (set.isExpired()) {
       throw new IOException(
           set.describeExpiry() + ": nothing can be delivered until the administrator replaces it");
@@ -151,7 +153,8 @@ public final class EvmDelivery {
       throw new IOException(
           name + " is paused for chain " + source + ": try again when the pause has ended");
     }
-    if (set.version().has(REWIND) && ContractState.recoveryOf(inbox, source).isUnwinding()) {
+    if (destination.version().has(REWIND)
+        && ContractState.recoveryOf(inbox, source).isUnwinding()) {
       throw new IOException(
           name + " is being rewound after a forgery: try again when that is done");
     }

@@ -8,6 +8,7 @@ import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.OpenedChain;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ChainPreflight;
@@ -15,7 +16,6 @@ import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.evm.transfer.EvmTransferTerms;
 import dev.mallard.evm.transfer.TokenList;
 import dev.mallard.family.Chains;
-import dev.mallard.family.Deployment;
 import dev.mallard.family.History;
 import dev.mallard.family.InboxPort;
 import dev.mallard.family.OutboxPort;
@@ -40,7 +40,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** The bridge's contracts on an opened EVM chain. */
-public final class EvmDeployment implements Deployment {
+public final class EvmDeployment implements OpenedChain {
   private final DeployedChain chain;
   private final EvmTransferTerms terms;
   private final TokenList tokens;
@@ -73,6 +73,7 @@ public final class EvmDeployment implements Deployment {
     return (EvmDeployment) chains.open(file);
   }
 
+  @Override
   public DeployedChain chain() {
     return chain;
   }

@@ -5,13 +5,10 @@ import static dev.mallard.evm.port.EvmDeployment.number;
 
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.evm.ContractsFeature;
-import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Inbox;
-import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.IoFuture;
-import dev.mallard.evm.client.RemoteSetStatus;
+import dev.mallard.evm.client.TrustReader;
 import dev.mallard.evm.deploy.ChainCapacity;
 import dev.mallard.evm.transfer.MessageQuote;
 import dev.mallard.family.Deployment;
@@ -25,14 +22,12 @@ import dev.mallard.family.model.SetHistory;
 import dev.mallard.family.model.StreamPosition;
 import dev.mallard.family.model.TrustedSet;
 import dev.mallard.family.quote.SetTrust;
-import dev.mallard.guide.OldContracts;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.QuoteRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -124,30 +119,7 @@ record EvmInbox(DeployedChain chain) implements InboxPort {
 
   @Override
   public SetTrust trust(RsmId remote) throws IOException {
-    RemoteSetStatus set = RemoteSetStatus.read(chain, BigInteger.valueOf(remote.value()));
-    ContractsVersion version = set.version();
-    String name = version.protectsHolders() ? version.toString() : "1";
-    return new SetTrust(
-        chain.id(),
-        remote,
-        Optional.of(set.end()).filter(_ -> set.isExpired()).map(ChainTime::instant),
-        version.has(ContractsFeature.OWN_SET_EXPIRY) ? ownSetExpiry(set) : Optional.empty(),
-        set.notice().readyAt().map(ChainTime::instant),
-        set.notice().lapsesAt().filter(_ -> set.isLapsed()).map(ChainTime::instant),
-        set.notice().isOnlyRemote(),
-        version.has(ContractsFeature.SHARED_NOTICE),
-        OldContracts.of(name, version.weaknesses()));
-  }
-
-  /** Returns when this chain's last set that the remote chain has confirmed expired, if it has. */
-  private Optional<Instant> ownSetExpiry(RemoteSetStatus set) throws IOException {
-    IoFuture<BigInteger> pendingEnd =
-        IoFuture.start(chain.outbox().confirmedSetExpiry(set.remote()));
-    BigInteger now = ChainTime.now(chain.chain());
-    BigInteger end = pendingEnd.get();
-    // The expiry matters only once the Inbox has accepted the remote chain as a source.
-    boolean isExpired = set.end().signum() > 0 && end.signum() > 0 && now.compareTo(end) > 0;
-    return isExpired ? Optional.of(ChainTime.instant(end)) : Optional.empty();
+    return TrustReader.read(chain, remote);
   }
 
   @Override

@@ -58,7 +58,7 @@ public record EvmPlanner(EvmDeployment deployment, WritableChain chain) implemen
   @Override
   public Optional<GatewayLinks> linkGateways(Planner other) throws IOException {
     return other instanceof EvmPlanner remote
-        ? Optional.of(GatewayLink.check(chain, remote.chain).seenBy(chain, remote.chain))
+        ? Optional.of(GatewayLink.check(deployment, remote.deployment).seenBy(chain, remote.chain))
         : Optional.empty();
   }
 }

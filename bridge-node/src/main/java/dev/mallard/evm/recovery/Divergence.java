@@ -1,10 +1,8 @@
 package dev.mallard.evm.recovery;
 
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.recovery.AcceptedHistory.AcceptedEntry;
 import dev.mallard.evm.recovery.AcceptedHistory.Delivery;
-import dev.mallard.family.connect.SetVerdict;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;
@@ -87,11 +85,5 @@ public record Divergence(
             delivery.sequence() > delivery.count()
                 || !sent.hasAccumulator(delivery.count(), delivery.acc()))
         .toList();
-  }
-
-  /** Returns whether the Inbox trusts a validator set that the source never had in that epoch. */
-  public boolean hasForgedSet() throws IOException {
-    return SetVerdict.read(new EvmDeployment(source), new EvmDeployment(destination)).state()
-        == SetVerdict.State.FOREIGN;
   }
 }

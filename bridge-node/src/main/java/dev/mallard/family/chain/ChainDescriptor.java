@@ -92,6 +92,11 @@ public interface ChainDescriptor {
     return listing().name().map(name -> name + " (" + id + ")").orElse(id);
   }
 
+  /** Returns the {@link #label} for the start of a sentence. */
+  default String title() {
+    return listing().name().isPresent() ? label() : name();
+  }
+
   /**
    * Replaces a chain file atomically. If {@link #rpc} differs from the public URL, it is written to
    * the {@link PrivateRpcFile} beside the chain file; otherwise that private file is deleted.

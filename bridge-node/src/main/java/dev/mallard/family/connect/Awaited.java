@@ -28,7 +28,7 @@ final class Awaited {
         StakeTable _ = chain.registry().finalSet();
       } catch (IOException notYet) {
         Instant _ = chain.time(); // This throws if the chain is unreachable.
-        return Optional.of("chain " + chain.id() + " to finalize its first epoch");
+        return Optional.of(chain.label() + " to finalize its first epoch");
       }
     }
     return Optional.empty();
@@ -68,7 +68,7 @@ final class Awaited {
       return Optional.of("open its stream with `mallard connect`");
     }
     if (SetVerdict.read(local, remote).needsRegistration()) {
-      return Optional.of("register the validators of chain " + local.id());
+      return Optional.of("register the validators of " + local.label());
     }
     return Stages.isConnected(local, remote) && !Stages.isConnected(remote, local)
         ? Optional.of(LAST_STAGE)
@@ -76,10 +76,10 @@ final class Awaited {
   }
 
   static String administrator(Deployment chain, String step) {
-    return "the administrator of chain " + chain.id() + " to " + step;
+    return "the administrator of " + chain.label() + " to " + step;
   }
 
   private static String finality(Deployment chain) {
-    return "chain " + chain.id() + " to finalize the opening of its stream";
+    return chain.label() + " to finalize the opening of its stream";
   }
 }

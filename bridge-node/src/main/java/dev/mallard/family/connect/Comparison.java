@@ -129,9 +129,7 @@ public final class Comparison {
         add(
             Code.DIGEST_VERSION,
             Severity.ERROR,
-            "chain "
-                + source.id()
-                + " uses the version 2 digest, but the other chain uses version 1",
+            source.label() + " uses the version 2 digest, but the other chain uses version 1",
             "no certificate can be accepted: deploy again");
       }
     } else if (source.outbox().hasOpening()
@@ -152,9 +150,7 @@ public final class Comparison {
       add(
           Code.CONNECT_UNFINISHED,
           Severity.WARNING,
-          "chain "
-              + source.id()
-              + " has not bound the remote TokenBridge, so no token can be bridged",
+          source.label() + " has not bound the remote TokenBridge, so no token can be bridged",
           CONNECT);
     }
     requireSame("TokenBridge", peer, destination.tokenBridge().address());
@@ -187,11 +183,8 @@ public final class Comparison {
       add(
           Code.REMOTE_ADDRESS,
           Severity.ERROR,
-          ("chain " + source.id() + " has bound " + notation.address(bound) + " as the " + contract)
-              + (" of chain "
-                  + destination.id()
-                  + ", whose file names "
-                  + notation.address(actual)),
+          (source.label() + " has bound " + notation.address(bound) + " as the " + contract)
+              + (" of " + destination.label() + ", whose file names " + notation.address(actual)),
           WRONG_ADDRESS);
     }
   }
@@ -200,7 +193,7 @@ public final class Comparison {
     SetVerdict set = SetVerdict.read(source, destination);
     String held = "the Inbox's validator set of epoch " + set.epoch();
     String stale = held + " cannot certify the stream, which begins in epoch " + set.firstEpoch();
-    String replace = "the administrator of chain " + destination.id() + " must replace the set";
+    String replace = "the administrator of " + destination.label() + " must replace the set";
     findings.add(
         switch (set.state()) {
           case MISSING ->

@@ -273,10 +273,7 @@ public final class Connection {
     for (Side side : List.of(first, second)) {
       if (SetVerdict.read(side.remote(), side.chain()).state() == SetVerdict.State.EXPIRED) {
         throw new Refusal(
-            ("chain "
-                    + side.id()
-                    + " holds an expired validator set of chain "
-                    + side.remote().id())
+            (side.label() + " holds an expired validator set of " + side.remote().label())
                 + ": its administrator must replace the set");
       }
     }
@@ -343,7 +340,7 @@ public final class Connection {
       String alias =
           first.planner().account().equals(second.planner().account())
               ? ""
-              : " (" + second.planner().account() + " on chain " + second.id() + ")";
+              : " (" + second.planner().account() + " on " + second.label() + ")";
       throw new Refusal(
           ("account " + first.planner().account() + alias)
               + " is the administrator of neither chain: give the key that deployed the contracts"
@@ -359,14 +356,14 @@ public final class Connection {
     }
     if (withCouncil().isEmpty()) {
       throw new ConnectionTerms.Unsuitable(
-          ("chain " + administered.getFirst().id() + " has no council to hand over to,")
+          (administered.getFirst().label() + " has no council to hand over to,")
               + " and this key administers no chain that has one: omit --hand-over");
     }
     if (withCouncil().size() < administered.size()) {
       Side only = withCouncil().getFirst();
       dialog.println(
-          ("Warning: --hand-over applies only to chain " + only.id())
-              + (", because chain " + only.remote().id() + " has no council."));
+          ("Warning: --hand-over applies only to " + only.label())
+              + (", because " + only.remote().label() + " has no council."));
     }
   }
 
@@ -378,7 +375,10 @@ public final class Connection {
     }
     Candidates members = Candidates.of(table, terms.candidates(side.remote()).currency());
     dialog.println(
-        "Chain " + side.id() + " will trust these validators of " + side.remote().label() + ":");
+        side.chain().file().title()
+            + " will trust these validators of "
+            + side.remote().label()
+            + ":");
     members.lines().forEach(line -> dialog.println("  " + line));
     for (Candidates.Candidate member : members.all()) {
       if (terms.excluded().contains(member.key())) {
@@ -433,14 +433,14 @@ public final class Connection {
     }
     if (!isDone) {
       dialog.println(
-          ("Chain " + here.id() + " waits for chain " + there.id())
+          (here.file().title() + " waits for " + there.label())
               + ". Next: the administrator there runs this command, then you run it again.");
     } else if (isConnectedThere
         && findings.stream().noneMatch(finding -> finding.severity() == Severity.INCOMPLETE)) {
       dialog.println("The chains are connected. Next, at each validator: mallard run");
     } else {
       dialog.println(
-          ("Chain " + here.id() + " has registered the other chain.")
+          (here.file().title() + " has registered the other chain.")
               + " Next: the administrator there runs this command too.");
     }
     printRemainingPowers(isHandingOver);
@@ -479,7 +479,7 @@ public final class Connection {
   private void printRemainingPowers(boolean isHandedOver) {
     List<Side> councils = withCouncil();
     if (!isHandedOver && !councils.isEmpty()) {
-      String chains = councils.size() == 1 ? "chain " + councils.getFirst().id() : "both chains";
+      String chains = councils.size() == 1 ? councils.getFirst().label() : "both chains";
       dialog.println(
           "Your key still administers "
               + chains
@@ -488,7 +488,8 @@ public final class Connection {
     for (Side side : administered) {
       if (!side.hasCouncil()) {
         dialog.println(
-            ("Chain " + side.id() + " has no council, so your key remains its administrator.")
+            (side.chain().file().title()
+                    + " has no council, so your key remains its administrator.")
                 + " Back it up, and keep it safe.");
       }
     }

@@ -20,12 +20,11 @@ record Finality(Dialog dialog) {
   void awaitEpoch(Deployment chain) throws IOException {
     if (chain.registry().epoch().signum() == 0) {
       throw new IOException(
-          "chain "
-              + chain.id()
+          chain.label()
               + " has no epoch yet: its administrator must run this command to start the first"
               + " epoch; then run it again");
     }
-    String epoch = "the first epoch of chain " + chain.id();
+    String epoch = "the first epoch of " + chain.label();
     TimedWait wait = newWait();
     for (boolean isFirstTry = true; ; isFirstTry = false) {
       try {
@@ -47,7 +46,7 @@ record Finality(Dialog dialog) {
   /** Waits while the remote stream is open, but not yet in a finalized block. */
   void awaitOpening(Deployment local, Deployment remote) throws IOException {
     TimedWait wait = newWait();
-    String stream = "the stream of chain " + remote.id();
+    String stream = "the stream of " + remote.label();
     while (Stages.waitsForFinality(local, remote)) {
       if (!wait.pause("waiting until " + stream + " is open in a final block")) {
         throw new IOException(stream + " is still not open in a final block" + REMEDY);

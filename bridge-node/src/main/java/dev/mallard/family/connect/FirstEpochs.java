@@ -67,7 +67,7 @@ public final class FirstEpochs {
       // This is not an error, because an unfinished connection is resumed with the same options.
       if (side.registry().epoch().signum() > 0) {
         dialog.println(
-            ("Warning: --admit has no effect on chain " + side.id())
+            ("Warning: --admit has no effect on " + side.label())
                 + ", whose first epoch has begun. `mallard validator status` lists its validators.");
       }
     }
@@ -86,8 +86,7 @@ public final class FirstEpochs {
       for (Deployment side : sides) {
         if (side.registry().status(key).isActive()) {
           throw new Refusal(
-              "chain "
-                  + side.id()
+              side.label()
                   + " has begun its first epoch with "
                   + key.toHex()
                   + ": it can no longer be excluded");

@@ -18,7 +18,7 @@ public record LedgerConnection(
     Comparison.requireNoError(chain.check());
     if (!admin.isAdmin()) {
       throw new IOException(
-          ("account " + admin.account() + " is not the administrator of chain " + chain.id())
+          ("account " + admin.account() + " is not the administrator of " + chain.label())
               + ": give the key that deployed the contracts, or see `mallard council`");
     }
     admin.inbox().requireLedger(ledger);

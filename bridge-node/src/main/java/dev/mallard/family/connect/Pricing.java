@@ -16,7 +16,7 @@ record Pricing(Side first, Side second, ConnectionTerms terms) {
     if (terms.weiPerGas().isPresent()
         && first.chain().family().currency().decimals() != Amounts.NATIVE_DECIMALS) {
       throw new ConnectionTerms.Unsuitable(
-          ("--wei-per-gas is in wei of the first chain, but chain " + first.id())
+          ("--wei-per-gas is in wei of the first chain, but " + first.label())
               + (" counts in " + first.chain().family().currency().label())
               + ": omit it, or list an EVM chain first");
     }
@@ -96,7 +96,7 @@ record Pricing(Side first, Side second, ConnectionTerms terms) {
   }
 
   private String rate(String value) {
-    return (first.currency().one() + " of chain " + first.id() + " is worth " + value + " ")
-        + (second.currency().label() + " of chain " + second.id());
+    return (first.currency().one() + " of " + first.label() + " is worth " + value + " ")
+        + (second.currency().label() + " of " + second.label());
   }
 }

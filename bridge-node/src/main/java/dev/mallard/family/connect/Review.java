@@ -96,7 +96,7 @@ final class Review {
     for (BridgeAddress key : first.stakes().keySet()) {
       if (terms.excluded().contains(key) || (isRestricted && !terms.admitted().contains(key))) {
         throw new Refusal(
-            ("chain " + side.id() + " has begun an epoch with " + key.toHex())
+            (side.label() + " has begun an epoch with " + key.toHex())
                 + ", which --leave-out or --admit excludes: ask its administrator");
       }
     }
@@ -128,7 +128,7 @@ final class Review {
               .outbox()
               .messageGas(side.remote(), shown.values().stream().map(Shown::current).toList());
       throw new Refusal(
-          ("gas prices have risen: a message from chain " + side.id() + " would cost ")
+          ("gas prices have risen: a message from " + side.label() + " would cost ")
               + (fee(side, weiPerGas, gas) + " instead of " + fee(side, before, gas))
               + ". Repeat this command to accept that, or choose a price with --wei-per-gas");
     }
@@ -177,7 +177,7 @@ final class Review {
   }
 
   private static Candidates setOf(Side side, BigInteger epoch, Currency unit) throws IOException {
-    String missing = "the registry of chain " + side.id() + " has no valid validator set";
+    String missing = "the registry of " + side.label() + " has no valid validator set";
     NamedTable set =
         side.chain().registry().validatorSet(epoch).orElseThrow(() -> new IOException(missing));
     return Candidates.of(set.table(), unit);

@@ -47,6 +47,11 @@ public record SetVerdict(State state, BigInteger epoch, BigInteger firstEpoch) {
     RIGHT
   }
 
+  /** Returns whether the Inbox trusts a validator set that the source never had in that epoch. */
+  public static boolean isForged(Deployment source, Deployment destination) throws IOException {
+    return read(source, destination).state() == State.FOREIGN;
+  }
+
   /** Returns whether the stream's first validator set must still be registered in the Inbox. */
   public boolean needsRegistration() {
     return state == State.MISSING || state == State.STALE;

@@ -50,8 +50,8 @@ public final class Stages {
       source.outbox().requireCanOpen();
     } else if (!fitting.equals(limits.bundles())) {
       throw new Refusal(
-          ("chain " + source.id() + " has opened its stream with bundles that are too large")
-              + (" for chain " + destination.id())
+          (source.label() + " has opened its stream with bundles that are too large")
+              + (" for " + destination.label())
               + ": raise that chain's transaction limits, or deploy again");
     }
   }
@@ -141,7 +141,7 @@ public final class Stages {
     } else if (!remote.outbox().isOpenInFinalBlock(local.id())) {
       return Optional.empty();
     }
-    String missing = "the registry of chain " + remote.id() + " has no valid validator set";
+    String missing = "the registry of " + remote.label() + " has no valid validator set";
     return Optional.of(
         new FirstSet(
             remote.registry().validatorSet(epoch).orElseThrow(() -> new IOException(missing)),

@@ -48,23 +48,23 @@ public final class TrustWarnings {
     boolean isShared = both.stream().allMatch(SetTrust::sharesNotices);
     for (SetTrust set : both) {
       boolean isOnSource = set.chain().equals(onSource.chain());
-      if (set.expiredAt().isPresent()) {
+      if (set.isExpired()) {
         warnings.add(expired(set, isOnSource, isDeposit));
       }
       boolean isFatal = isDeposit && (isOnSource || isShared);
-      if (set.lapsedAt().isPresent()) {
+      if (set.notice().isLapsed()) {
         warnings.add(lapsed(set, isFatal));
       } else {
-        set.replaceableAt().ifPresent(readyAt -> warnings.add(announced(set, readyAt, isFatal)));
+        set.notice().readyAt().ifPresent(readyAt -> warnings.add(announced(set, readyAt, isFatal)));
       }
     }
     // If the destination could be read, an expiry there is reported above. Otherwise it has a later
     // set whose confirmation has not arrived, which stops only deposits.
     if (onSource.ownSetExpiredAt().isPresent()
-        && onDestination.map(set -> isDeposit && set.expiredAt().isEmpty()).orElse(true)) {
+        && onDestination.map(set -> isDeposit && !set.isExpired()).orElse(true)) {
       warnings.add(unconfirmed(onSource, isDeposit));
     }
-    if (onSource.isAnnouncedOnlyThere() && onDestination.filter(SetTrust::isAnnounced).isEmpty()) {
+    if (onSource.notice().isOnlyRemote() && onDestination.filter(SetTrust::isAnnounced).isEmpty()) {
       warnings.add(remoteAnnouncement(onSource, isDeposit));
     }
     return warnings;
@@ -84,7 +84,7 @@ public final class TrustWarnings {
   private static Quote.Warning expired(SetTrust set, boolean isOnSource, boolean isDeposit) {
     String expired =
         ("The validator set of chain " + set.remote() + " expired on chain " + set.chain())
-            + (" at " + set.expiredAt().orElseThrow());
+            + (" at " + set.trustedUntil().orElseThrow());
     if (isOnSource && !isDeposit) {
       return new Quote.Warning(
           EXPIRED,
@@ -121,7 +121,7 @@ public final class TrustWarnings {
     return new Quote.Warning(
         REPLACEMENT,
         ("The announcement on chain " + set.chain() + " to replace the validator set of chain ")
-            + (set.remote() + " lapsed at " + set.lapsedAt().orElseThrow() + "."),
+            + (set.remote() + " lapsed at " + set.notice().lapsesAt().orElseThrow() + "."),
         "Deposits stay closed until it is withdrawn, which any account can do with `mallard council"
             + (" call Outbox.withdrawReplacement " + set.remote() + " --at " + set.chain() + "`."),
         isFatal);

@@ -25,12 +25,11 @@ public record ReplacementCheck(Deployment local, Deployment remote, Consumer<Str
         local
             .inbox()
             .trustedSet(remote.id())
-            .orElseThrow(() ->
-                new IOException(
-                    "chain " + local.id() + " is not connected to chain " + remote.id()));
+            .orElseThrow(
+                () -> new IOException(local.label() + " is not connected to " + remote.label()));
     requireBound(local, remote);
     requireBound(remote, local);
-    String name = "the validator set of epoch " + epoch + " of chain " + remote.id();
+    String name = "the validator set of epoch " + epoch + " of " + remote.label();
     String later = ": its validators must run their nodes until a later epoch is final";
     if (epoch.compareTo(held.epoch()) <= 0) {
       throw new IOException(
@@ -62,7 +61,7 @@ public record ReplacementCheck(Deployment local, Deployment remote, Consumer<Str
                 && opening.remoteInbox().equals(file.inbox()))
         .isEmpty()) {
       throw new IOException(
-          ("chain " + one.id() + " is not connected to the deployment in the file of chain ")
+          (one.label() + " is not connected to the deployment in the file of chain ")
               + (other.id() + ": check both chain files"));
     }
   }

@@ -23,6 +23,7 @@ import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.FakePorts;
 import dev.mallard.family.model.AccountAddress;
+import dev.mallard.family.model.ReplacementNotice;
 import dev.mallard.family.quote.Inbound;
 import dev.mallard.family.quote.Outbound;
 import dev.mallard.family.quote.SetTrust;
@@ -276,11 +277,12 @@ final class TransferRulesTest {
         new SetTrust(
             chain,
             remote,
-            Optional.of(NOW).filter(_ -> isWrapped && isExpired),
+            Optional.of(NOW),
+            isWrapped && isExpired,
             Optional.empty(),
-            Optional.of(NOW).filter(_ -> stream.isAnnounced()),
-            Optional.empty(),
-            false,
+            stream.isAnnounced()
+                ? ReplacementNotice.announced(NOW, Optional.empty(), NOW)
+                : ReplacementNotice.none(false),
             true,
             Optional.empty());
     return FakePorts.of(

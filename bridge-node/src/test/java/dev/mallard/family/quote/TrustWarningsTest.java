@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.family.model.ReplacementNotice;
 import dev.mallard.guide.OldContracts;
 import dev.mallard.guide.Quote.Warning;
 import dev.mallard.stake.RsmId;
@@ -30,11 +31,10 @@ final class TrustWarningsTest {
     return new SetTrust(
         chain,
         chain.equals(SOURCE) ? DESTINATION : SOURCE,
-        Optional.of(Instant.EPOCH).filter(_ -> isExpired),
+        Optional.of(Instant.EPOCH),
+        isExpired,
         Optional.of(Instant.EPOCH).filter(_ -> isOwnSetExpired),
-        Optional.empty(),
-        Optional.empty(),
-        /* isAnnouncedOnlyThere= */ false,
+        ReplacementNotice.none(/* isAnnouncedThere= */ false),
         /* sharesNotices= */ true,
         old);
   }

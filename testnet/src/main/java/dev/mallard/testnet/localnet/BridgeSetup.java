@@ -191,7 +191,9 @@ final class BridgeSetup {
         throw new IOException(
             "chain " + local.file().id() + " could not connect chain " + remote.file().id());
       }
-      for (Plan link : GatewayLink.check(local, remote).planLinks(List.of(local))) {
+      for (Plan link :
+          GatewayLink.check(new EvmDeployment(local), new EvmDeployment(remote))
+              .planLinks(List.of(local))) {
         execute(link);
       }
       wrapped.put(

@@ -8,7 +8,8 @@ import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.deploy.ConnectionComparison;
+import dev.mallard.evm.port.EvmDeployment;
+import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.family.connect.Severity;
 import dev.mallard.provider.Ledgers;
@@ -375,7 +376,8 @@ final class ConnectCommandTest {
   }
 
   private List<String> details(Severity severity) throws IOException {
-    return ConnectionComparison.compare(a.deployed(), b.deployed()).stream()
+    return Comparison.compare(new EvmDeployment(a.deployed()), new EvmDeployment(b.deployed()))
+        .stream()
         .filter(finding -> finding.severity() == severity)
         .map(Finding::detail)
         .toList();

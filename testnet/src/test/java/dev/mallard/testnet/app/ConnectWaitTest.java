@@ -4,7 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.evm.deploy.ConnectionComparison;
+import dev.mallard.evm.port.EvmDeployment;
+import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.Severity;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +58,8 @@ final class ConnectWaitTest {
       assertFalse(a.chainEnd().isAdmin());
       assertEquals(
           List.of(),
-          ConnectionComparison.compare(a.deployed(), b.deployed()).stream()
+          Comparison.compare(new EvmDeployment(a.deployed()), new EvmDeployment(b.deployed()))
+              .stream()
               .filter(finding -> finding.severity().compareTo(Severity.WARNING) > 0)
               .toList());
     }

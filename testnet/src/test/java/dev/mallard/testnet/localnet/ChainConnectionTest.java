@@ -1,6 +1,7 @@
 package dev.mallard.testnet.localnet;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,12 +18,16 @@ import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.port.EvmPlanner;
 import dev.mallard.evm.validator.Registration;
+import dev.mallard.family.Chains;
 import dev.mallard.family.Planner;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.connect.Candidates;
 import dev.mallard.family.connect.FirstEpochs;
 import dev.mallard.family.connect.MessagePrice;
 import dev.mallard.family.connect.Stages;
+import dev.mallard.family.model.Access;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
@@ -173,6 +178,24 @@ final class ChainConnectionTest {
       MessagePrice inverted = MessagePrice.covering(high, low, thousandth);
       assertEquals(low.multiply(BigInteger.valueOf(1000)), inverted.onFirst());
       assertEquals(low, inverted.onSecond());
+    }
+  }
+
+  @Test
+  void aChainStaysOpenDuringAWaitAndItsNonceIsReadAgain() throws IOException {
+    BridgeKey admin = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0));
+    try (AnvilChain chain = chain(81, FreePorts.pick(1).getFirst());
+        ChainClient client = ChainClient.connect(chain.rpcUrl());
+        Chains chains = new Chains(Access.COMMAND)) {
+      WritableChain otherProgram = deploy(chain, client);
+      EvmDeployment opened = EvmDeployment.in(chains, otherProgram.file());
+      assertSame(opened.as(admin).chain().wallet(), opened.as(admin).chain().wallet());
+
+      register(otherProgram, ValidatorKeys.generate(new SecureRandom()));
+      opened.refresh();
+
+      assertSame(opened, chains.open(otherProgram.file()));
+      assertEquals(otherProgram.wallet().nonce(), opened.as(admin).chain().wallet().nonce());
     }
   }
 

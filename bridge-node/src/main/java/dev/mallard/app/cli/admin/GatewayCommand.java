@@ -12,7 +12,6 @@ import dev.mallard.config.input.Amounts;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.WritableChain;
-import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.evm.gateway.GatewayContract;
 import dev.mallard.evm.gateway.GatewayLink;
@@ -20,6 +19,7 @@ import dev.mallard.evm.gateway.GatewayMessages;
 import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
+import dev.mallard.family.connect.Comparison;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
@@ -113,7 +113,7 @@ public final class GatewayCommand extends CommandGroup {
     ChainFile file = ChainFile.read(path);
     BridgeKey key = options.open();
     WritableChain end = open(file, key);
-    ConnectionComparison.requireNoError(DeploymentCheck.run(end));
+    Comparison.requireNoError(DeploymentCheck.run(end));
     if (file.gateway().isPresent() && !isReplaced) {
       BridgeAddress present = GatewayContract.open(end).address();
       println(
@@ -168,7 +168,8 @@ public final class GatewayCommand extends CommandGroup {
     BridgeKey key = options.open();
     List<WritableChain> ends = List.of(open(files.getFirst(), key), open(files.getLast(), key));
 
-    GatewayLink link = GatewayLink.check(ends.getFirst(), ends.getLast());
+    GatewayLink link =
+        GatewayLink.check(new EvmDeployment(ends.getFirst()), new EvmDeployment(ends.getLast()));
     if (link.state() != GatewayLink.State.LINKED && link.planLinks(ends).isEmpty()) {
       throw new IOException(link.detail());
     }
@@ -179,7 +180,7 @@ public final class GatewayCommand extends CommandGroup {
     if (!result.isDone()) {
       return result.exitCode();
     }
-    link = GatewayLink.check(ends.getFirst(), ends.getLast());
+    link = GatewayLink.check(new EvmDeployment(ends.getFirst()), new EvmDeployment(ends.getLast()));
     println(link.describe());
     if (isSealed && link.state() != GatewayLink.State.LINKED) {
       throw new IOException(

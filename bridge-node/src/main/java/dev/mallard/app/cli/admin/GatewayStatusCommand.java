@@ -106,7 +106,8 @@ final class GatewayStatusCommand extends BaseCommand {
     List<Link> links = new ArrayList<>();
     for (int i = 0; i < chains.size(); i++) {
       for (DeployedChain other : chains.subList(i + 1, chains.size())) {
-        GatewayLink link = GatewayLink.check(chains.get(i), other);
+        GatewayLink link =
+            GatewayLink.check(new EvmDeployment(chains.get(i)), new EvmDeployment(other));
         RsmId first = chains.get(i).file().id();
         RsmId second = other.file().id();
         String state = link.state().name().toLowerCase(Locale.ROOT);

@@ -102,7 +102,8 @@ public final class RecoverCommand extends CommandGroup {
     List<RecoveryStatus.Report> rows = new ArrayList<>();
     int code =
         streams.forEach((source, destination) -> {
-          RecoveryStatus status = new RecoveryStatus(Divergence.read(source, destination));
+          RecoveryStatus status =
+              new RecoveryStatus(new EvmDeployment(source), new EvmDeployment(destination));
           if (json.isChosen()) {
             rows.add(status.report());
           } else {

@@ -14,8 +14,8 @@ import dev.mallard.config.input.PastedText;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.deploy.DeploymentCheck;
+import dev.mallard.family.connect.Comparison;
 import dev.mallard.provider.Ledgers;
 import dev.mallard.setup.LedgerFile;
 import dev.mallard.stake.BridgeAddress;
@@ -178,7 +178,7 @@ public final class LedgerCommand extends CommandGroup {
   private static NamedTable validatorsOf(ChainFile file, LedgerDesk client) throws IOException {
     try (ChainClient chain = ChainClient.connect(file)) {
       DeployedChain source = new DeployedChain(file, chain);
-      ConnectionComparison.requireNoError(DeploymentCheck.run(source));
+      Comparison.requireNoError(DeploymentCheck.run(source));
       Optional<NamedTable> first =
           client.links().containsKey(file.id()) ? Optional.empty() : source.firstSet(client.rsm());
       if (first.isPresent()) {
