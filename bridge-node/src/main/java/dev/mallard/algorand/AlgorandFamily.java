@@ -6,16 +6,20 @@ import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.algorand.client.AlgorandTexts;
 import dev.mallard.algorand.client.AlgorandWallet;
-import dev.mallard.algorand.node.AlgorandNodeFeeds;
 import dev.mallard.algorand.pause.AlgorandPauses;
 import dev.mallard.algorand.port.AlgorandDeployment;
 import dev.mallard.algorand.port.AlgorandNetwork;
+import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Printable;
 import dev.mallard.chain.algorand.AlgorandNotation;
 import dev.mallard.chain.algorand.AlgorandProvider;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.read.AlgodPool;
+import dev.mallard.chain.algorand.internal.read.BridgeState;
+import dev.mallard.chain.algorand.internal.registry.RegistryReader;
+import dev.mallard.chain.algorand.internal.token.Tickets;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.TomlFields;
@@ -31,17 +35,22 @@ import dev.mallard.family.model.AccountAddress;
 import dev.mallard.family.model.Capabilities;
 import dev.mallard.family.model.FamilyTexts;
 import dev.mallard.family.model.MismatchException;
-import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.pause.Pauses;
 import dev.mallard.guide.BridgeGuide;
+import dev.mallard.guide.ChainTraits;
 import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
+import org.apache.tuweni.bytes.Bytes32;
 
 /** The family of Algorand networks. */
 public final class AlgorandFamily implements Family {
@@ -157,14 +166,52 @@ public final class AlgorandFamily implements Family {
   }
 
   @Override
-  public NodeFeeds nodeFeeds() {
-    return new AlgorandNodeFeeds();
-  }
-
-  @Override
   public BridgeGuide.Revert explain(Bytes data) {
     // An application gives its reason as plain text.
     return new BridgeGuide.Revert(
         "Error", "it says: " + Printable.of(new String(data.toArray(), StandardCharsets.US_ASCII)));
+  }
+
+  @Override
+  public ChainTraits traits() {
+    return new ChainTraits(
+        Optional.of(name()),
+        notation(),
+        currency().label(),
+        capabilities(),
+        AlgorandTexts.REMEDIES);
+  }
+
+  @Override
+  public Optional<String> longAccount(Bytes account) {
+    return Optional.of(account)
+        .filter(bytes -> bytes.size() == Bytes32.SIZE)
+        .map(bytes -> new Address(Bytes32.wrap(bytes)).toString());
+  }
+
+  @Override
+  public Optional<BridgeAddress> payoutName(MessageId incoming) {
+    return Optional.of(Tickets.ofArrival(incoming.stream().source(), incoming.index()));
+  }
+
+  @Override
+  public Registry remoteRegistry(RsmId chain, NodeConfig.RemoteRegistry registry)
+      throws IOException {
+    IOException failure = new IOException("no algod is configured");
+    for (URI url : registry.rpcUrls()) {
+      try {
+        Algod algod = new Algod(url, "", AlgorandDeployment.THIRD_PARTY_TIMEOUT);
+        AlgorandChain found =
+            AlgorandChain.connect(
+                AlgorandChainFile.locate(chain, url, algod, registry.address()), algod);
+        AlgodPool pool =
+            new AlgodPool(
+                chain, found.file().genesisHash(), List.of(algod), InstantSource.system());
+        return new RegistryReader(new BridgeState(pool, found.apps())).read();
+      } catch (IOException failed) {
+        failure = failed;
+      }
+    }
+    throw failure;
   }
 }

@@ -51,6 +51,6 @@ public final class ConfiguredNodeDependencies implements NodeDependencies {
   @Override
   public Registry remoteRegistry(RsmId chain, NodeConfig.RemoteRegistry registry)
       throws IOException {
-    return ContractServices.installed().remoteRegistry(chain, registry);
+    return ContractServices.remoteRegistry(chain, registry);
   }
 }

@@ -2,6 +2,8 @@ package dev.mallard.evm;
 
 import static dev.mallard.evm.client.ContractViews.callViewIfImplemented;
 
+import dev.mallard.chain.evm.ChainProfile;
+import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.TomlFields;
@@ -14,7 +16,6 @@ import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.message.MessageReceipts;
-import dev.mallard.evm.node.EvmNodeFeeds;
 import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.port.EvmNetwork;
 import dev.mallard.family.Deployment;
@@ -29,12 +30,14 @@ import dev.mallard.family.model.AccountAddress;
 import dev.mallard.family.model.Capabilities;
 import dev.mallard.family.model.FamilyTexts;
 import dev.mallard.family.model.MismatchException;
-import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.pause.Pauses;
 import dev.mallard.guide.BridgeGuide;
+import dev.mallard.guide.ChainTraits;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -196,12 +199,21 @@ public final class EvmFamily implements Family {
   }
 
   @Override
-  public NodeFeeds nodeFeeds() {
-    return new EvmNodeFeeds();
+  public BridgeGuide.Revert explain(Bytes data) {
+    return MessageReceipts.explain(data);
   }
 
   @Override
-  public BridgeGuide.Revert explain(Bytes data) {
-    return MessageReceipts.explain(data);
+  public ChainTraits traits() {
+    return ChainTraits.DEFAULT;
+  }
+
+  @Override
+  public Registry remoteRegistry(RsmId chain, NodeConfig.RemoteRegistry registry)
+      throws IOException {
+    // The validator set read here is only advisory, so it need not be final. The INSTANT profile
+    // reads it at the newest block, whatever the chain's finality rule.
+    return new RegistryReader(chain, registry.address(), registry.rpcUrls(), ChainProfile.INSTANT)
+        .read();
   }
 }

@@ -3,6 +3,7 @@ package dev.mallard.family;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.connect.Administrator;
 import dev.mallard.family.connect.Finding;
+import dev.mallard.guide.Governance;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -74,4 +75,10 @@ public interface Deployment extends AutoCloseable {
 
   @Override
   void close();
+
+  /**
+   * Polls the governance state of the connections with the given chains, for display. While nothing
+   * is pending, a change without an event may show some minutes late.
+   */
+  Governance governance(List<RsmId> remotes) throws IOException;
 }

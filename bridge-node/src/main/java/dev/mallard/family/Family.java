@@ -1,5 +1,6 @@
 package dev.mallard.family;
 
+import dev.mallard.chain.MessageId;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.TomlFields;
@@ -10,10 +11,13 @@ import dev.mallard.family.model.Access;
 import dev.mallard.family.model.AccountAddress;
 import dev.mallard.family.model.Capabilities;
 import dev.mallard.family.model.FamilyTexts;
-import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.pause.Pauses;
 import dev.mallard.guide.BridgeGuide;
+import dev.mallard.guide.ChainTraits;
 import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -102,9 +106,22 @@ public interface Family {
   /** Returns the operations for the guardian's pause. */
   Pauses pauses();
 
-  /** Returns the operations for the data that a running node reads from the contracts. */
-  NodeFeeds nodeFeeds();
-
   /** Decodes the reason that a message's recipient has given for a failure. */
   BridgeGuide.Revert explain(Bytes data);
+
+  /** Returns how this family's chains differ in what a node shows and advises. */
+  ChainTraits traits();
+
+  /** Writes an account of more than 20 bytes ([AVM-6]), or returns empty if the bytes are none. */
+  default Optional<String> longAccount(Bytes account) {
+    return Optional.empty();
+  }
+
+  /** Returns the name of an incoming transfer's delayed payout, unless payouts have numbers. */
+  default Optional<BridgeAddress> payoutName(MessageId incoming) {
+    return Optional.empty();
+  }
+
+  /** Reads a remote chain's validators and their endpoints, given only its StakeRegistry. */
+  Registry remoteRegistry(RsmId chain, NodeConfig.RemoteRegistry registry) throws IOException;
 }

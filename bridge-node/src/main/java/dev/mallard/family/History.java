@@ -8,6 +8,7 @@ import dev.mallard.family.message.ChainLocation;
 import dev.mallard.family.message.ClaimState;
 import dev.mallard.family.message.Lookup;
 import dev.mallard.family.model.DeliveryCosts;
+import dev.mallard.family.price.DeliveryTotals;
 import dev.mallard.family.transfer.PayoutStatus;
 import dev.mallard.family.transfer.SentTransfer;
 import dev.mallard.guide.MessageDetails;
@@ -100,5 +101,13 @@ public interface History {
   default Optional<LoggedEntry> newestReceived(
       RsmId source, long last, Predicate<LoggedEntry> match) throws IOException {
     throw new IOException("the Inbox's chain does not store the entries of chain " + source);
+  }
+
+  /**
+   * Polls the totals of the most recent deliveries of messages from a chain, reading only new
+   * blocks. Only families with range queries are polled.
+   */
+  default DeliveryTotals recentDeliveries(RsmId source) throws IOException {
+    return DeliveryTotals.NONE;
   }
 }

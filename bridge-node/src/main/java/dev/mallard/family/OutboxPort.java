@@ -7,6 +7,7 @@ import dev.mallard.family.model.Opening;
 import dev.mallard.family.model.PriceState;
 import dev.mallard.family.model.PriceTerms;
 import dev.mallard.family.model.StreamPosition;
+import dev.mallard.family.price.FeeShare;
 import dev.mallard.family.price.PriceCall;
 import dev.mallard.family.price.PriceSchedule;
 import dev.mallard.family.validator.EpochFees;
@@ -97,4 +98,7 @@ public interface OutboxPort {
   default Set<Hash32> deferredCancellations(RsmId source) throws IOException {
     return Set.of();
   }
+
+  /** Returns the share of a fee that these contracts give to the validator that delivers. */
+  FeeShare feeShare() throws IOException;
 }

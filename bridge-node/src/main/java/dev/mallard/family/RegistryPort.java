@@ -6,6 +6,8 @@ import dev.mallard.family.model.KeyBalance;
 import dev.mallard.family.model.KeyStatus;
 import dev.mallard.family.model.TrustedSet;
 import dev.mallard.family.validator.EpochOutlook;
+import dev.mallard.guide.StakeCoverage;
+import dev.mallard.guide.StakeSource;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
@@ -59,4 +61,12 @@ public interface RegistryPort {
 
   /** Reads the balance from which a key's node pays for its transactions. */
   KeyBalance balance(BridgeAddress key) throws IOException;
+
+  /**
+   * Reads the share of the chain's stake that runs a bridge node, and fails if the newest block is
+   * before {@code blockMin}. A registry that counts only bonds has nothing to read.
+   */
+  default StakeCoverage coverage(long blockMin) throws IOException {
+    return new StakeCoverage(StakeSource.BONDS, Optional.empty());
+  }
 }

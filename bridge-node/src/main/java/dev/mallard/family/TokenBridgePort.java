@@ -1,6 +1,7 @@
 package dev.mallard.family;
 
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.TransferDelay;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.claim.LoggedEntry;
 import dev.mallard.family.claim.Payout;
@@ -18,9 +19,12 @@ import dev.mallard.family.transfer.TransferPlan;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.TransferRequest;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
+import dev.mallard.store.index.TransferAccounts;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -134,4 +138,31 @@ public interface TokenBridgePort {
 
   /** Returns why a third party cannot release the payout now at a bounded cost. */
   Optional<String> releaseObstacle(Payout payout) throws IOException;
+
+  /**
+   * Returns the accounts behind the ticket of a transfer from this chain, or empty if it has no
+   * such record. Only families with long accounts keep records, which outlast their blocks.
+   */
+  default Optional<TransferAccounts> accounts(
+      MessageId id, BridgeAddress ticket, Optional<Hash32> sentIn) throws IOException {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the present state of an incoming transfer's delayed payout, or empty if no record shows
+   * it.
+   *
+   * @param since the time of the block that delayed it
+   */
+  default Optional<TransferDelay> arrival(MessageId id, Instant since) throws IOException {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the recorded state of an outgoing transfer's refund, or empty if it has had none. A
+   * paid refund counts as released.
+   */
+  default Optional<TransferDelay> refund(MessageId id, BridgeAddress ticket) throws IOException {
+    return Optional.empty();
+  }
 }

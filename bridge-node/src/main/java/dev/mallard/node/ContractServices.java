@@ -1,18 +1,20 @@
 package dev.mallard.node;
 
+import dev.mallard.bridge.node.FeeSource;
+import dev.mallard.bridge.node.NodeChain;
+import dev.mallard.bridge.node.WatchedChain;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.family.ConfiguredChains;
 import dev.mallard.family.Families;
+import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.node.NodeFeeds;
-import dev.mallard.family.node.NodeFeeds.CoverageFeed;
-import dev.mallard.family.node.NodeFeeds.FeeFeed;
-import dev.mallard.family.node.NodeFeeds.GovernanceFeed;
-import dev.mallard.family.node.TransferFeed;
+import dev.mallard.family.node.ReadLimit;
 import dev.mallard.guide.BridgeTraits;
 import dev.mallard.guide.ChainTraits;
-import dev.mallard.guide.LedgerTraits;
+import dev.mallard.guide.FeeReport;
+import dev.mallard.guide.Governance;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
 import java.util.Comparator;
@@ -21,85 +23,130 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 /**
- * Reads auxiliary data from the contracts of the local and remote chains: fee quotes, governance
- * state, stake coverage and peer addresses. It combines the {@link NodeFeeds} of all families,
- * because a remote chain's family may differ from the local one.
+ * Reads the data that a node only shows from the contracts of the local and remote chains:
+ * governance state, fees, stake coverage and transfer records. Each reader has its own clients, and
+ * serves one thread.
  */
-public final class ContractServices {
-  private final Map<String, NodeFeeds> feeds = new LinkedHashMap<>();
+public final class ContractServices implements AutoCloseable {
+  private final NodeConfig config;
+  private final Optional<NodeChain> local;
+  private final List<NodeChain> remotes;
+  private final List<WatchedChain> watched = new CopyOnWriteArrayList<>();
 
-  private ContractServices() {
-    Families.all().forEach(family -> feeds.put(family.name(), family.nodeFeeds()));
+  /** Creates the services without sending a request. */
+  public ContractServices(NodeConfig config, List<ChainDescriptor> files) {
+    this.config = config;
+    this.local = NodeChain.local(config.chain(), files);
+    this.remotes =
+        config.remotes().stream()
+            .flatMap(remote -> NodeChain.remote(remote, files).stream())
+            .sorted(Comparator.comparingInt(chain -> Families.all().indexOf(chain.family())))
+            .toList();
   }
 
-  /** Returns the services of all families on the class path. */
-  public static ContractServices installed() {
-    return new ContractServices();
+  private Stream<NodeChain> chains() {
+    return Stream.concat(local.stream(), remotes.stream());
+  }
+
+  private WatchedChain watch(NodeChain chain) {
+    WatchedChain created = WatchedChain.of(chain);
+    watched.add(created);
+    return created;
   }
 
   /** Returns a reader for each chain whose contracts this node can read, the local chain first. */
-  public List<GovernanceFeed> governance(NodeConfig config, List<ChainDescriptor> files) {
-    return feeds.values().stream()
-        .flatMap(family -> family.governance(config, files).stream())
-        .sorted(Comparator.comparing(feed -> !feed.id().equals(config.chain().id())))
+  public SequencedMap<RsmId, ReadLimit.Read<Governance>> governance() {
+    RsmId own = config.chain().id();
+    SequencedMap<RsmId, ReadLimit.Read<Governance>> readers = new LinkedHashMap<>();
+    for (WatchedChain chain :
+        chains().filter(known -> !known.endpoints().isEmpty()).map(this::watch).toList()) {
+      List<RsmId> others =
+          chain.id().equals(own)
+              ? config.remotes().stream().map(NodeConfig.Remote::id).toList()
+              : List.of(own);
+      readers.put(chain.id(), () -> chain.read(contracts -> contracts.governance(others)));
+    }
+    return readers;
+  }
+
+  /** Returns the chains whose TokenBridge keeps records of transfers. */
+  List<WatchedChain> transfers() {
+    return chains()
+        .filter(chain -> chain.family().capabilities().hasLongAccounts())
+        .map(this::watch)
         .toList();
   }
 
-  /** Returns a reader for each chain whose TokenBridge keeps records of transfers. */
-  Map<RsmId, TransferFeed> transfers(NodeConfig config, List<ChainDescriptor> files) {
-    Map<RsmId, TransferFeed> all = new HashMap<>();
-    feeds.values().forEach(family -> all.putAll(family.transfers(config, files)));
-    return all;
-  }
-
-  List<FeeFeed> fees(NodeConfig config, List<ChainDescriptor> files) {
-    return feeds.values().stream().flatMap(family -> family.fees(config, files).stream()).toList();
+  /**
+   * Returns a reader for each incoming stream from the local chain's family, unless that family has
+   * no search for past deliveries.
+   */
+  SequencedMap<StreamId, ReadLimit.Read<FeeReport>> fees() {
+    SequencedMap<StreamId, ReadLimit.Read<FeeReport>> readers = new LinkedHashMap<>();
+    if (local.isPresent() && local.get().family().capabilities().hasRangeQueries()) {
+      WatchedChain own = watch(local.get());
+      for (NodeChain remote : remotes) {
+        if (remote.family().equals(local.get().family())) {
+          readers.put(new StreamId(remote.id(), own.id()), new FeeSource(watch(remote), own)::read);
+        }
+      }
+    }
+    return readers;
   }
 
   /** Returns empty if the local chain has no StakeRegistry. */
-  Optional<CoverageFeed> coverage(NodeConfig config) {
-    return feeds.values().stream().flatMap(family -> family.coverage(config).stream()).findFirst();
+  Optional<CoverageWatch.Reader> coverage() {
+    return local
+        .map(this::watch)
+        .map(own -> blockMin -> own.read(chain -> chain.registry().coverage(blockMin)));
   }
 
   /** Returns the traits of the local and remote chains. */
-  BridgeTraits traits(NodeConfig config) {
+  static BridgeTraits traits(NodeConfig config) {
     Map<RsmId, ChainTraits> chains = new HashMap<>();
     if (config.chain().familyConfig().isLedger()) {
-      chains.put(config.chain().id(), new LedgerTraits());
+      chains.put(config.chain().id(), ChainTraits.LEDGER);
     }
     Families.of(config.chain())
-        .ifPresent(
-            own -> chains.put(config.chain().id(), withSymbol(own.nodeFeeds().traits(), config)));
-    feeds.forEach((name, family) ->
-        config.remotesOf(name).forEach(remote -> chains.put(remote.id(), family.traits())));
+        .ifPresent(own -> chains.put(config.chain().id(), withSymbol(own.traits(), config)));
+    for (NodeConfig.Remote remote : config.remotes()) {
+      Families.named(remote.family()).ifPresent(family -> chains.put(remote.id(), family.traits()));
+    }
     return new BridgeTraits(chains);
   }
 
   /** The default traits know no symbol, so it comes from the local chain's file. */
   private static ChainTraits withSymbol(ChainTraits traits, NodeConfig config) {
     return traits.equals(ChainTraits.DEFAULT)
-        ? new SymbolTraits(
-            ConfiguredChains.currency(config.chain(), ConfiguredChains.valid(config)).label())
+        ? ChainTraits.plain(
+            ConfiguredChains.currency(config.chain(), ConfiguredChains.valid(config)).label(),
+            traits.remedies())
         : traits;
   }
-
-  private record SymbolTraits(String currency) implements ChainTraits {}
 
   /**
    * Reads a remote chain's validator registry. Only the endpoints are used, because the remote RPC
    * may be Byzantine.
    */
-  public Registry remoteRegistry(RsmId chain, NodeConfig.RemoteRegistry registry)
+  public static Registry remoteRegistry(RsmId chain, NodeConfig.RemoteRegistry registry)
       throws IOException {
-    NodeFeeds family = feeds.get(registry.family());
-    if (family == null) {
+    Optional<Family> family = Families.named(registry.family());
+    if (family.isEmpty()) {
       throw new IOException(
           "the family "
               + registry.family()
               + " has no StakeRegistry: correct remote.family, or use remote.contacts");
     }
-    return family.remoteRegistry(chain, registry);
+    return family.get().remoteRegistry(chain, registry);
+  }
+
+  @Override
+  public void close() {
+    watched.forEach(WatchedChain::close);
   }
 }

@@ -1,6 +1,5 @@
 package dev.mallard.node;
 
-import dev.mallard.family.node.NodeFeeds.CoverageFeed;
 import dev.mallard.guide.StakeCoverage;
 import dev.mallard.status.CoverageStatus;
 import dev.mallard.status.NodeStatus.Identity;
@@ -33,10 +32,16 @@ final class CoverageWatch implements AutoCloseable {
 
   private static final long TICK_MILLIS = 1_000;
 
-  private final Optional<CoverageFeed> feed;
+  private final Optional<Reader> feed;
   private final InstantSource clock;
   private final Semaphore stop = new Semaphore(0);
   private volatile @Nullable Reading last;
+
+  /** A blocking reader of the local chain's coverage. */
+  interface Reader {
+    /** Reads the coverage at the newest block, and fails if that is before {@code blockMin}. */
+    StakeCoverage read(long blockMin) throws IOException;
+  }
 
   /**
    * The result of one read.
@@ -59,7 +64,7 @@ final class CoverageWatch implements AutoCloseable {
    *
    * @param feed empty if the chain has no StakeRegistry
    */
-  CoverageWatch(Optional<CoverageFeed> feed, InstantSource clock) {
+  CoverageWatch(Optional<Reader> feed, InstantSource clock) {
     this.feed = feed;
     this.clock = clock;
   }
@@ -77,8 +82,6 @@ final class CoverageWatch implements AutoCloseable {
       } while (!stop.tryAcquire(TICK_MILLIS, TimeUnit.MILLISECONDS));
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
-    } finally {
-      feed.orElseThrow().closer().run();
     }
   }
 
@@ -104,7 +107,7 @@ final class CoverageWatch implements AutoCloseable {
 
   private CoverageStatus read(CoverageStatus before, LongSupplier finalizedBlock, long nowMillis) {
     try {
-      StakeCoverage coverage = feed.orElseThrow().reader().read(finalizedBlock.getAsLong());
+      StakeCoverage coverage = feed.orElseThrow().read(finalizedBlock.getAsLong());
       return CoverageStatus.of(coverage, nowMillis);
     } catch (IOException | RuntimeException failed) {
       String message = failed.getMessage();

@@ -1,13 +1,15 @@
 package dev.mallard.node;
 
-import dev.mallard.family.node.NodeFeeds.FeeFeed;
+import dev.mallard.family.node.ReadLimit;
 import dev.mallard.guide.FeeReport;
+import dev.mallard.stake.StreamId;
 import dev.mallard.status.HealthCode;
 import dev.mallard.status.NodeStatus.Health;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -26,16 +28,18 @@ final class FeeWatch implements AutoCloseable {
       "check it at the market rate with `mallard price --coin-value N`; the source chain's"
           + " administrator raises the price with --set";
 
-  private final List<FeeFeed> feeds;
+  private final List<StreamId> streams;
+  private final List<ReadLimit.Read<FeeReport>> feeds;
   private final List<State> states = new CopyOnWriteArrayList<>();
   private final Semaphore stop = new Semaphore(0);
 
   /** The last report of one stream. {@code failure} is empty unless the last poll failed. */
   private record State(FeeReport report, String failure) {}
 
-  FeeWatch(List<FeeFeed> feeds) {
-    this.feeds = List.copyOf(feeds);
-    feeds.forEach(feed -> states.add(new State(new FeeReport(false, "not read yet"), "")));
+  FeeWatch(Map<StreamId, ReadLimit.Read<FeeReport>> feeds) {
+    this.feeds = List.copyOf(feeds.values());
+    this.streams = List.copyOf(feeds.keySet());
+    streams.forEach(_ -> states.add(new State(new FeeReport(false, "not read yet"), "")));
   }
 
   void start() {
@@ -51,8 +55,6 @@ final class FeeWatch implements AutoCloseable {
       } while (!stop.tryAcquire(POLL.toMillis(), TimeUnit.MILLISECONDS));
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
-    } finally {
-      feeds.forEach(feed -> feed.closer().run());
     }
   }
 
@@ -64,9 +66,9 @@ final class FeeWatch implements AutoCloseable {
     for (int i = 0; i < feeds.size(); i++) {
       FeeReport last = states.get(i).report();
       try {
-        FeeReport report = feeds.get(i).reader().read();
+        FeeReport report = feeds.get(i).run();
         if (report.isLoss() && !last.isLoss()) {
-          warn.accept("stream " + feeds.get(i).stream() + ": " + report.text());
+          warn.accept("stream " + streams.get(i) + ": " + report.text());
         }
         states.set(i, new State(report, ""));
       } catch (IOException | RuntimeException failed) {
@@ -86,7 +88,7 @@ final class FeeWatch implements AutoCloseable {
       boolean isLoss = state.report().isLoss();
       checks.add(
           HealthCode.FEES
-              .of(feeds.get(i).stream())
+              .of(streams.get(i))
               .result(true, state.report().text() + state.failure(), isLoss ? REMEDY : "", isLoss));
     }
     return checks;

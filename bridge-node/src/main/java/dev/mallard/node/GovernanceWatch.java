@@ -1,7 +1,6 @@
 package dev.mallard.node;
 
-import dev.mallard.family.node.NodeFeeds.GovernanceFeed;
-import dev.mallard.family.node.NodeFeeds.GovernanceFeedReader;
+import dev.mallard.family.node.ReadLimit;
 import dev.mallard.guide.Governance;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
@@ -36,13 +36,13 @@ final class GovernanceWatch implements AutoCloseable {
    */
   private static final Duration POLL = Duration.ofMinutes(1);
 
-  private final List<GovernanceFeed> sources;
+  private final List<ReadLimit.Read<Governance>> sources;
   private final List<GovernanceStatus> statuses = new CopyOnWriteArrayList<>();
   private final Semaphore stop = new Semaphore(0);
 
-  GovernanceWatch(List<GovernanceFeed> sources) {
-    this.sources = List.copyOf(sources);
-    sources.forEach(source -> statuses.add(GovernanceStatus.unread(source.id())));
+  GovernanceWatch(SequencedMap<RsmId, ReadLimit.Read<Governance>> sources) {
+    this.sources = List.copyOf(sources.values());
+    sources.keySet().forEach(chain -> statuses.add(GovernanceStatus.unread(chain)));
   }
 
   void start() {
@@ -55,13 +55,11 @@ final class GovernanceWatch implements AutoCloseable {
     try {
       do {
         for (int i = 0; i < sources.size(); i++) {
-          statuses.set(i, poll(statuses.get(i), sources.get(i).reader(), LOG::warn));
+          statuses.set(i, poll(statuses.get(i), sources.get(i), LOG::warn));
         }
       } while (!stop.tryAcquire(POLL.toMillis(), TimeUnit.MILLISECONDS));
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
-    } finally {
-      sources.forEach(source -> source.closer().run());
     }
   }
 
@@ -70,10 +68,10 @@ final class GovernanceWatch implements AutoCloseable {
    * new status. If the read fails, the status keeps the previous warnings.
    */
   static GovernanceStatus poll(
-      GovernanceStatus last, GovernanceFeedReader reader, Consumer<String> warn) {
+      GovernanceStatus last, ReadLimit.Read<Governance> reader, Consumer<String> warn) {
     RsmId chain = last.chain();
     try {
-      Governance read = reader.read();
+      Governance read = reader.run();
       read.notices().stream()
           .filter(notice -> !last.notices().contains(notice))
           .forEach(notice -> warn.accept("chain " + chain + ": " + notice.text()));

@@ -58,6 +58,7 @@ public final class MallardNode implements AutoCloseable {
   private final List<NodeService> services;
   private final BridgeStore store;
   private final Vertx vertx;
+  private final ContractServices contracts;
   private final GovernanceWatch governance;
   private final FeeWatch fees;
   private final List<TransferWatch> transfers;
@@ -69,12 +70,13 @@ public final class MallardNode implements AutoCloseable {
 
   private MallardNode(NodeConfig config, NodeEnvironment environment) throws IOException {
     SignatureScheme scheme = SignatureSchemes.fastest();
-    ContractServices contracts = ContractServices.installed();
+
     List<ChainDescriptor> files = ConfiguredChains.read(config);
+    this.contracts = new ContractServices(config, files);
     BridgeGuide guide = ChainGuide.open(files);
-    this.governance = new GovernanceWatch(contracts.governance(config, files));
-    this.fees = new FeeWatch(contracts.fees(config, files));
-    this.coverage = new CoverageWatch(contracts.coverage(config), InstantSource.system());
+    this.governance = new GovernanceWatch(contracts.governance());
+    this.fees = new FeeWatch(contracts.fees());
+    this.coverage = new CoverageWatch(contracts.coverage(), InstantSource.system());
     this.watchdog =
         new Watchdog(
             config.delivery().stallSecondsMax(), new PooledCallThreads(), NodeClock.SYSTEM);
@@ -98,10 +100,7 @@ public final class MallardNode implements AutoCloseable {
     }
     this.transfers =
         TransferWatch.attach(
-            contracts.transfers(config, files),
-            store.messages(),
-            config.chain().id(),
-            streams(config));
+            contracts.transfers(), store.messages(), config.chain().id(), streams(config));
     chain.useStoredEntries(new JournalEntries(store));
     if (chain.hasPrivatePayloads()) {
       store.startErasing();
@@ -118,7 +117,7 @@ public final class MallardNode implements AutoCloseable {
             chain,
             chainStatus,
             new NodeHealth(
-                chainStatus, provided, governance, fees, store, contracts.traits(config)),
+                chainStatus, provided, governance, fees, store, ContractServices.traits(config)),
             governance,
             coverage,
             store,
@@ -297,6 +296,7 @@ public final class MallardNode implements AutoCloseable {
     fees.close();
     transfers.forEach(TransferWatch::close);
     coverage.close();
+    contracts.close();
     upkeep.awaitStop();
     closeQuietly(api::close);
     upkeep.closeRunning();

@@ -449,7 +449,7 @@ final class NodeUpkeep {
       try {
         node.network()
             .addRegistryEndpoints(
-                ContractServices.installed().remoteRegistry(remote.id(), remote.registry().get()));
+                ContractServices.remoteRegistry(remote.id(), remote.registry().get()));
       } catch (IOException | RuntimeException e) { // Malformed RPC data throws RuntimeException.
         LOG.debug("chain {}: peer discovery failed, will retry: {}", remote.id(), e.getMessage());
       }

@@ -204,7 +204,7 @@ final class RunningNode implements AutoCloseable {
         config.chain().headAgeSecondsMax(),
         config.delivery().waitSecondsMax(),
         config.delivery().trustHoursMin(),
-        ContractServices.installed().traits(config).of(config.chain().id()));
+        ContractServices.traits(config).of(config.chain().id()));
   }
 
   private static Optional<Endpoint> endpoint(Registry local, BridgeAddress key) {

@@ -1,9 +1,9 @@
 package dev.mallard.node;
 
+import dev.mallard.bridge.node.WatchedChain;
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TransferDelay;
-import dev.mallard.family.node.TransferFeed;
 import dev.mallard.limit.BoundedMap;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
@@ -41,7 +41,7 @@ final class TransferWatch implements AutoCloseable {
   private static final int POLLS_PER_CHECK = 120;
 
   private final RsmId chain;
-  private final TransferFeed feed;
+  private final WatchedChain feed;
   private final MessageIndex index;
   private final List<StreamId> checked;
   private final Map<MessageId, MessageRecord> wanted = BoundedMap.fifo(TICKETS_MAX);
@@ -61,8 +61,8 @@ final class TransferWatch implements AutoCloseable {
    * @param checked the streams whose delays are checked. A remote chain's delays come from a quorum
    *     of its nodes instead
    */
-  TransferWatch(RsmId chain, TransferFeed feed, MessageIndex index, List<StreamId> checked) {
-    this.chain = chain;
+  TransferWatch(WatchedChain feed, MessageIndex index, List<StreamId> checked) {
+    this.chain = feed.id();
     this.feed = feed;
     this.index = index;
     this.checked = List.copyOf(checked);
@@ -70,11 +70,12 @@ final class TransferWatch implements AutoCloseable {
 
   /** Creates a watch for each feed. Call this before any message is indexed. */
   static List<TransferWatch> attach(
-      Map<RsmId, TransferFeed> feeds, MessageIndex index, RsmId local, List<StreamId> streams) {
+      List<WatchedChain> feeds, MessageIndex index, RsmId local, List<StreamId> streams) {
     List<TransferWatch> watches = new ArrayList<>();
-    feeds.forEach((chain, feed) -> {
+    feeds.forEach(feed -> {
+      RsmId chain = feed.id();
       index.expectTokenBridge(chain);
-      watches.add(new TransferWatch(chain, feed, index, chain.equals(local) ? streams : List.of()));
+      watches.add(new TransferWatch(feed, index, chain.equals(local) ? streams : List.of()));
     });
     index.setTicketListener(message -> watches.forEach(watch -> watch.offer(message)));
     return watches;
@@ -99,7 +100,7 @@ final class TransferWatch implements AutoCloseable {
   boolean poll() {
     try {
       if (!isBridgeKnown) {
-        index.onTokenBridge(chain, feed.tokenBridge());
+        index.onTokenBridge(chain, feed.read(contracts -> contracts.tokenBridge().address()));
         isBridgeKnown = true;
       }
       if (polls++ % POLLS_PER_CHECK == 0) {
@@ -145,7 +146,10 @@ final class TransferWatch implements AutoCloseable {
   private void lookUp(MessageRecord message) throws IOException {
     MessageId id = new MessageId(message.stream(), message.index());
     Optional<TransferAccounts> found =
-        feed.accounts(id, message.ticket().orElseThrow(), message.sourceTransaction());
+        feed.read(contracts ->
+            contracts
+                .tokenBridge()
+                .accounts(id, message.ticket().orElseThrow(), message.sourceTransaction()));
     if (found.isPresent()) {
       index.onAccounts(id.stream(), id.index(), found.get());
       synchronized (this) {
@@ -173,12 +177,17 @@ final class TransferWatch implements AutoCloseable {
     if (id.stream().source().equals(chain)) {
       Optional<BridgeAddress> ticket =
           index.find(id.stream(), id.index()).flatMap(MessageRecord::ticket);
-      return ticket.isEmpty() ? Optional.empty() : feed.refund(id, ticket.get());
+      return ticket.isEmpty()
+          ? Optional.empty()
+          : feed.read(contracts -> contracts.tokenBridge().refund(id, ticket.get()));
     }
     List<EntryFact> execution = index.facts(id.stream(), id.index());
     return execution.isEmpty()
         ? Optional.empty()
-        : feed.arrival(id, Instant.ofEpochSecond(execution.getFirst().seconds()));
+        : feed.read(contracts ->
+            contracts
+                .tokenBridge()
+                .arrival(id, Instant.ofEpochSecond(execution.getFirst().seconds())));
   }
 
   /** Stops without waiting for a read in progress. */

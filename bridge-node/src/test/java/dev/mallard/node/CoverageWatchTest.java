@@ -2,8 +2,6 @@ package dev.mallard.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.family.node.NodeFeeds.CoverageFeed;
-import dev.mallard.family.node.NodeFeeds.CoverageFeedReader;
 import dev.mallard.guide.StakeCoverage;
 import dev.mallard.guide.StakeSource;
 import dev.mallard.stake.BridgeAddress;
@@ -25,7 +23,7 @@ final class CoverageWatchTest {
   private static final String UNKNOWN =
       "the share of the chain's stake that runs a bridge node is unknown: ";
   private static final Identity FIRST = inEpoch(1);
-  private static final CoverageFeedReader FAILING =
+  private static final CoverageWatch.Reader FAILING =
       block -> {
         throw new IOException("timeout");
       };
@@ -34,7 +32,7 @@ final class CoverageWatchTest {
   private long seconds;
 
   /** By default the chain's coverage in percent equals the finalized block, which is 75. */
-  private CoverageFeedReader reader =
+  private CoverageWatch.Reader reader =
       block ->
           new StakeCoverage(
               StakeSource.QBFT_HEADERS,
@@ -42,9 +40,7 @@ final class CoverageWatchTest {
                   new StakeCoverage.Amounts(BigInteger.valueOf(block), BigInteger.valueOf(100))));
 
   private final CoverageWatch watch =
-      new CoverageWatch(
-          Optional.of(new CoverageFeed(this::read, () -> {})),
-          () -> Instant.ofEpochSecond(seconds));
+      new CoverageWatch(Optional.of(this::read), () -> Instant.ofEpochSecond(seconds));
 
   private static Identity inEpoch(long epoch) {
     return new Identity(
@@ -84,7 +80,7 @@ final class CoverageWatchTest {
   @Test
   void aFailedReadWithdrawsTheShareAndIsRetriedSoon() {
     runUntil(764);
-    CoverageFeedReader working = reader;
+    CoverageWatch.Reader working = reader;
     reader = FAILING;
     runUntil(779);
     CoverageStatus failed = watch.status(FIRST);

@@ -4,8 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.family.node.NodeFeeds.FeeFeed;
-import dev.mallard.family.node.NodeFeeds.FeeFeedReader;
+import dev.mallard.family.node.ReadLimit;
 import dev.mallard.guide.FeeReport;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -14,15 +13,15 @@ import dev.mallard.status.NodeStatus.Health;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class FeeWatchTest {
   private final List<String> logged = new ArrayList<>();
-  private FeeFeedReader next = () -> new FeeReport(false, "");
-  private final FeeWatch watch =
-      new FeeWatch(List.of(new FeeFeed(StreamId.parse("1-2"), () -> next.read(), () -> {})));
+  private ReadLimit.Read<FeeReport> next = () -> new FeeReport(false, "");
+  private final FeeWatch watch = new FeeWatch(Map.of(StreamId.parse("1-2"), () -> next.run()));
 
-  private Health poll(FeeFeedReader reading) {
+  private Health poll(ReadLimit.Read<FeeReport> reading) {
     next = reading;
     watch.poll(logged::add);
     return watch.health().getFirst();
@@ -42,7 +41,7 @@ final class FeeWatchTest {
 
   @Test
   void aFailedPollKeepsTheLastReportAndShowsTheError() {
-    FeeFeedReader failing =
+    ReadLimit.Read<FeeReport> failing =
         () -> {
           throw new IOException("connection refused");
         };

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.family.node.NodeFeeds;
+import dev.mallard.family.node.ReadLimit;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Governance.Kind;
 import dev.mallard.guide.Governance.Notice;
@@ -34,7 +34,7 @@ final class GovernanceWatchTest {
     return poll(() -> new Governance(ContractsVersion.CURRENT.toString(), List.of(notices)));
   }
 
-  private NodeStatus.Health poll(NodeFeeds.GovernanceFeedReader reading) {
+  private NodeStatus.Health poll(ReadLimit.Read<Governance> reading) {
     status = GovernanceWatch.poll(status, reading, logged::add);
     return GovernanceWatch.health(status);
   }

@@ -39,6 +39,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,7 +66,7 @@ class LiveViewTest {
             new StoreIdentity(
                 Blocks.STREAM.source(), KEY, List.of(Blocks.STREAM, Blocks.STREAM.reverse())),
             StoreLimits.defaults());
-    GovernanceWatch governance = new GovernanceWatch(List.of());
+    GovernanceWatch governance = new GovernanceWatch(new LinkedHashMap<>());
     view =
         new LiveView(
             Blocks.STREAM.source(),
@@ -76,7 +77,7 @@ class LiveViewTest {
                 ChainStatusTest.status(600, true),
                 new ServicesView(List.of()),
                 governance,
-                new FeeWatch(List.of()),
+                new FeeWatch(Map.of()),
                 store,
                 BridgeTraits.DEFAULT),
             governance,

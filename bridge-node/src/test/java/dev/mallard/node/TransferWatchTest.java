@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.node.WatchedChain;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
@@ -19,7 +20,8 @@ import dev.mallard.chain.algorand.internal.token.Origin;
 import dev.mallard.chain.algorand.internal.token.PayoutDelays;
 import dev.mallard.chain.algorand.internal.token.TestPeer;
 import dev.mallard.chain.algorand.internal.token.Tickets;
-import dev.mallard.family.node.TransferFeed;
+import dev.mallard.family.Deployment;
+import dev.mallard.family.FakePorts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
@@ -64,22 +66,21 @@ final class TransferWatchTest {
   private MessageIndex index;
   private TransferWatch watch;
 
-  private static final class Records implements TransferFeed {
+  /** The methods of a TokenBridge that the watch calls. */
+  public static final class Records {
     boolean isAway;
     long unreadable;
     int lookups;
     Bytes sender = ALICE.bytes();
     Optional<TransferDelay> delay = Optional.empty();
 
-    @Override
-    public BridgeAddress tokenBridge() throws IOException {
+    public BridgeAddress address() throws IOException {
       if (isAway) {
         throw new IOException("away");
       }
       return APPLICATION;
     }
 
-    @Override
     public Optional<TransferAccounts> accounts(
         MessageId id, BridgeAddress ticket, Optional<Hash32> sentIn) throws IOException {
       if (id.index() == unreadable) {
@@ -89,12 +90,10 @@ final class TransferWatchTest {
       return Optional.of(new TransferAccounts(sender, Bytes.EMPTY, ALICE.bytes()));
     }
 
-    @Override
     public Optional<TransferDelay> refund(MessageId id, BridgeAddress ticket) {
       return Optional.empty();
     }
 
-    @Override
     public Optional<TransferDelay> arrival(MessageId id, Instant since) {
       return delay;
     }
@@ -112,7 +111,14 @@ final class TransferWatchTest {
             Map.of());
     index = store.messages();
     watch =
-        TransferWatch.attach(Map.of(OUT.source(), records), index, OUT.source(), List.of(OUT, IN))
+        TransferWatch.attach(
+                List.of(
+                    new WatchedChain(
+                        OUT.source(),
+                        List.of(() -> FakePorts.of(Deployment.class, () -> {}, records)))),
+                index,
+                OUT.source(),
+                List.of(OUT, IN))
             .getFirst();
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.algorand.AlgorandFamily;
 import dev.mallard.bundle.Blocks;
 import dev.mallard.certify.Validators;
 import dev.mallard.chain.InboxEvent;
@@ -45,18 +46,7 @@ class RefundStatusTest {
 
   private final Validators remote = Validators.ofSource(IN, 10);
   private final TwoStageChain chain = new TwoStageChain(remote, Blocks.bundles(2));
-  private final ChainTraits traits =
-      new ChainTraits() {
-        @Override
-        public boolean executesInAnyOrder() {
-          return isAlgorand;
-        }
 
-        @Override
-        public boolean hasRangeQueries() {
-          return !isAlgorand;
-        }
-      };
   private final NodeClock clock =
       new NodeClock() {
         @Override
@@ -70,7 +60,7 @@ class RefundStatusTest {
         }
       };
   private final List<String> indexCalls = new ArrayList<>();
-  private boolean isAlgorand;
+  private ManualReplica node;
   private Duration elapsed = Duration.ZERO;
   private Outcome outcome = Outcome.FAILED;
   private BridgeStore store;
@@ -84,21 +74,24 @@ class RefundStatusTest {
         BridgeStore.open(
             folder, new StoreIdentity(OUT.source(), key, List.of(IN, OUT)), StoreLimits.defaults());
     index = store.messages();
-    ManualReplica node =
-        new ManualReplica(Validators.ofDestination(IN, 10).table(), remote.table(), store);
+    node = new ManualReplica(Validators.ofDestination(IN, 10).table(), remote.table(), store);
+    monitor(ChainTraits.DEFAULT);
+    send(1);
+    index.onStage(OUT, 1, 1, MessageStage.SENT, 7_000);
+    chain.finalityLag = FINALITY_BLOCKS;
+    pollAfter(1);
+  }
+
+  private void monitor(ChainTraits traits) throws Exception {
     monitor =
         new ChainMonitor(
             chain,
-            new ChainMonitor.Settings(key, 1_000, 60, 60, 0, traits),
+            new ChainMonitor.Settings(Validators.key(1).address(), 1_000, 60, 60, 0, traits),
             recordingIndex(),
             clock);
     monitor.add(
         new ChainMonitor.Link(
             node.replica, Optional.empty(), EventPosition.NONE, Runnable::run, false, _ -> {}));
-    send(1);
-    index.onStage(OUT, 1, 1, MessageStage.SENT, 7_000);
-    chain.finalityLag = FINALITY_BLOCKS;
-    pollAfter(1);
   }
 
   @AfterEach
@@ -173,7 +166,8 @@ class RefundStatusTest {
 
   @Test
   void withoutRangeQueriesALateRetryIsFoundOnlyWithADelivery() throws Exception {
-    isAlgorand = true;
+    monitor(new AlgorandFamily().traits());
+    pollAfter(0);
     failAndWaitTwoDays();
     pollAfter(80);
     assertEquals(0, chain.eventQueries);
@@ -238,7 +232,8 @@ class RefundStatusTest {
   }
 
   private void mineEarlyReceipt() throws Exception {
-    isAlgorand = true;
+    monitor(new AlgorandFamily().traits());
+    pollAfter(0);
     send(2);
     send(3);
     chain.finalityLag = 0;

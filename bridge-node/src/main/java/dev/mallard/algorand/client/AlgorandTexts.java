@@ -3,6 +3,7 @@ package dev.mallard.algorand.client;
 import dev.mallard.chain.algorand.internal.algod.BlockHistory;
 import dev.mallard.family.model.FamilyTexts;
 import dev.mallard.family.model.FamilyTexts.Feature;
+import dev.mallard.guide.Remedies;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +49,16 @@ public final class AlgorandTexts {
               "Algorand keeps no fees by epoch. A share by stake that is unclaimed when the epoch"
                   + " ends passes to the next validator set; fees for deliveries stay, and are"
                   + " shown until they are claimed"));
+
+  /** A node's advice for faults of an Algorand network. */
+  public static final Remedies REMEDIES =
+      Remedies.of(
+          "chain.algod-urls",
+          "start algod, or correct chain.algod-urls or chain.algod-token-file",
+          "check with `goal node status` that algod is synced and the network produces blocks",
+          "this chain's administrator must register the current validator set: run"
+              + " `mallard council call Outbox.announceReplacement REMOTE`, and after the notice"
+              + " `mallard council call Inbox.renewTable REMOTE`");
 
   private AlgorandTexts() {}
 }

@@ -16,7 +16,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 /** Reads an Algorand network's terms for transfers from the applications' boxes. */
-public record AlgorandTransferTerms(ChainAccess access, TokenReader tokens, InboxPort inbox) {
+public record AlgorandTransferTerms(ConnectionReader access, TokenReader tokens, InboxPort inbox) {
   /** Returns the source's part of a quote, or empty if the token cannot be sent to that chain. */
   public Optional<Outbound> outbound(TransferRequest request, int accountBytes) throws IOException {
     long asset =

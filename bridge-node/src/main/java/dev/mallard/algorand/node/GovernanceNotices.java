@@ -41,10 +41,11 @@ public final class GovernanceNotices {
 
   /** Reads the notices of the connections with the given chains. */
   public static Governance read(AlgorandChain chain, List<RsmId> remotes) throws IOException {
-    return read(new ChainAccess(chain), remotes);
+    return read(new ConnectionReader(chain), remotes);
   }
 
-  static Governance read(ChainAccess access, List<RsmId> remotes) throws IOException {
+  /** Like {@link #read(AlgorandChain, List)}, with a reader that may know the newest block. */
+  public static Governance read(ConnectionReader access, List<RsmId> remotes) throws IOException {
     AlgorandChain chain = access.chain();
     BridgeReader.Globals globals = chain.reader().globals();
     Duration period = Duration.ofSeconds(globals.settings().noticeSeconds());
@@ -118,7 +119,7 @@ public final class GovernanceNotices {
   }
 
   /** Reads a chain's trust in the validator set of a connected chain. */
-  public static SetTrust trust(ChainAccess access, RsmId remote) throws IOException {
+  public static SetTrust trust(ConnectionReader access, RsmId remote) throws IOException {
     AlgorandChain chain = access.chain();
     ConnectionState state =
         access

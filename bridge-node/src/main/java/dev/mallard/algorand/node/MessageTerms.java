@@ -40,7 +40,7 @@ public record MessageTerms(QuoteRequest.OfMessage message, ConnectionState state
   }
 
   /** Reads the source, and quotes a message from it. */
-  public static Quote quoteSending(QuoteRequest.OfMessage message, ChainAccess source)
+  public static Quote quoteSending(QuoteRequest.OfMessage message, ConnectionReader source)
       throws IOException {
     Optional<ConnectionState> state = source.connection(message.to());
     if (state.isEmpty()) {
@@ -61,8 +61,8 @@ public record MessageTerms(QuoteRequest.OfMessage message, ConnectionState state
   }
 
   /** Reads the destination, and returns the warnings for a message to it. */
-  public static List<Warning> checkDelivery(QuoteRequest.OfMessage message, ChainAccess destination)
-      throws IOException {
+  public static List<Warning> checkDelivery(
+      QuoteRequest.OfMessage message, ConnectionReader destination) throws IOException {
     Optional<ConnectionState> state = destination.connection(message.from());
     if (state.isEmpty()) {
       return List.of(new StreamWarning(message.stream()).notConnected());

@@ -5,7 +5,8 @@ import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.algorand.connect.AppCheck;
 import dev.mallard.algorand.node.AssetDirectory;
-import dev.mallard.algorand.node.ChainAccess;
+import dev.mallard.algorand.node.ConnectionReader;
+import dev.mallard.algorand.node.GovernanceNotices;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.family.Deployment;
@@ -19,6 +20,7 @@ import dev.mallard.family.TokenBridgePort;
 import dev.mallard.family.connect.Administrator;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.family.model.Access;
+import dev.mallard.guide.Governance;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -38,7 +40,7 @@ public final class AlgorandDeployment implements Deployment {
   private final AlgorandChainFile file;
   private final Algod algod;
   private final AssetDirectory assets;
-  private final AtomicReference<@Nullable ChainAccess> connections = new AtomicReference<>();
+  private final AtomicReference<@Nullable ConnectionReader> connections = new AtomicReference<>();
   private volatile @Nullable AlgorandChain verified;
   private volatile @Nullable TokenReader tokens;
 
@@ -83,8 +85,8 @@ public final class AlgorandDeployment implements Deployment {
   }
 
   /** Returns the one reader of connections, which remembers the newest block's time. */
-  ChainAccess connections() throws IOException {
-    ChainAccess created = new ChainAccess(chain());
+  ConnectionReader connections() throws IOException {
+    ConnectionReader created = new ConnectionReader(chain());
     return Objects.requireNonNullElse(connections.compareAndExchange(null, created), created);
   }
 
@@ -179,5 +181,10 @@ public final class AlgorandDeployment implements Deployment {
 
   static BigInteger unsigned(long value) {
     return new BigInteger(Long.toUnsignedString(value));
+  }
+
+  @Override
+  public Governance governance(List<RsmId> remotes) throws IOException {
+    return GovernanceNotices.read(connections(), remotes);
   }
 }

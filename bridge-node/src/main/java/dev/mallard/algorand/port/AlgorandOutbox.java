@@ -20,6 +20,7 @@ import dev.mallard.family.model.Opening;
 import dev.mallard.family.model.PriceState;
 import dev.mallard.family.model.PriceTerms;
 import dev.mallard.family.model.StreamPosition;
+import dev.mallard.family.price.FeeShare;
 import dev.mallard.family.validator.EpochFees;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.QuoteRequest;
@@ -152,5 +153,10 @@ record AlgorandOutbox(AlgorandDeployment deployment) implements OutboxPort {
   public Quote quote(QuoteRequest.OfMessage message, ChainDescriptor destination)
       throws IOException {
     return MessageTerms.quoteSending(message, deployment.connections());
+  }
+
+  @Override
+  public FeeShare feeShare() throws IOException {
+    return FeeShare.MOST;
   }
 }

@@ -7,9 +7,11 @@ import dev.mallard.algorand.claim.AlgorandPayouts;
 import dev.mallard.algorand.claim.Claimant;
 import dev.mallard.algorand.node.AlgorandTransferTerms;
 import dev.mallard.algorand.node.AssetDirectory;
+import dev.mallard.algorand.node.TransferRecords;
 import dev.mallard.algorand.token.AlgorandTokenView;
 import dev.mallard.algorand.token.WrappedAssets;
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.TransferDelay;
 import dev.mallard.chain.algorand.internal.algod.Asset;
 import dev.mallard.chain.algorand.internal.algod.Holding;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
@@ -36,9 +38,12 @@ import dev.mallard.family.transfer.TransferPlan;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.TransferRequest;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
+import dev.mallard.store.index.TransferAccounts;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -240,5 +245,25 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
   private AlgorandTransferTerms terms() throws IOException {
     return new AlgorandTransferTerms(
         deployment.connections(), deployment.tokens(), deployment.inbox());
+  }
+
+  @Override
+  public Optional<TransferAccounts> accounts(
+      MessageId id, BridgeAddress ticket, Optional<Hash32> sentIn) throws IOException {
+    return records().accounts(id, ticket, sentIn);
+  }
+
+  @Override
+  public Optional<TransferDelay> arrival(MessageId id, Instant since) throws IOException {
+    return records().arrival(id, since);
+  }
+
+  @Override
+  public Optional<TransferDelay> refund(MessageId id, BridgeAddress ticket) throws IOException {
+    return records().refund(id, ticket);
+  }
+
+  private TransferRecords records() throws IOException {
+    return new TransferRecords(deployment.connections(), deployment.tokens());
   }
 }

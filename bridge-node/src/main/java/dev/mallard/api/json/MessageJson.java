@@ -71,7 +71,9 @@ public record MessageJson(
     ChainTraits source = view.traits().of(stored.stream().source());
     ChainTraits destination = view.traits().of(stored.stream().destination());
     MessageRecord message =
-        destination.keepsFailedMessages() ? stored : stored.without(OutboxEntry.KEEP);
+        destination.capabilities().keepsFailedMessages()
+            ? stored
+            : stored.without(OutboxEntry.KEEP);
     var outcome = message.status();
     Optional<Failure> error = error(message, guide);
     Optional<TransferJson> transfer =
@@ -127,7 +129,7 @@ public record MessageJson(
   private static boolean isReportedByClaim(MessageRecord message, ChainTraits destination) {
     return !message.has(OutboxEntry.SYSTEM)
         && message.has(OutboxEntry.RECEIPT | OutboxEntry.REFUND)
-        && message.payloadBytes() > destination.answeredBytesMax();
+        && message.payloadBytes() > destination.capabilities().answeredBytesMax();
   }
 
   private static Optional<Failure> error(MessageRecord message, BridgeGuide guide) {

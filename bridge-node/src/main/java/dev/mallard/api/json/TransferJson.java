@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TokenTransfer;
 import dev.mallard.chain.TransferDelay;
+import dev.mallard.family.Families;
+import dev.mallard.family.Family;
 import dev.mallard.guide.BridgeTraits;
 import dev.mallard.guide.ChainTraits;
 import dev.mallard.stake.BridgeAddress;
@@ -46,10 +48,10 @@ public record TransferJson(
     ChainTraits source = traits.of(stream.source());
     ChainTraits destination = traits.of(stream.destination());
     ChainTraits origin = transfer.homeChain() == stream.source().value() ? source : destination;
-    Optional<String> sender = source.longAccount(accounts.sender());
-    Optional<String> owner = source.longAccount(accounts.refundTo());
+    Optional<String> sender = family(source).longAccount(accounts.sender());
+    Optional<String> owner = family(source).longAccount(accounts.refundTo());
     Optional<String> recipient =
-        destination
+        family(destination)
             .longAccount(accounts.recipient())
             .filter(text ->
                 destination
@@ -62,10 +64,10 @@ public record TransferJson(
         sender.flatMap(source.notation()::parseAddress).orElse(transfer.sender()),
         transfer.recipient(),
         owner.flatMap(source.notation()::parseAddress).orElse(transfer.refundTo()),
-        transfer.hasCall() && !destination.hasLongAccounts(),
+        transfer.hasCall() && !destination.capabilities().hasLongAccounts(),
         Optional.empty(),
         /* wasDelayed= */ false,
-        Optional.of(transfer.refundTo()).filter(_ -> source.hasLongAccounts()),
+        Optional.of(transfer.refundTo()).filter(_ -> source.capabilities().hasLongAccounts()),
         sender.or(() -> owner).or(() -> recipient).map(_ -> new Display(sender, recipient, owner)));
   }
 
@@ -89,12 +91,20 @@ public record TransferJson(
         until,
         Json.word(delay.state()),
         Long.toString(delay.id()),
-        isRefund ? ticket : traits.payoutName(new MessageId(message.stream(), message.index())),
-        isRefund && delay.state() == TransferDelay.State.PAUSE && !traits.pauseDelaysPayouts());
+        isRefund
+            ? ticket
+            : family(traits).payoutName(new MessageId(message.stream(), message.index())),
+        isRefund
+            && delay.state() == TransferDelay.State.PAUSE
+            && !traits.capabilities().pauseDelaysPayouts());
   }
 
   boolean involves(BridgeAddress account) {
     return List.of(sender, recipient, refundTo).contains(account)
         || ticket.filter(name -> TransferAccounts.isTicketOf(name, account)).isPresent();
+  }
+
+  private static Family family(ChainTraits chain) {
+    return chain.family().flatMap(Families::named).orElse(Families.all().getFirst());
   }
 }

@@ -1,6 +1,5 @@
 package dev.mallard.bridge.guide;
 
-import dev.mallard.chain.spi.Notation;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
 import dev.mallard.family.model.TokenListing;
@@ -110,18 +109,17 @@ public final class TokenDirectory {
     int decimals = known.decimals().orElse(0);
     List<ChainAddress> at = new ArrayList<>();
     List<BridgeDirectory.Asset> assets = new ArrayList<>();
-    ordered.forEach((chain, form) -> {
-      Notation notation = chain.family().notation();
-      if (notation.contractForm().isEmpty()) {
-        at.add(new ChainAddress(chain.id(), form.address()));
-      } else {
-        String asset =
-            form.address().equals(BridgeAddress.ZERO) ? "0" : notation.address(form.address());
-        assets.add(
-            new BridgeDirectory.Asset(
-                chain.id(), asset, form.metadata().decimals().orElse(decimals)));
-      }
-    });
+    ordered.forEach((chain, form) ->
+        chain
+            .family()
+            .traits()
+            .assetId(form.address())
+            .ifPresentOrElse(
+                asset ->
+                    assets.add(
+                        new BridgeDirectory.Asset(
+                            chain.id(), asset, form.metadata().decimals().orElse(decimals))),
+                () -> at.add(new ChainAddress(chain.id(), form.address()))));
     return assets.isEmpty()
             && (known.decimals().isEmpty() || (known.symbol().isEmpty() && at.size() == 1))
         ? Optional.empty()

@@ -78,12 +78,11 @@ public final class GovernancePoller {
     this.clock = clock;
   }
 
-  /** Returns the pending governance actions. This call blocks. */
-  public Governance read() throws IOException {
+  /** Returns the pending governance actions at the newest block. This call blocks. */
+  public Governance read(PinnedChain chain) throws IOException {
     Snapshot known = last;
     last = null;
-    Snapshot current =
-        source.read(chain -> known != null && isValid(known, chain) ? known : snapshot(chain));
+    Snapshot current = known != null && isValid(known, chain) ? known : snapshot(chain);
     // Warnings of other kinds change with time, or end with events that are not in EVENTS.
     if (current.governance().notices().stream()
         .allMatch(

@@ -13,6 +13,7 @@ import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ChainPreflight;
 import dev.mallard.evm.deploy.DeploymentCheck;
+import dev.mallard.evm.node.PolledChain;
 import dev.mallard.evm.transfer.EvmTransferTerms;
 import dev.mallard.evm.transfer.TokenList;
 import dev.mallard.family.Chains;
@@ -27,6 +28,7 @@ import dev.mallard.family.connect.Finding;
 import dev.mallard.family.connect.Refusal;
 import dev.mallard.family.model.Access;
 import dev.mallard.family.model.MismatchException;
+import dev.mallard.guide.Governance;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
@@ -44,6 +46,7 @@ public final class EvmDeployment implements OpenedChain {
   private final DeployedChain chain;
   private final EvmTransferTerms terms;
   private final TokenList tokens;
+  private final PolledChain polled;
   private final Map<BridgeAddress, Wallet> wallets = new HashMap<>();
 
   public EvmDeployment(DeployedChain chain) {
@@ -53,6 +56,7 @@ public final class EvmDeployment implements OpenedChain {
   private EvmDeployment(DeployedChain chain, Access access) {
     this.chain = chain;
     this.terms = new EvmTransferTerms(chain, new EvmInbox(chain), access);
+    this.polled = new PolledChain(chain);
     this.tokens = new TokenList(chain);
   }
 
@@ -85,7 +89,7 @@ public final class EvmDeployment implements OpenedChain {
 
   @Override
   public OutboxPort outbox() {
-    return new EvmOutbox(chain);
+    return new EvmOutbox(chain, polled);
   }
 
   @Override
@@ -95,7 +99,7 @@ public final class EvmDeployment implements OpenedChain {
 
   @Override
   public RegistryPort registry() {
-    return new EvmRegistry(chain);
+    return new EvmRegistry(chain, polled);
   }
 
   @Override
@@ -105,7 +109,7 @@ public final class EvmDeployment implements OpenedChain {
 
   @Override
   public History history() {
-    return new EvmHistory(chain);
+    return new EvmHistory(chain, polled);
   }
 
   @Override
@@ -190,5 +194,10 @@ public final class EvmDeployment implements OpenedChain {
 
   static BigInteger number(RsmId chain) {
     return BigInteger.valueOf(chain.value());
+  }
+
+  @Override
+  public Governance governance(List<RsmId> remotes) throws IOException {
+    return polled.governance(remotes);
   }
 }

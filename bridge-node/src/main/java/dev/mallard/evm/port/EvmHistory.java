@@ -12,6 +12,7 @@ import dev.mallard.evm.gateway.GatewayMessages;
 import dev.mallard.evm.message.CancelledMessage;
 import dev.mallard.evm.message.MessageLogs;
 import dev.mallard.evm.message.MessageReceipts;
+import dev.mallard.evm.node.PolledChain;
 import dev.mallard.evm.price.OutboxTerms;
 import dev.mallard.evm.price.RecentDeliveries;
 import dev.mallard.evm.transfer.OverdueCheck;
@@ -24,6 +25,7 @@ import dev.mallard.family.message.ChainLocation;
 import dev.mallard.family.message.ClaimState;
 import dev.mallard.family.message.Lookup;
 import dev.mallard.family.model.DeliveryCosts;
+import dev.mallard.family.price.DeliveryTotals;
 import dev.mallard.family.transfer.PayoutStatus;
 import dev.mallard.family.transfer.SentTransfer;
 import dev.mallard.guide.MessageDetails;
@@ -39,7 +41,7 @@ import java.util.function.Predicate;
 import org.web3j.protocol.core.methods.response.EthGasPrice;
 
 /** Reads the logs and past blocks of an EVM chain. */
-record EvmHistory(DeployedChain chain) implements History {
+record EvmHistory(DeployedChain chain, PolledChain polled) implements History {
   @Override
   public Optional<Hash32> accumulatorAt(RsmId destination, long count) throws IOException {
     try {
@@ -131,5 +133,10 @@ record EvmHistory(DeployedChain chain) implements History {
   public Optional<LoggedEntry> newestReceived(RsmId source, long last, Predicate<LoggedEntry> match)
       throws IOException {
     return new DeliverySearch(chain, source, last, match).run();
+  }
+
+  @Override
+  public DeliveryTotals recentDeliveries(RsmId source) throws IOException {
+    return polled.recentDeliveries(source);
   }
 }

@@ -15,6 +15,7 @@ import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.deploy.ChainCapacity;
+import dev.mallard.evm.node.PolledChain;
 import dev.mallard.evm.price.MessageGas;
 import dev.mallard.evm.price.OutboxTerms;
 import dev.mallard.evm.transfer.MessageQuote;
@@ -28,6 +29,7 @@ import dev.mallard.family.model.Opening;
 import dev.mallard.family.model.PriceState;
 import dev.mallard.family.model.PriceTerms;
 import dev.mallard.family.model.StreamPosition;
+import dev.mallard.family.price.FeeShare;
 import dev.mallard.family.price.PriceCall;
 import dev.mallard.family.price.PriceSchedule;
 import dev.mallard.family.validator.EpochFees;
@@ -45,7 +47,7 @@ import java.util.Set;
 import org.web3j.protocol.core.methods.response.Log;
 
 /** Reads the Outbox of an EVM chain. */
-record EvmOutbox(DeployedChain chain) implements OutboxPort {
+record EvmOutbox(DeployedChain chain, PolledChain polled) implements OutboxPort {
   @Override
   public StreamPosition stream(RsmId destination) throws IOException {
     var stream = ContractState.outgoing(chain.outbox(), number(destination));
@@ -192,5 +194,10 @@ record EvmOutbox(DeployedChain chain) implements OutboxPort {
       }
     }
     return causes;
+  }
+
+  @Override
+  public FeeShare feeShare() throws IOException {
+    return polled.feeShare();
   }
 }

@@ -11,6 +11,7 @@ import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.RemoteSet;
 import dev.mallard.evm.connect.ValidatorSourceText;
+import dev.mallard.evm.node.PolledChain;
 import dev.mallard.evm.recovery.FalseCertificates;
 import dev.mallard.evm.validator.LostStake;
 import dev.mallard.evm.validator.OutlookReader;
@@ -20,6 +21,7 @@ import dev.mallard.family.model.KeyBalance;
 import dev.mallard.family.model.KeyStatus;
 import dev.mallard.family.model.TrustedSet;
 import dev.mallard.family.validator.EpochOutlook;
+import dev.mallard.guide.StakeCoverage;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
@@ -29,7 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Reads the StakeRegistry of an EVM chain. */
-record EvmRegistry(DeployedChain chain) implements RegistryPort {
+record EvmRegistry(DeployedChain chain, PolledChain polled) implements RegistryPort {
   /** The owner that version 1 registries report for a slashed key. */
   private static final String TOMBSTONE = "0x" + "f".repeat(40);
 
@@ -111,5 +113,10 @@ record EvmRegistry(DeployedChain chain) implements RegistryPort {
     BigInteger wei = chain.chain().balance(key.toHex());
     return new KeyBalance(
         wei, BigInteger.ZERO, wei.signum() == 0 && chain.chain().feePerGas().signum() > 0);
+  }
+
+  @Override
+  public StakeCoverage coverage(long blockMin) throws IOException {
+    return polled.coverage(blockMin);
   }
 }

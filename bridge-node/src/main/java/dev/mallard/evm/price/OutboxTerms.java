@@ -56,11 +56,6 @@ public final class OutboxTerms {
     return isAfterVersion20(version) ? FeeShare.MOST : FeeShare.HALF;
   }
 
-  /** Returns the share of the fees that pays for the deliveries of a stream. */
-  public static FeeShare share(ContractsVersion source, ContractsVersion destination) {
-    return share(source).towards(share(destination));
-  }
-
   /** Returns whether the contracts have version 2.1 or later. */
   public static boolean isAfterVersion20(ContractsVersion version) {
     return version.major() > 2 || (version.major() == 2 && version.minor() > 0);

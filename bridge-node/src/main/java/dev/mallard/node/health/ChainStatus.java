@@ -116,7 +116,9 @@ public final class ChainStatus {
       Supplier<List<EndpointStatus>> endpoints,
       RestoreDiagnosis restores) {
     this.headAgeSecondsMax = settings.headAgeSecondsMax();
-    this.lag = new HeadLag(ageSecondsMaxWithGrace(), settings.traits().timestampsLagAfterHalt());
+    this.lag =
+        new HeadLag(
+            ageSecondsMaxWithGrace(), settings.traits().capabilities().timestampsLagAfterHalt());
     this.waitSecondsMax = settings.waitSecondsMax();
     this.trustLeftMin = Duration.ofHours(settings.trustHoursMin());
     this.hasEmptyBlocks = hasEmptyBlocks;
@@ -281,7 +283,7 @@ public final class ChainStatus {
                         ? "ask operators of that chain why its epoch does not end, and check whether"
                             + " messages arrive; if it is a test network with a short trusting period,"
                             + " lower delivery.trust-hours-min"
-                        : traits.expiryRemedy(remote)));
+                        : traits.remedies().expiryOf(remote)));
   }
 
   /**
@@ -510,7 +512,7 @@ public final class ChainStatus {
                   + " s (chain.head-age-seconds-max "
                   + headAgeSecondsMax
                   + ")",
-              traits.noBlocksRemedy()));
+              traits.remedies().noBlocks()));
     }
     long finalityAgeSeconds = (nowMillis - finalizedMillis) / 1000;
     if (finalityAgeSeconds > waitSecondsMax && !isIdle(now)) {

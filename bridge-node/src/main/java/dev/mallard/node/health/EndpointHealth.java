@@ -48,7 +48,7 @@ record EndpointHealth(List<EndpointStatus> endpoints, ChainTraits traits) {
             .orElse(EndpointStatus.State.FAILING);
     String action =
         switch (state) {
-          case UNCHECKED, HEALTHY, FAILING -> traits.unreachableRemedy();
+          case UNCHECKED, HEALTHY, FAILING -> traits.remedies().unreachable();
           case REFUSING -> "check the chain node's log and the settings of its transaction pool";
           case BEHIND -> "check that the chain node is synced and has peers";
           case INCONSISTENT -> "repair the chain node, or replace it in " + traits.rpcKey();

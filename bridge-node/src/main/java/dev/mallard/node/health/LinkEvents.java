@@ -182,7 +182,7 @@ final class LinkEvents implements LinkListener {
 
   @Override
   public boolean hasRangeQueries() {
-    return traits.hasRangeQueries();
+    return traits.capabilities().hasRangeQueries();
   }
 
   @Override
@@ -203,7 +203,7 @@ final class LinkEvents implements LinkListener {
 
   @Override
   public boolean isSweepWanted() {
-    return traits.hasRangeQueries() && retryable.isAnyUnhandled();
+    return traits.capabilities().hasRangeQueries() && retryable.isAnyUnhandled();
   }
 
   @Override
@@ -276,7 +276,7 @@ final class LinkEvents implements LinkListener {
               MessageStage.EXECUTED,
               event.transaction(),
               wall);
-      case InboxEvent.ReceiptReceived receipt when !traits.executesInAnyOrder() ->
+      case InboxEvent.ReceiptReceived receipt when !traits.capabilities().executesInAnyOrder() ->
           index.onOutcomes(
               outgoing,
               receipt.firstIndex(),
@@ -317,7 +317,7 @@ final class LinkEvents implements LinkListener {
           onRetried(retry, /* isFinal= */ true);
           retryable.onRetryFinalized(retry.index());
         }
-        case InboxEvent.ReceiptReceived receipt when traits.executesInAnyOrder() ->
+        case InboxEvent.ReceiptReceived receipt when traits.capabilities().executesInAnyOrder() ->
             earlyReceipts.add(receipt, acceptedCount);
         case InboxEvent.ReceiptReceived receipt ->
             onFinal(

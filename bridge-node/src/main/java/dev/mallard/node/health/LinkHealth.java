@@ -83,7 +83,7 @@ final class LinkHealth {
     if (stream.halted().isEmpty() && executed.isTooLong(waited)) {
       String remedy =
           stream.held() > stream.delivered()
-              ? chainStatus.traits().undeliveredRemedy()
+              ? chainStatus.traits().remedies().undelivered()
               : "the nodes that hold it do not respond: see /v1/peers";
       return waiting(stream.stream(), waited, stream.waitsOn(), pendingRemedy(stream) + remedy);
     }
@@ -92,7 +92,7 @@ final class LinkHealth {
           .of(stream.stream())
           .failing(
               "this node cannot deliver: " + stream.unable(),
-              chainStatus.traits().cannotDeliverRemedy());
+              chainStatus.traits().remedies().cannotDeliver());
     }
     return stream(stream.stream(), stream.halted(), /* isReorg= */ false);
   }

@@ -2,7 +2,7 @@ package dev.mallard.node.health;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.algorand.node.AlgorandNodeFeeds;
+import dev.mallard.algorand.AlgorandFamily;
 import dev.mallard.chain.Funds;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.guide.ChainTraits;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that an Algorand node's remedies name its own keys, commands and currency. */
 final class AlgorandRemediesTest {
-  private final ChainTraits traits = new AlgorandNodeFeeds().traits();
+  private final ChainTraits traits = new AlgorandFamily().traits();
   private final ChainStatus status =
       new ChainStatus(
           new ChainMonitor.Settings(BridgeAddress.ZERO, 1_000, 30, 600, 72, traits),

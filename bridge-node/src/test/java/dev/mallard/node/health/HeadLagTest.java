@@ -3,7 +3,7 @@ package dev.mallard.node.health;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.algorand.node.AlgorandNodeFeeds;
+import dev.mallard.algorand.AlgorandFamily;
 import dev.mallard.bundle.Blocks;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
@@ -107,7 +107,7 @@ final class HeadLagTest {
   }
 
   private void useAlgorand() {
-    ChainTraits traits = new AlgorandNodeFeeds().traits();
+    ChainTraits traits = new AlgorandFamily().traits();
     var settings = new ChainMonitor.Settings(BridgeAddress.ZERO, 1_000, 30, 600, 72, traits);
     status = new ChainStatus(settings, () -> true, List::of, RestoreDiagnosis.NONE);
   }

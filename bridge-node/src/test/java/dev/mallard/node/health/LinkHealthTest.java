@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.bundle.Blocks;
 import dev.mallard.c3b.base.FlowLimits;
 import dev.mallard.chain.Funds;
-import dev.mallard.guide.LedgerTraits;
+import dev.mallard.guide.ChainTraits;
 import dev.mallard.replica.destination.DestinationStatus;
 import dev.mallard.replica.source.SourceStatus;
 import dev.mallard.stake.BridgeAddress;
@@ -286,7 +286,7 @@ class LinkHealthTest {
   void remediesForALedgerNameItsOwnKey() {
     ChainStatus ledger =
         new ChainStatus(
-            new ChainMonitor.Settings(BridgeAddress.ZERO, 1_000, 30, 60, 72, new LedgerTraits()),
+            new ChainMonitor.Settings(BridgeAddress.ZERO, 1_000, 30, 60, 72, ChainTraits.LEDGER),
             () -> true,
             List::of,
             RestoreDiagnosis.NONE);

@@ -15,7 +15,6 @@ import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.client.NodeApi;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.fixture.Waiter;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Governance.Kind;
@@ -128,8 +127,7 @@ final class AlgorandRestTest {
       NodeConfig.Remote remote = configs.get(i).remotes().getFirst();
       assertEquals(
           configs.get(1 - i).net().endpoint(),
-          ContractServices.installed()
-              .remoteRegistry(remote.id(), remote.registry().orElseThrow())
+          ContractServices.remoteRegistry(remote.id(), remote.registry().orElseThrow())
               .entry(0)
               .address());
     }
@@ -290,17 +288,14 @@ final class AlgorandRestTest {
   /** Reads both chains with each node's configuration, because a node polls only once a minute. */
   private void assertNotices(List<Kind> expected) throws IOException {
     for (NodeConfig config : configs) {
-      List<NodeFeeds.GovernanceFeed> feeds =
-          ContractServices.installed().governance(config, List.of());
-      assertEquals(
-          List.of(config.chain().id(), config.remotes().getFirst().id()),
-          feeds.stream().map(NodeFeeds.GovernanceFeed::id).toList());
       List<Governance.Notice> notices = new ArrayList<>();
-      for (NodeFeeds.GovernanceFeed feed : feeds) {
-        try {
-          notices.addAll(feed.reader().read().notices());
-        } finally {
-          feed.closer().run();
+      try (ContractServices services = new ContractServices(config, List.of())) {
+        var feeds = services.governance();
+        assertEquals(
+            List.of(config.chain().id(), config.remotes().getFirst().id()),
+            List.copyOf(feeds.keySet()));
+        for (var feed : feeds.values()) {
+          notices.addAll(feed.run().notices());
         }
       }
       assertEquals(

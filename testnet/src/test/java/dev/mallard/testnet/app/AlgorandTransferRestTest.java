@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.mallard.algorand.client.AlgorandWallet;
-import dev.mallard.algorand.node.AlgorandNodeFeeds;
+import dev.mallard.algorand.port.AlgorandDeployment;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TransferDelay.State;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
@@ -21,7 +21,7 @@ import dev.mallard.client.NodeApi;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.Wallet;
-import dev.mallard.family.node.TransferFeed;
+import dev.mallard.family.TokenBridgePort;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
@@ -54,7 +54,7 @@ final class AlgorandTransferRestTest {
   private static final String GONE = "/transfer/waits=";
   private AlgorandTokenBridge bridge;
   private TokenClient client;
-  private TransferFeed records;
+  private TokenBridgePort records;
   private AlgorandWallet admin;
   private long nonce;
 
@@ -64,7 +64,7 @@ final class AlgorandTransferRestTest {
     bridge.startNodes();
     admin = bridge.algorand.admin;
     client = bridge.algorand.chain.tokens().client();
-    records = new AlgorandNodeFeeds().transfers(bridge.algorand.chain.file()).orElseThrow();
+    records = new AlgorandDeployment(bridge.algorand.chain).tokenBridge();
   }
 
   @AfterAll

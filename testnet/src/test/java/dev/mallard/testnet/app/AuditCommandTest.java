@@ -9,13 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.node.WatchedChain;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.admin.CouncilClient;
-import dev.mallard.evm.audit.GovernanceSource;
 import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.node.GovernancePoller;
 import dev.mallard.family.chain.ChainListing;
 import dev.mallard.fixture.RawAmounts;
 import dev.mallard.guide.Governance;
@@ -33,7 +32,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -314,35 +312,29 @@ final class AuditCommandTest {
           return null;
         };
     try (DialectProxy proxy = new DialectProxy(a.file().rpc());
-        GovernanceSource source =
-            new GovernanceSource(
-                a.file().id(),
-                List.of(URI.create(proxy.url())),
-                a.file().inbox(),
-                Optional.empty(),
-                List.of(b.file().id()))) {
-      GovernancePoller poller = new GovernancePoller(source, InstantSource.fixed(Instant.EPOCH));
-      assertEquals(List.of(), poller.read().notices());
+        WatchedChain source = WatchedChains.of(a.file(), URI.create(proxy.url()))) {
+
+      assertEquals(List.of(), WatchedChains.poll(source, b.file().id()).notices());
       proxy.setRules(List.of(counting));
       a.rpc.order("evm_mine");
-      assertEquals(List.of(), poller.read().notices());
+      assertEquals(List.of(), WatchedChains.poll(source, b.file().id()).notices());
       assertEquals(2, calls.getAndSet(0), "the head and the logs");
 
       a.rpc.order("evm_increaseTime", 600);
       a.rpc.order("evm_mine");
-      assertEquals(List.of(), poller.read().notices());
+      assertEquals(List.of(), WatchedChains.poll(source, b.file().id()).notices());
       assertTrue(calls.get() > 10, calls::toString);
 
       // A reorg replaces empty blocks, which the poller has read, with a proposal.
       String fork = a.rpc.ask("evm_snapshot");
       a.rpc.order("evm_increaseTime", 600);
       a.rpc.order("anvil_mine", 8);
-      assertEquals(List.of(), poller.read().notices());
+      assertEquals(List.of(), WatchedChains.poll(source, b.file().id()).notices());
       a.rpc.order("evm_revert", fork);
       a.rpc.order("evm_increaseTime", 600);
       propose(1);
       a.rpc.order("anvil_mine", 8);
-      assertEquals(1, poller.read().of(Kind.PROPOSAL).size());
+      assertEquals(1, WatchedChains.poll(source, b.file().id()).of(Kind.PROPOSAL).size());
     }
   }
 
@@ -351,19 +343,13 @@ final class AuditCommandTest {
     CouncilClient.handOver(a.chainEnd()).remaining().execute();
     a.rpc.order("anvil_mine", 40);
     try (DialectProxy proxy = new DialectProxy(a.file().rpc());
-        GovernanceSource source =
-            new GovernanceSource(
-                a.file().id(),
-                List.of(URI.create(proxy.url())),
-                a.file().inbox(),
-                Optional.empty(),
-                List.of(b.file().id()))) {
-      GovernancePoller poller = new GovernancePoller(source, InstantSource.fixed(Instant.EPOCH));
+        WatchedChain source = WatchedChains.of(a.file(), URI.create(proxy.url()))) {
+
       proxy.setRules(List.of(DialectRules.result("eth_getLogs", List.of())));
-      assertEquals(1, poller.read().of(Kind.PRICE_RANGE).size());
+      assertEquals(1, WatchedChains.poll(source, b.file().id()).of(Kind.PRICE_RANGE).size());
       proxy.setRules(List.of());
       a.advanceTime(Duration.ofMinutes(1));
-      assertEquals(List.of(), poller.read().notices());
+      assertEquals(List.of(), WatchedChains.poll(source, b.file().id()).notices());
     }
   }
 
@@ -372,16 +358,10 @@ final class AuditCommandTest {
     CouncilClient.handOver(a.chainEnd()).remaining().execute();
     StubContract.install(a.rpc, tokenAt(1)).answer("decimals", TWO);
     String expected = proposeLimit(tokenAt(1)) + " (15 ";
-    try (GovernanceSource source =
-        new GovernanceSource(
-            a.file().id(),
-            List.of(a.file().rpc()),
-            a.file().inbox(),
-            Optional.empty(),
-            List.of())) {
-      TestCli.assertContains(source.read().toString(), expected);
+    try (WatchedChain source = WatchedChains.of(a.file(), a.file().rpc())) {
+      TestCli.assertContains(WatchedChains.poll(source).toString(), expected);
       a.rpc.order("anvil_setCode", tokenAt(1).toHex(), "0x5f5ffd"); // Reverts.
-      TestCli.assertContains(source.read().toString(), expected);
+      TestCli.assertContains(WatchedChains.poll(source).toString(), expected);
     }
   }
 
@@ -401,23 +381,16 @@ final class AuditCommandTest {
             Optional.empty());
     AtomicInteger reads = new AtomicInteger();
     try (DialectProxy proxy = new DialectProxy(a.file().rpc());
-        GovernanceSource source =
-            new GovernanceSource(
-                a.file().id(),
-                List.of(URI.create(proxy.url())),
-                a.file().inbox(),
-                Optional.empty(),
-                List.of(),
-                List.of(a.file().with(listing)))) {
+        WatchedChain source = WatchedChains.of(a.file().with(listing), URI.create(proxy.url()))) {
       proxy.setRules(List.of(onTokenName(reads::incrementAndGet)));
-      TestCli.assertContains(source.read().toString(), calls);
+      TestCli.assertContains(WatchedChains.poll(source).toString(), calls);
       assertTrue(reads.get() > 0 && reads.get() <= 8, reads::toString);
 
       reads.set(0);
       CompletableFuture<Boolean> release = new CompletableFuture<>();
       proxy.setRules(List.of(onTokenName(reads::incrementAndGet), onTokenName(release::join)));
       try {
-        String text = source.read().toString();
+        String text = WatchedChains.poll(source).toString();
         TestCli.assertContains(text, calls);
         TestCli.assertContains(text, " ALP at once");
         assertEquals(1, reads.get());
@@ -473,19 +446,13 @@ final class AuditCommandTest {
 
   /**
    * Reads a chain's governance state, such as pauses and proposals, as a node does. The reader is
-   * given only the Inbox's address, and the first of its two RPC URLs is unreachable.
+   * given no TokenBridge's address, and the first of its two RPC URLs is unreachable.
    */
   private Governance governance(SetupChain on) throws IOException {
     URI down = URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst());
     SetupChain remote = on.id.equals(a.id) ? b : a;
-    try (GovernanceSource source =
-        new GovernanceSource(
-            on.file().id(),
-            List.of(down, on.file().rpc()),
-            on.file().inbox(),
-            Optional.empty(),
-            List.of(remote.file().id()))) {
-      return source.read();
+    try (WatchedChain source = WatchedChains.of(on.file(), down, on.file().rpc())) {
+      return WatchedChains.poll(source, remote.file().id());
     }
   }
 

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.node.CoverageSource;
 import dev.mallard.guide.StakeCoverage;
 import dev.mallard.guide.StakeSource;
 import dev.mallard.stake.RsmId;
@@ -28,18 +27,21 @@ final class CoverageSourceTest {
       chain.deploy(1);
       ChainFile file = chain.file();
       long newest = chain.client.web3j().ethBlockNumber().send().getBlockNumber().longValueExact();
-      try (var source = new CoverageSource(file.id(), List.of(file.rpc()), file.inbox());
-          var other = new CoverageSource(new RsmId(7), List.of(file.rpc()), file.inbox())) {
-        assertEquals(new StakeCoverage(StakeSource.BONDS, Optional.empty()), source.read(newest));
+      try (var source = WatchedChains.of(file, file.rpc());
+          var other = WatchedChains.as(new RsmId(7), file, file.rpc())) {
+        assertEquals(
+            new StakeCoverage(StakeSource.BONDS, Optional.empty()),
+            source.read(on -> on.registry().coverage(newest)));
         long ahead = newest + 1_000;
         assertEquals(
             "behind the finalized block " + ahead,
-            assertThrows(IOException.class, () -> source.read(ahead))
+            assertThrows(IOException.class, () -> source.read(on -> on.registry().coverage(ahead)))
                 .getMessage()
                 .replaceFirst("^the RPC is at block \\d+, ", ""));
         assertEquals(
             "the RPC serves chain 31491, not 7",
-            assertThrows(IOException.class, () -> other.read(0)).getMessage());
+            assertThrows(IOException.class, () -> other.read(on -> on.registry().coverage(0)))
+                .getMessage());
       }
     }
   }
@@ -52,9 +54,7 @@ final class CoverageSourceTest {
       ChainFile file = chain.file();
       String registry = Hash.sha3String("registry()").substring(0, 10);
       try (DialectProxy other = new DialectProxy(file.rpc());
-          var source =
-              new CoverageSource(
-                  file.id(), List.of(URI.create(other.url()), file.rpc()), file.inbox())) {
+          var source = WatchedChains.of(file, URI.create(other.url()), file.rpc())) {
         other.setRules(
             List.of(call -> {
               if (call.is("eth_chainId")) {
@@ -64,7 +64,9 @@ final class CoverageSourceTest {
                   ? JsonObject.of("result", "0x" + "00".repeat(12) + "77".repeat(20))
                   : call.forward();
             }));
-        assertEquals(new StakeCoverage(StakeSource.BONDS, Optional.empty()), source.read(0));
+        assertEquals(
+            new StakeCoverage(StakeSource.BONDS, Optional.empty()),
+            source.read(on -> on.registry().coverage(0)));
       }
     }
   }

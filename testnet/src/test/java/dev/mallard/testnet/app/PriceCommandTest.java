@@ -7,14 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.node.FeeSource;
+import dev.mallard.bridge.node.WatchedChain;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.admin.CouncilClient;
-import dev.mallard.evm.audit.GovernanceSource;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.PinnedChain;
-import dev.mallard.evm.node.FeeSource;
 import dev.mallard.evm.price.OutboxTerms;
 import dev.mallard.evm.price.PriceHistory;
 import dev.mallard.evm.price.PriceNotices;
@@ -36,7 +36,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -97,7 +96,9 @@ final class PriceCommandTest {
     BigInteger fees =
         bridge.sent(a).stream().map(entry -> entry.fee).reduce(BigInteger.ZERO, BigInteger::add);
     BigInteger earned =
-        OutboxTerms.share(a.deployed().version(), b.deployed().version()).apply(fees);
+        OutboxTerms.share(a.deployed().version())
+            .towards(OutboxTerms.share(b.deployed().version()))
+            .apply(fees);
 
     JsonNode report = JsonReport.of(0, command(""));
     assertHas(
@@ -312,11 +313,9 @@ final class PriceCommandTest {
   void nodeReportsUnprofitableDeliveriesAndReadsEachOnce() throws Exception {
     AtomicInteger receipts = new AtomicInteger();
     try (DialectProxy proxy = new DialectProxy(b.file().rpc());
-        FeeSource fees =
-            new FeeSource(
-                a.file().id(),
-                Optional.of(source(a, a.file().rpc())),
-                source(b, URI.create(proxy.url())))) {
+        WatchedChain from = source(a, a.file().rpc());
+        WatchedChain to = source(b, URI.create(proxy.url()))) {
+      FeeSource fees = new FeeSource(from, to);
       proxy.setRules(
           List.of(call -> {
             receipts.addAndGet(call.is("eth_getTransactionReceipt") ? 1 : 0);
@@ -418,13 +417,8 @@ final class PriceCommandTest {
         initialPrice.weiPerGas().multiply(BigInteger.valueOf(factor)), initialPrice.messageGas());
   }
 
-  private GovernanceSource source(SetupChain on, URI rpc) throws IOException {
-    return new GovernanceSource(
-        on.file().id(),
-        List.of(rpc),
-        on.file().inbox(),
-        Optional.empty(),
-        List.of(bridge.other(on).file().id()));
+  private WatchedChain source(SetupChain on, URI rpc) throws IOException {
+    return WatchedChains.of(on.file(), rpc);
   }
 
   /**
@@ -432,8 +426,8 @@ final class PriceCommandTest {
    * the given RPC.
    */
   private List<Kind> priceNotices(URI rpc) throws IOException {
-    try (GovernanceSource source = source(a, rpc)) {
-      return source.read().notices().stream()
+    try (WatchedChain source = source(a, rpc)) {
+      return WatchedChains.poll(source, b.file().id()).notices().stream()
           .map(Governance.Notice::kind)
           .filter(Kind::isAboutPrice)
           .toList();

@@ -6,22 +6,22 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.bridge.node.WatchedChain;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.evm.admin.CouncilCall;
 import dev.mallard.evm.admin.CouncilClient;
-import dev.mallard.evm.audit.GovernanceSource;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Governance.Kind;
+import dev.mallard.testnet.app.WatchedChains;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -215,14 +215,9 @@ final class AlgorandReplacementTest extends ManualBridgeTestBase {
 
   private void assertEvmNotice(Kind kind, String ending) throws IOException {
     ChainFile file = bridge.evmChain().file();
-    try (GovernanceSource source =
-        new GovernanceSource(
-            file.id(),
-            List.of(file.rpc()),
-            file.inbox(),
-            Optional.empty(),
-            List.of(bridge.algorand.id()))) {
-      Governance.Notice notice = source.read().notices().getFirst();
+    try (WatchedChain source = WatchedChains.of(file, file.rpc())) {
+      Governance.Notice notice =
+          WatchedChains.poll(source, bridge.algorand.id()).notices().getFirst();
       assertEquals(kind, notice.kind());
       assertFalse(notice.text().matches(".*(token|deposit).*"), notice::text);
       assertTrue(notice.text().endsWith(ending), notice::text);

@@ -19,8 +19,6 @@ import dev.mallard.family.claim.TransferEntry;
 import dev.mallard.family.message.Arrival;
 import dev.mallard.family.message.Lookup;
 import dev.mallard.family.message.MessageTrace;
-import dev.mallard.family.node.NodeFeeds;
-import dev.mallard.family.node.TransferFeed;
 import dev.mallard.family.token.TokenCatalog;
 import dev.mallard.family.token.TokenId;
 import dev.mallard.family.token.TokenMetadata;
@@ -152,20 +150,18 @@ record TransferTrace(
 
   private TransferJson describe(OutboxEntry entry) throws IOException {
     TokenTransfer transfer = TokenTransfer.read(entry.payload()).orElseThrow();
-    Optional<TransferFeed> records = records(source);
+
     Optional<Hash32> sentIn =
         trace.departure().found().map(mark -> Hash32.fromHex(mark.transaction()));
     Optional<TransferAccounts> accounts =
-        records.isEmpty()
-            ? Optional.empty()
-            : records.get().accounts(id, transfer.refundTo(), sentIn);
+        opened.open(source).tokenBridge().accounts(id, transfer.refundTo(), sentIn);
     BridgeTraits traits =
         new BridgeTraits(
             Map.of(
                 source.id(),
-                feeds(source).traits(),
+                Families.of(source).traits(),
                 destination.id(),
-                feeds(destination).traits()));
+                Families.of(destination).traits()));
     return TransferJson.of(
         transfer,
         accounts
@@ -195,18 +191,19 @@ record TransferTrace(
   }
 
   private Optional<String> refund(ClaimChains chains, TransferEntry sent) throws IOException {
-    Optional<TransferFeed> records = records(source);
-    if (records.isEmpty() && records(destination).isEmpty()) {
+
+    if (!keepsRecords(source) && !keepsRecords(destination)) {
       // Between EVM chains, the state of a transfer that was not executed stays its outcome.
       return Optional.empty();
     }
-    if (records.isEmpty()) {
+    if (!keepsRecords(source)) {
       // An arrival of the reverse stream can have the same index and owner.
       boolean mayHaveFailed = execution().isEmpty() && !(trace.arrival() instanceof Lookup.NotYet);
       return mayHaveFailed ? waiting(chains.payouts(source.id(), sent)) : Optional.empty();
     }
-    return records
-        .get()
+    return opened
+        .open(source)
+        .tokenBridge()
         .refund(id, sent.refundTo())
         .map(refund ->
             switch (refund.state()) {
@@ -224,11 +221,7 @@ record TransferTrace(
     return payouts.stream().findAny().map(_ -> DELAYED);
   }
 
-  private static Optional<TransferFeed> records(ChainDescriptor chain) {
-    return feeds(chain).transfers(chain);
-  }
-
-  private static NodeFeeds feeds(ChainDescriptor chain) {
-    return Families.of(chain).nodeFeeds();
+  private static boolean keepsRecords(ChainDescriptor chain) {
+    return Families.of(chain).capabilities().hasLongAccounts();
   }
 }

@@ -53,10 +53,11 @@ final class ArrivalWaitTest {
   }
 
   private ArrivalWait.State await(int seconds) throws IOException {
-    try (StubHttpServer rpc = StubHttpServer.responding(this::respond);
+    try (StubHttpServer source = StubHttpServer.responding(request -> respond(1, request));
+        StubHttpServer destination = StubHttpServer.responding(request -> respond(2, request));
         Chains chains = new Chains(Access.COMMAND)) {
       return new ArrivalWait(chains, seconds, new PrintWriter(out))
-          .await(List.of(chain(1, rpc), chain(2, rpc)), ID)
+          .await(List.of(chain(1, source), chain(2, destination)), ID)
           .state();
     }
   }
@@ -66,18 +67,18 @@ final class ArrivalWaitTest {
         new RsmId(id), URI.create(rpc.url()), CONTRACT, CONTRACT, CONTRACT, CONTRACT, 1, List.of());
   }
 
-  private String respond(String request) {
+  private String respond(int chain, String request) {
     if (request.startsWith("[")) {
       return new JsonArray(request)
           .stream()
-              .map(each -> respond(each.toString()))
+              .map(each -> respond(chain, each.toString()))
               .collect(Collectors.joining(",", "[", "]"));
     }
     JsonObject call = new JsonObject(request);
     Object result =
         switch (call.getString("method")) {
           case "eth_call" -> "0x" + ONE.repeat(4);
-          case "eth_chainId" -> "0x2";
+          case "eth_chainId" -> "0x" + chain;
           case "eth_getCode" -> "0x";
           case "eth_getLogs" ->
               emptyResponses.getAndDecrement() > 0 ? JsonArray.of() : JsonArray.of(delivered());

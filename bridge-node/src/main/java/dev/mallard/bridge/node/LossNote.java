@@ -1,6 +1,5 @@
-package dev.mallard.evm.price;
+package dev.mallard.bridge.node;
 
-import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.price.Coverage;
 import dev.mallard.family.price.DeliveryTotals;
@@ -28,21 +27,20 @@ public final class LossNote {
    * @param centreWei the centre of the Outbox's {@link PriceRange} for messages to the other chain,
    *     in wei per gas; zero if no price is set
    */
-  public record ChainInputs(ContractsVersion version, BigInteger centreWei, Currency currency) {}
+  public record ChainInputs(FeeShare share, BigInteger centreWei, Currency currency) {}
 
   /**
    * Returns a report that compares the deliveries' fees with their cost.
    *
-   * @param source the source chain's contracts version and centre price; empty if the node cannot
-   *     read that chain
+   * @param source the source chain's fee share and centre price; empty if the node cannot read that
+   *     chain
    */
   public static FeeReport of(
       StreamId stream, DeliveryTotals cost, Optional<ChainInputs> source, ChainInputs destination) {
     if (cost.deliveries() == 0) {
       return new FeeReport(false, "no recent delivery carried a message");
     }
-    Optional<FeeShare> share =
-        source.map(side -> OutboxTerms.share(side.version(), destination.version()));
+    Optional<FeeShare> share = source.map(side -> side.share().towards(destination.share()));
     Coverage coverage =
         new Coverage(
             share.map(part -> part.apply(cost.feesWei())).orElse(cost.feesWei()), cost.costWei());

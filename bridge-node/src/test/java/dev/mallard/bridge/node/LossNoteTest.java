@@ -1,10 +1,11 @@
-package dev.mallard.evm.price;
+package dev.mallard.bridge.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.evm.price.OutboxTerms;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.price.DeliveryTotals;
 import dev.mallard.family.price.FeeShare;
@@ -36,7 +37,8 @@ final class LossNoteTest {
   }
 
   private static LossNote.ChainInputs side(ContractsVersion version, long centre) {
-    return new LossNote.ChainInputs(version, BigInteger.valueOf(centre), Currency.EVM);
+    return new LossNote.ChainInputs(
+        OutboxTerms.share(version), BigInteger.valueOf(centre), Currency.EVM);
   }
 
   private static FeeReport note(
@@ -46,10 +48,10 @@ final class LossNoteTest {
 
   @Test
   void theShareFollowsTheSourceUnlessEitherChainHasVersion1() {
-    assertEquals(FeeShare.HALF, OutboxTerms.share(V20, V21));
-    assertEquals(FeeShare.MOST, OutboxTerms.share(V21, V20));
-    assertEquals(FeeShare.BY_STAKE, OutboxTerms.share(V21, V1));
-    assertEquals(FeeShare.BY_STAKE, OutboxTerms.share(V1, V21));
+    assertEquals(FeeShare.HALF, OutboxTerms.share(V20).towards(OutboxTerms.share(V21)));
+    assertEquals(FeeShare.MOST, OutboxTerms.share(V21).towards(OutboxTerms.share(V20)));
+    assertEquals(FeeShare.BY_STAKE, OutboxTerms.share(V21).towards(OutboxTerms.share(V1)));
+    assertEquals(FeeShare.BY_STAKE, OutboxTerms.share(V1).towards(OutboxTerms.share(V21)));
     assertTrue(note(cost(15, 16), side(V20, 1), side(V20, 1)).isLoss());
     assertFalse(note(cost(15, 16), side(V21, 1), side(V20, 1)).isLoss());
     assertTrue(note(cost(16, 16), side(V21, 1), side(V20, 1)).isLoss());

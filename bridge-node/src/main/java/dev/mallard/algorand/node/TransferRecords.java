@@ -1,6 +1,5 @@
 package dev.mallard.algorand.node;
 
-import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
@@ -9,7 +8,6 @@ import dev.mallard.chain.algorand.internal.token.PayoutDelays;
 import dev.mallard.chain.algorand.internal.token.Tickets;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.chain.algorand.internal.token.TransferBox;
-import dev.mallard.family.node.TransferFeed;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -17,61 +15,40 @@ import dev.mallard.store.index.TransferAccounts;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Reads the TokenBridge's records through the first algod that answers ([AVM-6], [AVM-8]). */
-record AlgorandTransferFeed(List<ChainAccess> algods) implements TransferFeed {
+/** Reads the TokenBridge's records of transfers ([AVM-6], [AVM-8]). */
+public record TransferRecords(ConnectionReader access, TokenReader tokens) {
   /** An application sees the previous block's time, which is at most this much earlier. */
   private static final Duration BLOCK_STEP_MAX = Duration.ofSeconds(25);
 
-  @Override
-  public BridgeAddress tokenBridge() throws IOException {
-    return ChainAccess.readAny(
-        algods, access -> ShortAddresses.ofApplication(access.chain().tokens().client().id()));
-  }
-
-  @Override
+  /** The record names the refund's owner. Another sender appears only in the transaction. */
   public Optional<TransferAccounts> accounts(
       MessageId id, BridgeAddress ticket, Optional<Hash32> sentIn) throws IOException {
-    return ChainAccess.readAny(algods, access -> accounts(access.chain(), id, ticket, sentIn));
-  }
-
-  /** The record names the refund's owner. Another sender appears only in the transaction. */
-  private static Optional<TransferAccounts> accounts(
-      AlgorandChain chain, MessageId id, BridgeAddress ticket, Optional<Hash32> sentIn)
-      throws IOException {
-    Optional<Address> owner = sent(chain.tokens(), id, ticket).map(TransferBox::account);
+    Optional<Address> owner = sent(id, ticket).map(TransferBox::account);
     Predicate<Address> isSender =
         account -> TransferAccounts.isTicketOf(ticket, ShortAddresses.ofAccount(account));
     Optional<Address> sender =
         owner.filter(isSender.negate()).isPresent() && sentIn.isPresent()
-            ? new MessageTransactions(chain, id).transferSender(sentIn.get())
+            ? new MessageTransactions(access.chain(), id).transferSender(sentIn.get())
             : owner;
     Bytes known = sender.filter(isSender).<Bytes>map(Address::bytes).orElse(Bytes.EMPTY);
     return owner.map(account -> new TransferAccounts(known, Bytes.EMPTY, account.bytes()));
-  }
-
-  @Override
-  public Optional<TransferDelay> arrival(MessageId id, Instant since) throws IOException {
-    return ChainAccess.readAny(algods, access -> arrival(access, id, since));
   }
 
   /**
    * An arrival leaves no record. But a cancellation restarts the notices, so without a restart it
    * was released.
    */
-  private static Optional<TransferDelay> arrival(ChainAccess access, MessageId id, Instant since)
-      throws IOException {
+  public Optional<TransferDelay> arrival(MessageId id, Instant since) throws IOException {
     RsmId source = id.stream().source();
     // An algod that lags would lack the payout too.
     if (access.connection(source).filter(state -> state.blockTime().isAfter(since)).isEmpty()) {
       return Optional.empty();
     }
-    Optional<TransferBox> waiting =
-        access.chain().tokens().payout(Tickets.ofArrival(source, id.index()));
+    Optional<TransferBox> waiting = tokens.payout(Tickets.ofArrival(source, id.index()));
     if (waiting.isPresent()) {
       return Optional.of(PayoutDelays.of(id.index(), false, waiting.get().readyAt()));
     }
@@ -83,10 +60,9 @@ record AlgorandTransferFeed(List<ChainAccess> algods) implements TransferFeed {
         .map(_ -> PayoutDelays.of(id.index(), false, 0).ended(TransferDelay.State.RELEASED));
   }
 
-  @Override
+  /** Returns the state of an outgoing transfer's refund, or empty if it has had none. */
   public Optional<TransferDelay> refund(MessageId id, BridgeAddress ticket) throws IOException {
-    return ChainAccess.readAny(algods, access -> sent(access.chain().tokens(), id, ticket))
-        .flatMap(AlgorandTransferFeed::refundOf);
+    return sent(id, ticket).flatMap(TransferRecords::refundOf);
   }
 
   private static Optional<TransferDelay> refundOf(TransferBox box) {
@@ -100,8 +76,7 @@ record AlgorandTransferFeed(List<ChainAccess> algods) implements TransferFeed {
     };
   }
 
-  private static Optional<TransferBox> sent(TokenReader tokens, MessageId id, BridgeAddress ticket)
-      throws IOException {
+  private Optional<TransferBox> sent(MessageId id, BridgeAddress ticket) throws IOException {
     Optional<TransferBox> waiting = tokens.payout(ticket);
     return (waiting.isPresent() ? waiting : tokens.transfer(ticket))
         .filter(box -> box.chain().equals(id.stream().destination()) && box.index() == id.index());
