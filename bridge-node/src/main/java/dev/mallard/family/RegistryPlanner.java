@@ -43,18 +43,12 @@ public interface RegistryPlanner {
    * Plans to register the key or bring it back, raise its bond to a total, and set its endpoint.
    *
    * @param signer the bridge key's signer, which proves possession of the key
-   * @param progress is told while a payment waits for the owner's pending transactions
    */
-  Plan join(
-      Membership member,
-      BridgeSigner signer,
-      Endpoint endpoint,
-      BigInteger bond,
-      Consumer<String> progress)
+  Plan join(Membership member, BridgeSigner signer, Endpoint endpoint, BigInteger bond)
       throws IOException;
 
   /** Plans to top up the key's account to the given balance. */
-  Plan fund(Membership member, BigInteger balance, Consumer<String> progress) throws IOException;
+  Plan fund(Membership member, BigInteger balance) throws IOException;
 
   /**
    * Plans to remove the key from the next epoch or, where that needs a request, to shorten the

@@ -17,7 +17,6 @@ import dev.mallard.chain.spi.NodeContext;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -55,16 +54,6 @@ public record EvmChain(
   /** Returns a node's chain as an EVM chain, or empty if it belongs to another family. */
   public static Optional<EvmChain> of(NodeConfig.Chain chain) {
     return chain.familyConfig() instanceof EvmChain evm ? Optional.of(evm) : Optional.empty();
-  }
-
-  /**
-   * Returns a node's chain as an EVM chain, for commands that need contracts.
-   *
-   * @throws IOException if the chain belongs to another family
-   */
-  public static EvmChain require(NodeConfig.Chain chain) throws IOException {
-    String message = "chain " + chain.id() + " has no contracts, which this command requires";
-    return of(chain).orElseThrow(() -> new IOException(message));
   }
 
   @Override

@@ -24,7 +24,7 @@ final class RpcQuorumKeyTest {
   }
 
   private static int quorum(ConfigResult reading) throws IOException {
-    return EvmChain.require(ConfigFolder.validConfig(reading).chain()).rpcQuorum();
+    return EvmChain.of(ConfigFolder.validConfig(reading).chain()).orElseThrow().rpcQuorum();
   }
 
   @Test

@@ -6,7 +6,6 @@ import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
-import dev.mallard.config.NodeConfig;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.guide.OldContracts;
 import dev.mallard.keys.AccountKey;
@@ -40,19 +39,6 @@ public record AlgorandChain(AlgorandChainFile file, Algod algod) {
           refused);
     }
     return chain;
-  }
-
-  /** Connects to a node's own chain, through the first of its algods that works. */
-  public static AlgorandChain connect(NodeConfig.Chain chain) throws IOException {
-    IOException last = new IOException("chain " + chain.id() + " is not an Algorand network");
-    for (AlgorandChainFile file : AlgorandChainFile.of(chain)) {
-      try {
-        return connect(file);
-      } catch (IOException failed) {
-        last = failed;
-      }
-    }
-    throw last;
   }
 
   public RsmId id() {

@@ -55,19 +55,13 @@ record AlgorandRegistryPlanner(AlgorandDeployment deployment, AlgorandWallet wal
   }
 
   @Override
-  public Plan join(
-      Membership member,
-      BridgeSigner signer,
-      Endpoint endpoint,
-      BigInteger bond,
-      Consumer<String> progress)
+  public Plan join(Membership member, BridgeSigner signer, Endpoint endpoint, BigInteger bond)
       throws IOException {
     return bond(member).planJoin(signer, endpoint, bond);
   }
 
   @Override
-  public Plan fund(Membership member, BigInteger balance, Consumer<String> progress)
-      throws IOException {
+  public Plan fund(Membership member, BigInteger balance) throws IOException {
     return bond(member).planFunding(balance);
   }
 

@@ -88,8 +88,7 @@ public interface ChainDescriptor {
 
   /** Returns a label such as "Ethereum (chain 1)", or "chain 1" if the file has no name. */
   default String label() {
-    String id = "chain " + id();
-    return listing().name().map(name -> name + " (" + id + ")").orElse(id);
+    return listing().label(id());
   }
 
   /** Returns the {@link #label} for the start of a sentence. */

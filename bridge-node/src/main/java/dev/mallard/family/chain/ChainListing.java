@@ -4,6 +4,7 @@ import dev.mallard.chain.Printable;
 import dev.mallard.config.TomlFields;
 import dev.mallard.config.TomlText;
 import dev.mallard.config.input.Urls;
+import dev.mallard.stake.RsmId;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -115,6 +116,12 @@ public record ChainListing(
    */
   public Optional<String> transactionUrl(String hash) {
     return explorer.map(base -> appendPath(base, "/tx/" + hash));
+  }
+
+  /** Returns the label of a chain with these details; see {@link ChainDescriptor#label}. */
+  public String label(RsmId chain) {
+    String id = "chain " + chain;
+    return name.map(known -> known + " (" + id + ")").orElse(id);
   }
 
   private static String appendPath(URI base, String path) {

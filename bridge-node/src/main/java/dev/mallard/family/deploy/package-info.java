@@ -1,4 +1,4 @@
-/** The family interface for probing a chain and deploying the contracts. */
+/** The options and results of probing a chain and deploying the contracts. */
 @NullMarked
 package dev.mallard.family.deploy;
 

@@ -1,4 +1,4 @@
-/** The family interface for joining, leaving and listing the validator set. */
+/** The values that describe a validator set, a key's membership and its fees. */
 @NullMarked
 package dev.mallard.family.validator;
 

@@ -62,16 +62,13 @@ final class AlgorandValidatorClient extends ChainValidators {
   @Override
   public void fund(Node node) throws IOException {
     execute(
-        owner.fund(
-            membership(node),
-            UNIT.multiply(BigInteger.valueOf(AlgorandSetup.NODE_FUNDS)),
-            _ -> {}));
+        owner.fund(membership(node), UNIT.multiply(BigInteger.valueOf(AlgorandSetup.NODE_FUNDS))));
   }
 
   @Override
   public void join(Node node, BigInteger stake) throws IOException {
     BridgeKey key = ValidatorKeys.load(folder.node(node.name())).bridge();
-    execute(owner.join(membership(node), key, node.endpoint(), stake.multiply(UNIT), _ -> {}));
+    execute(owner.join(membership(node), key, node.endpoint(), stake.multiply(UNIT)));
   }
 
   @Override

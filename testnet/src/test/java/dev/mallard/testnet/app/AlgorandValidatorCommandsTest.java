@@ -357,8 +357,7 @@ final class AlgorandValidatorCommandsTest {
                   owner.membership(key.address(), Optional.empty()),
                   open("node"),
                   new Endpoint("127.0.0.1", 7001),
-                  BigInteger.valueOf(5 * ALGO),
-                  _ -> {})
+                  BigInteger.valueOf(5 * ALGO))
               .remaining();
       run("join --bond 3");
       IOException refusal = assertThrows(IOException.class, () -> stale.run(_ -> {}));

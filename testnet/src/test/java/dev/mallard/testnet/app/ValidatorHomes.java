@@ -46,8 +46,8 @@ final class ValidatorHomes {
       RegistryPlanner owner =
           deployment.as(BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0))).registry();
       Membership member = owner.membership(key.address(), Optional.empty());
-      owner.join(member, key, endpoint, hundred, _ -> {}).remaining().run(_ -> {});
-      owner.fund(member, hundred, _ -> {}).remaining().run(_ -> {});
+      owner.join(member, key, endpoint, hundred).remaining().run(_ -> {});
+      owner.fund(member, hundred).remaining().run(_ -> {});
     }
     return assertInstanceOf(
             ConfigResult.Valid.class, ConfigFile.read(folder.config(), Map.of(), Map.of()))

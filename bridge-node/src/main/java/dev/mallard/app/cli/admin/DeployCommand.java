@@ -228,7 +228,15 @@ public final class DeployCommand extends BaseCommand {
     TransactionOptions.Result end = options.execute(draft.plan());
     if (end.isDone()) {
       println(
-          "The contracts are on chain " + draft.chain() + "; " + file + " lists their addresses.");
+          "The contracts are on "
+              + draft
+                  .file()
+                  .map(ChainDescriptor::listing)
+                  .orElse(request.listing())
+                  .label(draft.chain())
+              + "; "
+              + file
+              + " lists their addresses.");
       // A dry run has not written the file that its options describe.
       if (!options.isDryRun()) {
         publication.publish();

@@ -93,8 +93,8 @@ public record SetupChecks(
       return hasFinalEpoch(view, config.chain().id());
     } catch (IOException unusable) {
       throw new IOException(
-          "remote chain "
-              + remote.id()
+          "remote "
+              + chain.get().label()
               + ": "
               + unusable.getMessage()
               + ". To use another RPC endpoint, add --remote-rpc "

@@ -69,9 +69,8 @@ final class JoinOptions extends CommandSupport {
           "A bond stays locked until the validator has left and its unbonding period has ended. Until then, it can be slashed if the bridge key signs a false or conflicting attestation.");
     }
     Plan registration =
-        context.planner().join(context.membership(), context.key(), endpoint, allowed, notes);
-    Plan funding =
-        context.planner().fund(context.membership(), context.toUnits("--fund", fund), notes);
+        context.planner().join(context.membership(), context.key(), endpoint, allowed);
+    Plan funding = context.planner().fund(context.membership(), context.toUnits("--fund", fund));
     return registration.remaining().and(funding.remaining());
   }
 

@@ -185,8 +185,7 @@ public final class ValidatorCommand extends CommandGroup {
                   .planner()
                   .fund(
                       context.membership().withKey(next.address()),
-                      context.toUnits("--fund", fund),
-                      this::println),
+                      context.toUnits("--fund", fund)),
               replacement);
         },
         "From the next epoch on " + account + " validates in its place. Start that key's node now.",
