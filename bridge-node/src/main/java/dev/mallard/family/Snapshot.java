@@ -2,6 +2,7 @@ package dev.mallard.family;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.family.audit.AuditReport;
+import dev.mallard.family.audit.OpenItem;
 import dev.mallard.family.audit.StreamFault;
 import dev.mallard.family.audit.TokenAccounts;
 import dev.mallard.family.audit.TokenAccounts.Escrow;
@@ -12,6 +13,7 @@ import dev.mallard.family.model.StreamEnds.Certified;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -21,8 +23,9 @@ import java.util.function.Predicate;
  */
 public interface Snapshot {
   /**
-   * Returns the ports, which need no closing. They read the pinned block if the chain's node can
-   * serve every read at a past block, and otherwise the newest one.
+   * Returns the ports, which need no closing. Their reads of contract state see the pinned block if
+   * the chain's node can serve all of them there, and otherwise the newest one. The time and the
+   * history are never pinned.
    */
   Deployment deployment();
 
@@ -70,6 +73,9 @@ public interface Snapshot {
 
   /** Reads the token bridge's accounts with the remote chain. */
   TokenAccounts accounts() throws IOException;
+
+  /** Returns what waits for a retry or a claim. This may search past blocks. */
+  List<OpenItem> openItems() throws IOException;
 
   /** Reads the balances of one of this chain's tokens, which need not be registered. */
   Escrow escrow(BridgeAddress token) throws IOException;

@@ -13,6 +13,7 @@ import dev.mallard.config.input.Amounts;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Snapshot;
 import dev.mallard.family.audit.AuditReport;
+import dev.mallard.family.audit.OpenItem;
 import dev.mallard.family.audit.StreamFault;
 import dev.mallard.family.audit.TokenAccounts;
 import dev.mallard.family.audit.TokenAccounts.Escrow;
@@ -146,6 +147,11 @@ public final class AlgorandSnapshot implements Snapshot {
   @Override
   public TokenAccounts accounts() throws IOException {
     return tokens().accounts().read();
+  }
+
+  @Override
+  public List<OpenItem> openItems() throws IOException {
+    return tokens().accounts().openItems();
   }
 
   @Override

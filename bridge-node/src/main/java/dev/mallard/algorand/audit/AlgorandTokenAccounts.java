@@ -76,7 +76,6 @@ final class AlgorandTokenAccounts {
         boxes.registered(local, remote),
         boxes.registered(remote, remote),
         delayedPayouts(),
-        openItems(),
         List.copyOf(transfers),
         Map.copyOf(refundsByCause),
         PayloadHash.SHA_256,
@@ -178,7 +177,7 @@ final class AlgorandTokenAccounts {
     return payouts;
   }
 
-  private List<OpenItem> openItems() throws IOException {
+  List<OpenItem> openItems() throws IOException {
     List<OpenItem> items = new ArrayList<>(streams.overflowed());
     boxes.kept().forEach(hash -> items.add(new OpenItem.KeptEntry(hash)));
     for (TransferBox payout : boxes.payouts()) {

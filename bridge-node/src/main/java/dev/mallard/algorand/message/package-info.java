@@ -1,4 +1,4 @@
-/** Algorand's operations for finding and counting messages. */
+/** Finds messages in Algorand's blocks, and among the Inbox's pending entries. */
 @NullMarked
 package dev.mallard.algorand.message;
 

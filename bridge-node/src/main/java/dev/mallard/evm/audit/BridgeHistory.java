@@ -143,7 +143,6 @@ final class BridgeHistory {
         List.copyOf(originTokens),
         List.copyOf(wrappedTokens),
         delayedPayouts(pinned),
-        openItems(pinned),
         List.of(),
         Map.copyOf(claims),
         PayloadHash.KECCAK,
@@ -178,7 +177,8 @@ final class BridgeHistory {
     return payouts;
   }
 
-  private List<OpenItem> openItems(PinnedChain pinned) throws IOException {
+  List<OpenItem> openItems(PinnedChain pinned) throws IOException {
+    extend(pinned);
     List<OpenItem> items = new ArrayList<>();
     refusedAnswers.forEach(
         (entry, message) -> items.add(new OpenItem.FailedAnswer(entry, message)));

@@ -15,6 +15,7 @@ import dev.mallard.evm.recovery.DeliveryCalldata;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Snapshot;
 import dev.mallard.family.audit.AuditReport;
+import dev.mallard.family.audit.OpenItem;
 import dev.mallard.family.audit.StreamFault;
 import dev.mallard.family.audit.TokenAccounts;
 import dev.mallard.family.audit.TokenAccounts.Escrow;
@@ -197,6 +198,11 @@ public final class EvmSnapshot implements Snapshot {
   @Override
   public TokenAccounts accounts() throws IOException {
     return series.history().accounts(pinned);
+  }
+
+  @Override
+  public List<OpenItem> openItems() throws IOException {
+    return series.history().openItems(pinned);
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.family.chain.Step;
 import dev.mallard.family.claim.ClaimStreams;
+import dev.mallard.family.claim.ClaimText;
 import dev.mallard.family.claim.Claimable;
 import dev.mallard.family.claim.EntryLog;
 import dev.mallard.family.claim.LoggedEntry;
@@ -166,6 +167,9 @@ public record KeptEntries(WritableChain deployment) {
 
   private Optional<String> obstacle(LoggedEntry kept, Wallet wallet, RemoteFunctionCall<?> call)
       throws IOException {
+    if (wallet.isReadOnly()) {
+      return Optional.of(ClaimText.missingAccount(deployment.file().label()));
+    }
     BigInteger until = keptUntil(kept);
     if (until.compareTo(ChainTime.now(deployment.chain())) < 0) {
       return Optional.of("the Inbox kept it only until " + ChainTime.instant(until));

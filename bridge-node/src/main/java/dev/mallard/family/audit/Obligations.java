@@ -87,7 +87,7 @@ final class Obligations {
     }
     for (Side side : sides) {
       all.readUndelivered(side);
-      for (OpenItem item : side.accounts.openItems()) {
+      for (OpenItem item : side.state.openItems()) {
         all.readOpen(side, item);
       }
     }

@@ -8,6 +8,7 @@ import dev.mallard.family.History;
 import dev.mallard.family.Planner;
 import dev.mallard.family.TokenBridgePort;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.model.AccountAddress;
 import dev.mallard.family.model.Capabilities;
 import dev.mallard.family.model.InboxStream;
 import dev.mallard.keys.AccountKey;
@@ -128,6 +129,20 @@ public final class ClaimChains {
 
   List<RsmId> ids() {
     return files.stream().map(ChainDescriptor::id).toList();
+  }
+
+  /** Returns the payer's account on a chain, if its key has one there. */
+  Optional<AccountAddress> account(RsmId id) {
+    return payer.flatMap(Families.of(file(id))::accountOf);
+  }
+
+  /** Returns the name of a chain for reports, also if its file is not known. */
+  public String label(long id) {
+    return files.stream()
+        .filter(file -> file.id().value() == id)
+        .map(ChainDescriptor::label)
+        .findFirst()
+        .orElse("chain " + id);
   }
 
   ChainDescriptor file(RsmId id) {

@@ -3,6 +3,7 @@ package dev.mallard.family.claim;
 import dev.mallard.chain.MessageId;
 import dev.mallard.family.Planner;
 import dev.mallard.family.TokenPlanner;
+import dev.mallard.family.model.AccountAddress;
 import dev.mallard.family.model.Capabilities;
 import dev.mallard.family.model.InboxStream;
 import dev.mallard.stake.Hash32;
@@ -26,6 +27,7 @@ public record Claimables(ClaimChains chains) {
     List<RsmId> reachable = new ArrayList<>();
     for (RsmId id : chains.ids()) {
       try {
+        // Opens the wallet and finds the TokenBridge, either of which can fail too.
         var _ = chains.planner(id).deployment().tokenBridge().address();
         reachable.add(id);
       } catch (IOException unreachable) {
@@ -109,10 +111,13 @@ public record Claimables(ClaimChains chains) {
 
   /** Returns the payer's own payouts on a stream's source that its destination has caused. */
   private List<Payout> ownPayouts(StreamId outgoing) throws IOException {
-    Planner payer = chains.planner(outgoing.source());
-    return payer.deployment().tokenBridge().payouts().stream()
+    Optional<AccountAddress> payer = chains.account(outgoing.source());
+    if (payer.isEmpty()) {
+      return List.of();
+    }
+    return chains.get(outgoing.source()).tokenBridge().payouts().stream()
         .filter(payout -> payout.remote() == outgoing.destination().value())
-        .filter(payout -> payout.owner().equalsIgnoreCase(payer.account()))
+        .filter(payout -> payout.owner().equalsIgnoreCase(payer.get().text()))
         .toList();
   }
 

@@ -1,4 +1,4 @@
-/** The family interface and the flows for claims, waiting payouts and retries. */
+/** The flows and values for claims, waiting payouts and retries. */
 @NullMarked
 package dev.mallard.family.claim;
 

@@ -1,4 +1,4 @@
-/** The family interface for delivering messages from a user's account. */
+/** Fetches bundles from untrusted nodes, for a delivery from a user's account. */
 @NullMarked
 package dev.mallard.family.deliver;
 

@@ -1,4 +1,4 @@
-/** The family interface for finding and counting messages. */
+/** Traces a message on its two chains. */
 @NullMarked
 package dev.mallard.family.message;
 

@@ -144,7 +144,6 @@ final class FakeSnapshot implements Snapshot {
         isOrigin() ? List.of(BridgeAddress.ZERO) : List.of(),
         List.of(),
         List.of(),
-        open,
         records,
         refundsByCause,
         PayloadHash.KECCAK,
@@ -181,6 +180,11 @@ final class FakeSnapshot implements Snapshot {
 
   BridgeAddress bridge() {
     return BridgeAddress.of(BRIDGE.toArray());
+  }
+
+  @Override
+  public List<OpenItem> openItems() {
+    return open;
   }
 
   @Override

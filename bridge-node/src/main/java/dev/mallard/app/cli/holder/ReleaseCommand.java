@@ -126,7 +126,7 @@ public final class ReleaseCommand extends BaseCommand {
       List<Payout> payouts = find(chains, chain);
       isAnyFound |= !payouts.isEmpty();
       if (payer.isEmpty()) {
-        list(chain, payouts);
+        list(chains, chain, payouts);
       } else {
         release(payer.get(), payouts);
       }
@@ -215,7 +215,7 @@ public final class ReleaseCommand extends BaseCommand {
     }
   }
 
-  private void list(Deployment chain, List<Payout> payouts) throws IOException {
+  private void list(ClaimChains chains, Deployment chain, List<Payout> payouts) throws IOException {
 
     for (Payout payout : payouts) {
       Optional<String> obstacle = chain.tokenBridge().releaseObstacle(payout);
@@ -224,8 +224,8 @@ public final class ReleaseCommand extends BaseCommand {
               + payout.name()
               + " on "
               + chain.label()
-              + ", from chain "
-              + payout.remote()
+              + ", from "
+              + chains.label(payout.remote())
               + ": "
               + chain.tokenBridge().describeAmount(payout)
               + " to "
