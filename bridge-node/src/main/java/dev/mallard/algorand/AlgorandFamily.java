@@ -6,7 +6,6 @@ import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.algorand.client.AlgorandTexts;
 import dev.mallard.algorand.client.AlgorandWallet;
-import dev.mallard.algorand.pause.AlgorandPauses;
 import dev.mallard.algorand.port.AlgorandDeployment;
 import dev.mallard.algorand.port.AlgorandNetwork;
 import dev.mallard.chain.MessageId;
@@ -35,7 +34,6 @@ import dev.mallard.family.model.AccountAddress;
 import dev.mallard.family.model.Capabilities;
 import dev.mallard.family.model.FamilyTexts;
 import dev.mallard.family.model.MismatchException;
-import dev.mallard.family.pause.Pauses;
 import dev.mallard.guide.BridgeGuide;
 import dev.mallard.guide.ChainTraits;
 import dev.mallard.keys.AccountKey;
@@ -158,11 +156,6 @@ public final class AlgorandFamily implements Family {
   @Override
   public List<Finding> checkEndpoints(NodeConfig.Chain chain) {
     return List.of();
-  }
-
-  @Override
-  public Pauses pauses() {
-    return new AlgorandPauses();
   }
 
   @Override

@@ -9,7 +9,6 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.config.TomlFields;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.Inbox;
-import dev.mallard.evm.admin.EvmPauses;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.check.RpcChecks;
 import dev.mallard.evm.client.ChainClient;
@@ -30,7 +29,6 @@ import dev.mallard.family.model.AccountAddress;
 import dev.mallard.family.model.Capabilities;
 import dev.mallard.family.model.FamilyTexts;
 import dev.mallard.family.model.MismatchException;
-import dev.mallard.family.pause.Pauses;
 import dev.mallard.guide.BridgeGuide;
 import dev.mallard.guide.ChainTraits;
 import dev.mallard.keys.AccountKey;
@@ -191,11 +189,6 @@ public final class EvmFamily implements Family {
   @Override
   public List<Finding> checkEndpoints(NodeConfig.Chain chain) {
     return new RpcChecks(chain, EvmChain.of(chain).orElseThrow()).run();
-  }
-
-  @Override
-  public Pauses pauses() {
-    return new EvmPauses();
   }
 
   @Override

@@ -3,10 +3,13 @@ package dev.mallard.family;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.connect.Administrator;
 import dev.mallard.family.connect.Finding;
+import dev.mallard.family.model.Pause;
+import dev.mallard.family.pause.Part;
 import dev.mallard.guide.Governance;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
@@ -81,4 +84,10 @@ public interface Deployment extends AutoCloseable {
    * is pending, a change without an event may show some minutes late.
    */
   Governance governance(List<RsmId> remotes) throws IOException;
+
+  /**
+   * Reads the switch that stops a contract's traffic with one of the {@link
+   * OutboxPort#destinations}.
+   */
+  Pause pause(Part part, BigInteger remote) throws IOException;
 }

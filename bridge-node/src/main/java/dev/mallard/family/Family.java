@@ -11,7 +11,6 @@ import dev.mallard.family.model.Access;
 import dev.mallard.family.model.AccountAddress;
 import dev.mallard.family.model.Capabilities;
 import dev.mallard.family.model.FamilyTexts;
-import dev.mallard.family.pause.Pauses;
 import dev.mallard.guide.BridgeGuide;
 import dev.mallard.guide.ChainTraits;
 import dev.mallard.keys.AccountKey;
@@ -102,9 +101,6 @@ public interface Family {
 
   /** Checks a node's own endpoints, as far as its connector's live checks do not. */
   List<Finding> checkEndpoints(NodeConfig.Chain chain);
-
-  /** Returns the operations for the guardian's pause. */
-  Pauses pauses();
 
   /** Decodes the reason that a message's recipient has given for a failure. */
   BridgeGuide.Revert explain(Bytes data);

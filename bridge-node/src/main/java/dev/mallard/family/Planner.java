@@ -2,8 +2,11 @@ package dev.mallard.family;
 
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.model.GatewayLinks;
+import dev.mallard.family.model.NotGuardianException;
+import dev.mallard.family.pause.Part;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.Optional;
 
 /** Plans the transactions of one key on one {@link Deployment}, and sends nothing. */
@@ -43,4 +46,12 @@ public interface Planner {
   default boolean isRekeyedAway() throws IOException {
     return false;
   }
+
+  /**
+   * Plans a pause, unless one is running, or the end of a pause and of any hold of payouts.
+   *
+   * @throws NotGuardianException if this account is not the guardian
+   * @throws IOException if the chain would refuse the pause
+   */
+  Plan setPaused(Part part, BigInteger remote, boolean pauses) throws IOException;
 }

@@ -91,4 +91,14 @@ public interface TokenPlanner {
   default Optional<TransferEntry> ownTransfer(MessageId id) throws IOException {
     return Optional.empty();
   }
+
+  /**
+   * Plans to hold the payouts from a chain for up to 7 days, without a running pause. On a chain
+   * with a council, {@code TokenBridge.prolongPause} is an ordinary call instead.
+   *
+   * @throws IOException if the chain would refuse the call
+   */
+  default Plan holdPayouts(RsmId remote) throws IOException {
+    throw new IOException("this chain holds payouts only by prolonging a pause");
+  }
 }

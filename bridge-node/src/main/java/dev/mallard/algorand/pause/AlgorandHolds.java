@@ -1,16 +1,12 @@
 package dev.mallard.algorand.pause;
 
 import dev.mallard.algorand.client.AlgorandChain;
-import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.token.TokenClient;
-import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
-import dev.mallard.family.pause.Holds;
-import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,28 +14,30 @@ import java.time.Instant;
 import java.util.List;
 
 /** The administrator's hold of payouts in Algorand's TokenBridge ([AVM-8]). */
-final class AlgorandHolds implements Holds {
+public final class AlgorandHolds {
   private static final long HOLD_MICROALGOS = 5_000;
 
   // These two must match note_hold in token_calls.py.
   private static final Duration HOLD = Duration.ofDays(7);
   private static final Duration SHARED_END = Duration.ofHours(1);
 
-  @Override
-  public Plan planHold(ChainDescriptor file, AccountKey key, RsmId remote) throws IOException {
-    AlgorandChain chain = AlgorandChain.connect((AlgorandChainFile) file);
+  private AlgorandHolds() {}
+
+  /** Plans a hold, and fails if the chain would refuse it. */
+  public static Plan plan(AlgorandChain chain, AlgorandWallet wallet, RsmId remote)
+      throws IOException {
     BridgeReader.Globals globals = chain.reader().globals();
     if (globals.generation().filter(Generation.V0_3_0::equals).isPresent()) {
       throw new IOException(
-          ("chain " + chain.id() + " has the programs of release 0.3.0, which cannot hold payouts:")
+          (chain.file().label() + " has the programs of release 0.3.0, which cannot hold payouts:")
               + " only the guardian's `mallard pause` stops them, for at most 7 days");
     }
     if (chain.tokens().peer(remote).isEmpty()) {
       throw new IOException(
-          "the TokenBridge of chain " + chain.id() + " is not connected to chain " + remote);
+          "the TokenBridge of " + chain.file().label() + " is not connected to chain " + remote);
     }
     TokenClient bridge = chain.tokens().client();
-    AlgorandWallet wallet = chain.wallet(key);
+
     chain.requireAdmin(wallet.address(), bridge.id(), "hold_payouts(" + remote + ")");
     Step step =
         new Step(

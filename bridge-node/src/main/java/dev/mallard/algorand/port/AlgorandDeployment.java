@@ -7,6 +7,7 @@ import dev.mallard.algorand.connect.AppCheck;
 import dev.mallard.algorand.node.AssetDirectory;
 import dev.mallard.algorand.node.ConnectionReader;
 import dev.mallard.algorand.node.GovernanceNotices;
+import dev.mallard.algorand.pause.AlgorandPauseSwitch;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.family.Deployment;
@@ -20,6 +21,8 @@ import dev.mallard.family.TokenBridgePort;
 import dev.mallard.family.connect.Administrator;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.family.model.Access;
+import dev.mallard.family.model.Pause;
+import dev.mallard.family.pause.Part;
 import dev.mallard.guide.Governance;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
@@ -186,5 +189,10 @@ public final class AlgorandDeployment implements Deployment {
   @Override
   public Governance governance(List<RsmId> remotes) throws IOException {
     return GovernanceNotices.read(connections(), remotes);
+  }
+
+  @Override
+  public Pause pause(Part part, BigInteger remote) throws IOException {
+    return new AlgorandPauseSwitch(chain(), new RsmId(remote.longValueExact())).read();
   }
 }

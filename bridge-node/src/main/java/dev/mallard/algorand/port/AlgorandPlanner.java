@@ -1,13 +1,17 @@
 package dev.mallard.algorand.port;
 
 import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.algorand.pause.AlgorandPauseSwitch;
 import dev.mallard.family.InboxPlanner;
 import dev.mallard.family.OutboxPlanner;
 import dev.mallard.family.Planner;
 import dev.mallard.family.RegistryPlanner;
 import dev.mallard.family.TokenPlanner;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.pause.Part;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.math.BigInteger;
 
 /** Plans the transactions of one wallet on an Algorand network. */
 public record AlgorandPlanner(AlgorandDeployment deployment, AlgorandWallet wallet)
@@ -50,5 +54,11 @@ public record AlgorandPlanner(AlgorandDeployment deployment, AlgorandWallet wall
   @Override
   public boolean isRekeyedAway() throws IOException {
     return wallet.signingObstacle(wallet.algod().account(wallet.address())).isPresent();
+  }
+
+  @Override
+  public Plan setPaused(Part part, BigInteger remote, boolean pauses) throws IOException {
+    return new AlgorandPauseSwitch(deployment.chain(), new RsmId(remote.longValueExact()))
+        .plan(wallet, pauses);
   }
 }

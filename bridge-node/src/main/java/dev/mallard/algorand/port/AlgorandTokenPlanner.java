@@ -9,6 +9,7 @@ import dev.mallard.algorand.claim.Claimant;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChange;
 import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.algorand.pause.AlgorandHolds;
 import dev.mallard.algorand.token.WrappedAssets;
 import dev.mallard.algorand.transfer.AssetSender;
 import dev.mallard.chain.MessageId;
@@ -237,5 +238,10 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
 
   private Claimant claimant() throws IOException {
     return new Claimant(deployment.chain(), deployment.tokens(), Optional.of(wallet));
+  }
+
+  @Override
+  public Plan holdPayouts(RsmId remote) throws IOException {
+    return AlgorandHolds.plan(deployment.chain(), wallet, remote);
   }
 }

@@ -7,20 +7,22 @@ import static dev.mallard.evm.client.ContractViews.isSame;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainTime;
-import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.Step;
+import dev.mallard.family.model.NotGuardianException;
+import dev.mallard.family.model.Pause;
 import dev.mallard.family.pause.Part;
-import dev.mallard.family.pause.PauseSwitch;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.Log;
 
 /** The guardian's pause switch in one contract, for the traffic with one remote chain. */
-final class EvmPauseSwitch implements PauseSwitch {
+public final class EvmPauseSwitch {
   /**
    * The gas estimate for a pause, which on version 2 contracts also sends an entry to the remote
    * chain.
@@ -36,10 +38,9 @@ final class EvmPauseSwitch implements PauseSwitch {
    */
   private static final BigInteger IDLE_SECONDS = BigInteger.valueOf(600);
 
-  private final WritableChain deployment;
+  private final DeployedChain deployment;
   private final Part part;
   private final BigInteger remote;
-  private final Consumer<Step> plan;
 
   /**
    * The contract to pause. The TokenBridge wrapper serves all three contracts, because they inherit
@@ -47,8 +48,7 @@ final class EvmPauseSwitch implements PauseSwitch {
    */
   private final TokenBridge guarded;
 
-  EvmPauseSwitch(WritableChain deployment, Part part, BigInteger remote, Consumer<Step> plan) {
-    this.plan = plan;
+  public EvmPauseSwitch(DeployedChain deployment, Part part, BigInteger remote) {
     this.deployment = deployment;
     this.part = part;
     this.remote = remote;
@@ -58,34 +58,16 @@ final class EvmPauseSwitch implements PauseSwitch {
             .load(TokenBridge::load, CouncilCall.address(deployment.file(), part.toString()));
   }
 
-  @Override
-  public long remote() {
-    return remote.longValueExact();
-  }
-
-  @Override
-  public boolean isPaused() throws IOException {
+  private boolean isPaused() throws IOException {
     return callView(guarded.isPaused(remote));
   }
 
-  @Override
-  public boolean holdsPayouts() {
-    return part == Part.TOKEN_BRIDGE;
-  }
-
-  @Override
-  public String state() throws IOException {
-    String subject = "The " + part + " of chain " + deployment.id();
-    if (!isPaused()) {
-      return subject + " is not paused for chain " + remote + ".";
-    }
-    return subject
-        + " is paused for chain "
-        + remote
-        + pausedUntil()
-            .map(time -> " until " + ChainTime.instant(time))
-            .orElse(", for at most 7 days")
-        + ".";
+  public Pause read() throws IOException {
+    boolean isPaused = isPaused();
+    return new Pause(
+        isPaused,
+        isPaused ? pausedUntil().map(ChainTime::instant) : Optional.empty(),
+        Optional.empty());
   }
 
   /**
@@ -98,17 +80,33 @@ final class EvmPauseSwitch implements PauseSwitch {
         : Optional.empty();
   }
 
-  @Override
-  public Optional<String> describeOtherGuardian(boolean pauses) throws IOException {
+  /**
+   * Plans the start or the end of a pause. Resuming also ends a pause that the administrator has
+   * prolonged.
+   */
+  public Plan plan(Wallet wallet, boolean pauses) throws IOException {
+    requireGuardian(wallet, pauses);
+    return wallet.plan(
+        pauses
+            ? planPause(wallet)
+            : List.of(
+                new Step(
+                    "resume the " + part + " for chain " + remote,
+                    RESUME_GAS,
+                    () -> !isPaused(),
+                    wallet.transaction(guarded, setPausedCall(false)))));
+  }
+
+  private void requireGuardian(Wallet wallet, boolean pauses) throws IOException {
     String guardian = callView(guarded.guardian());
-    if (isSame(guardian, deployment.wallet().address())) {
-      return Optional.empty();
+    if (isSame(guardian, wallet.address())) {
+      return;
     }
-    return Optional.of(
+    throw new NotGuardianException(
         "the guardian of the "
             + part
-            + " of chain "
-            + deployment.id()
+            + " of "
+            + deployment.file().label()
             + " is "
             + guardian
             + (deployment.chain().isContract(guardian)
@@ -119,17 +117,12 @@ final class EvmPauseSwitch implements PauseSwitch {
                 : ": give its keystore with --key"));
   }
 
-  @Override
-  public void addPause() throws IOException {
-    planPause().forEach(plan);
-  }
-
   /**
    * Returns the steps that start a pause; none if the contract is already paused.
    *
    * @throws IOException if the contract rejects the pause
    */
-  private List<Step> planPause() throws IOException {
+  private List<Step> planPause(Wallet wallet) throws IOException {
     ChainClient chain = deployment.chain();
     Step pause =
         new Step(
@@ -137,17 +130,17 @@ final class EvmPauseSwitch implements PauseSwitch {
             PAUSE_GAS,
             () -> {
               if (!isPaused()) {
-                deployment.wallet().send(guarded, BigInteger.ZERO, setPausedCall(true));
+                wallet.send(guarded, BigInteger.ZERO, setPausedCall(true));
               }
             });
-    Optional<String> refusal = deployment.wallet().revertReason(guarded, setPausedCall(true));
+    Optional<String> refusal = wallet.revertReason(guarded, setPausedCall(true));
     if (refusal.isEmpty()) {
       return List.of(pause);
     }
     BigInteger now = ChainTime.now(chain);
     BigInteger fresh = ChainTime.newest(chain).add(IDLE_SECONDS);
     if (fresh.compareTo(now) < 0 && !lastsBeyond(now)) {
-      return List.of(ChainTime.planBlockAt(deployment.wallet(), fresh), pause);
+      return List.of(ChainTime.planBlockAt(wallet, fresh), pause);
     }
     if (isPaused()) {
       return List.of();
@@ -155,8 +148,8 @@ final class EvmPauseSwitch implements PauseSwitch {
     throw new IOException(
         "the "
             + part
-            + " of chain "
-            + deployment.id()
+            + " of "
+            + deployment.file().label()
             + " cannot be paused for chain "
             + remote
             + ": "
@@ -177,17 +170,6 @@ final class EvmPauseSwitch implements PauseSwitch {
     BigInteger start =
         deployment.chain().block(begun.get().getBlockNumber().longValueExact()).getTimestamp();
     return start.add(callView(guarded.PAUSE_SECONDS_MAX())).compareTo(time) > 0;
-  }
-
-  /** Also ends a pause that the administrator has prolonged. */
-  @Override
-  public void addResume() {
-    plan.accept(
-        new Step(
-            "resume the " + part + " for chain " + remote,
-            RESUME_GAS,
-            () -> !isPaused(),
-            deployment.transaction(guarded, setPausedCall(false))));
   }
 
   private RemoteFunctionCall<?> setPausedCall(boolean pauses) {

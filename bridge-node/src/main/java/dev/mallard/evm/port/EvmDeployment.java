@@ -3,6 +3,7 @@ package dev.mallard.evm.port;
 import static dev.mallard.evm.client.ContractViews.callAddressView;
 
 import dev.mallard.chain.spi.Notation;
+import dev.mallard.evm.admin.EvmPauseSwitch;
 import dev.mallard.evm.audit.EvmSnapshot;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
@@ -28,6 +29,8 @@ import dev.mallard.family.connect.Finding;
 import dev.mallard.family.connect.Refusal;
 import dev.mallard.family.model.Access;
 import dev.mallard.family.model.MismatchException;
+import dev.mallard.family.model.Pause;
+import dev.mallard.family.pause.Part;
 import dev.mallard.guide.Governance;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
@@ -199,5 +202,10 @@ public final class EvmDeployment implements OpenedChain {
   @Override
   public Governance governance(List<RsmId> remotes) throws IOException {
     return polled.governance(remotes);
+  }
+
+  @Override
+  public Pause pause(Part part, BigInteger remote) throws IOException {
+    return new EvmPauseSwitch(chain, part, remote).read();
   }
 }

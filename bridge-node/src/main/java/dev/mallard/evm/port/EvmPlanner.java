@@ -1,6 +1,7 @@
 package dev.mallard.evm.port;
 
 import dev.mallard.evm.admin.CouncilClient;
+import dev.mallard.evm.admin.EvmPauseSwitch;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.gateway.GatewayLink;
 import dev.mallard.family.InboxPlanner;
@@ -10,7 +11,9 @@ import dev.mallard.family.RegistryPlanner;
 import dev.mallard.family.TokenPlanner;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.model.GatewayLinks;
+import dev.mallard.family.pause.Part;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.Optional;
 
 /** Plans the transactions of one wallet on an EVM chain. */
@@ -60,5 +63,10 @@ public record EvmPlanner(EvmDeployment deployment, WritableChain chain) implemen
     return other instanceof EvmPlanner remote
         ? Optional.of(GatewayLink.check(deployment, remote.deployment).seenBy(chain, remote.chain))
         : Optional.empty();
+  }
+
+  @Override
+  public Plan setPaused(Part part, BigInteger remote, boolean pauses) throws IOException {
+    return new EvmPauseSwitch(chain, part, remote).plan(chain.wallet(), pauses);
   }
 }

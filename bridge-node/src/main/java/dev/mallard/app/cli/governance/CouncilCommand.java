@@ -16,16 +16,14 @@ import dev.mallard.evm.admin.CouncilClient.Share;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
 import dev.mallard.family.Planner;
 import dev.mallard.family.TokenPlanner;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
-import dev.mallard.family.pause.Holds;
 import dev.mallard.family.pause.Part;
-import dev.mallard.family.pause.PauseSession;
-import dev.mallard.family.pause.PauseSwitch;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.TextTable;
@@ -79,10 +77,10 @@ public final class CouncilCommand extends CommandGroup {
 
     @Mixin private BridgeOptions bridge = new BridgeOptions();
 
-    ChainFile chain() throws IOException {
+    EvmDeployment open() throws IOException {
       ChainDescriptor chain = descriptor();
       if (chain instanceof ChainFile file) {
-        return file;
+        return EvmDeployment.in(bridge.openChains(), file);
       }
       throw new IOException(
           ("chain "
@@ -132,40 +130,40 @@ public final class CouncilCommand extends CommandGroup {
       @Mixin ChainSelection at,
       @Mixin JsonOption json)
       throws IOException {
-    ChainFile file = at.chain();
-    try (DeployedChain chain = DeployedChain.connect(file)) {
-      CouncilClient council = CouncilClient.open(chain);
-      if (id != null) {
-        Proposal proposal = council.proposal(id);
-        Map<String, Share> approvers = council.approvers(id);
-        show(proposal, approvers, json);
-        json.print(CouncilJson.of(file, proposal, approvers));
-        return ExitCode.OK;
-      }
-      List<Proposal> proposals = council.proposals();
-      if (proposals.isEmpty()) {
-        json.printText("There are no proposals in the council of chain " + file.id() + ".");
-      } else {
-        TextTable table = new TextTable(List.of("no", "call", "approved", "needed", "state"));
-        for (Proposal proposal : proposals) {
-          table.row(
-              List.of(
-                  Long.toString(proposal.id()),
-                  proposal.description(),
-                  proposal.approved().toString(),
-                  proposal.quorum().toString(),
-                  state(proposal)));
-        }
-        table.lines().forEach(json::printText);
-      }
-      json.printText("");
-      json.printText("Calls that can be proposed:");
-      ContractsVersion version = chain.version();
-      List<CouncilCall> calls =
-          CouncilCall.all().stream().filter(call -> call.refusal(version, true).isEmpty()).toList();
-      calls.forEach(call -> json.printText("  " + call.usage() + "\n      " + call.meaning()));
-      json.print(CouncilJson.of(file, proposals, calls));
+
+    DeployedChain chain = at.open().chain();
+    ChainFile file = chain.file();
+    CouncilClient council = CouncilClient.open(chain);
+    if (id != null) {
+      Proposal proposal = council.proposal(id);
+      Map<String, Share> approvers = council.approvers(id);
+      show(proposal, approvers, json);
+      json.print(CouncilJson.of(file, proposal, approvers));
+      return ExitCode.OK;
     }
+    List<Proposal> proposals = council.proposals();
+    if (proposals.isEmpty()) {
+      json.printText("There are no proposals in the council of " + file.label() + ".");
+    } else {
+      TextTable table = new TextTable(List.of("no", "call", "approved", "needed", "state"));
+      for (Proposal proposal : proposals) {
+        table.row(
+            List.of(
+                Long.toString(proposal.id()),
+                proposal.description(),
+                proposal.approved().toString(),
+                proposal.quorum().toString(),
+                state(proposal)));
+      }
+      table.lines().forEach(json::printText);
+    }
+    json.printText("");
+    json.printText("Calls that can be proposed:");
+    ContractsVersion version = chain.version();
+    List<CouncilCall> calls =
+        CouncilCall.all().stream().filter(call -> call.refusal(version, true).isEmpty()).toList();
+    calls.forEach(call -> json.printText("  " + call.usage() + "\n      " + call.meaning()));
+    json.print(CouncilJson.of(file, proposals, calls));
     return ExitCode.OK;
   }
 
@@ -247,43 +245,40 @@ public final class CouncilCommand extends CommandGroup {
     if (REPLACEMENT_CALLS.contains(call.name())) {
       return callReplacement(call.name(), what.getLast(), at, options);
     }
-    if (call.name().equals(CouncilCall.HOLD)) {
-      ChainDescriptor file = at.descriptor();
-      Optional<Holds> holds = Families.of(file).pauses().holds();
-      if (holds.isPresent()) {
-        RsmId remote = remoteId(what.getLast(), file);
-        AccountKey key = options.openAccount();
-        TransactionOptions.Result end = options.execute(holds.get().planHold(file, key, remote));
-        if (end.isDone()) {
-          printPauseEnd(file, key, call, arguments(what));
-        }
-        return end.exitCode();
-      }
-    }
-    try (DeployedChain chain = DeployedChain.connect(at.chain())) {
-      AdminCalls calls = new AdminCalls(chain, openChains(), at::other, this::warn);
-      String data = calls.encode(call, arguments(what), false);
+    ChainDescriptor file = at.descriptor();
+    if (call.name().equals(CouncilCall.HOLD) && !Families.of(file).capabilities().hasCouncil()) {
+      RsmId remote = remoteId(what.getLast(), file);
       AccountKey key = options.openAccount();
-      Wallet wallet = Wallet.open(chain.chain(), key.secp256k1());
-      TransactionOptions.Result end = options.execute(calls.planCall(wallet, call, data));
-      if (end.isDone()) {
-        printPauseEnd(chain.file(), key, call, arguments(what));
-      }
-      return end.exitCode();
+      Deployment chain = openChains().open(file);
+      return execute(chain.as(key).tokenBridge().holdPayouts(remote), chain, what, options);
     }
+    EvmDeployment deployment = at.open();
+    DeployedChain chain = deployment.chain();
+    AdminCalls calls = new AdminCalls(chain, openChains(), at::other, this::warn);
+    String data = calls.encode(call, arguments(what), false);
+    Wallet wallet = deployment.as(options.open()).chain().wallet();
+    return execute(calls.planCall(wallet, call, data), deployment, what, options);
+  }
+
+  private int execute(Plan plan, Deployment chain, List<String> what, TransactionOptions options)
+      throws IOException {
+    TransactionOptions.Result end = options.execute(plan);
+    if (end.isDone()) {
+      printPauseEnd(chain, named(what), arguments(what));
+    }
+    return end.exitCode();
   }
 
   /** Prints the new end of a pause, if the executed call has prolonged one. */
-  private void printPauseEnd(
-      ChainDescriptor file, AccountKey key, CouncilCall call, List<String> arguments) {
+  private void printPauseEnd(Deployment chain, CouncilCall call, List<String> arguments) {
     if (!call.function().equals("prolongPause")) {
       return;
     }
     List<Part> parts =
         Stream.of(Part.values()).filter(part -> part.toString().equals(call.contract())).toList();
-    try (PauseSession session = Families.of(file).pauses().open(file, key)) {
-      for (PauseSwitch pauseSwitch : session.switches(parts)) {
-        if (pauseSwitch.remote() == Long.parseUnsignedLong(arguments.getFirst())) {
+    try {
+      for (PauseSwitch pauseSwitch : PauseSwitch.all(chain, parts)) {
+        if (pauseSwitch.remote().longValue() == Long.parseUnsignedLong(arguments.getFirst())) {
           println(pauseSwitch.state());
         }
       }
@@ -293,11 +288,11 @@ public final class CouncilCommand extends CommandGroup {
   }
 
   /** The transaction has succeeded, so a failure to describe it is only a warning. */
-  private void printExecuted(ChainDescriptor file, AccountKey key, CouncilClient council, long id) {
+  private void printExecuted(Deployment chain, CouncilClient council, long id) {
     try {
       council
           .executedCall(id)
-          .ifPresent(made -> printPauseEnd(file, key, made.call(), made.arguments()));
+          .ifPresent(made -> printPauseEnd(chain, made.call(), made.arguments()));
     } catch (IOException unreadable) {
       warn("proposal " + id + " could not be read again: " + unreadable.getMessage());
     }
@@ -440,17 +435,16 @@ public final class CouncilCommand extends CommandGroup {
   private int runAction(
       ChainSelection at, TransactionOptions options, OptionalLong proposal, CouncilAction action)
       throws IOException {
-    try (DeployedChain chain = DeployedChain.connect(at.chain())) {
-      CouncilClient council = CouncilClient.open(chain);
-      AccountKey key = options.openAccount();
-      Wallet wallet = Wallet.open(chain.chain(), key.secp256k1());
-      Plan plan = action.plan(chain, council, wallet);
-      TransactionOptions.Result end = options.execute(plan);
-      if (end.isDone()) {
-        proposal.ifPresent(id -> printExecuted(chain.file(), key, council, id));
-        println("Follow the proposal with `mallard council show`.");
-      }
-      return end.exitCode();
+    EvmDeployment deployment = at.open();
+    DeployedChain chain = deployment.chain();
+    CouncilClient council = CouncilClient.open(chain);
+    Wallet wallet = deployment.as(options.open()).chain().wallet();
+    Plan plan = action.plan(chain, council, wallet);
+    TransactionOptions.Result end = options.execute(plan);
+    if (end.isDone()) {
+      proposal.ifPresent(id -> printExecuted(deployment, council, id));
+      println("Follow the proposal with `mallard council show`.");
     }
+    return end.exitCode();
   }
 }

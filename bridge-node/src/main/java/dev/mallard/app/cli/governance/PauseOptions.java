@@ -6,18 +6,18 @@ import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.config.input.PastedText;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
+import dev.mallard.family.Planner;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.claim.Payout;
+import dev.mallard.family.model.NotGuardianException;
 import dev.mallard.family.pause.Part;
-import dev.mallard.family.pause.PauseSession;
-import dev.mallard.family.pause.PauseSwitch;
 import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
@@ -95,10 +95,10 @@ final class PauseOptions extends CommandSupport {
     List<ChainDescriptor> selected = withChosenSwitches(files);
     AccountKey key = options.openAccount();
     for (ChainDescriptor file : selected) {
-      try (PauseSession session = Families.of(file).pauses().open(file, key)) {
-        apply(pauses, file, session);
+      try {
+        apply(pauses, openChains().open(file).as(key));
       } catch (IOException failure) {
-        fail("chain " + file.id() + ": " + failure.getMessage());
+        fail(file.label() + ": " + failure.getMessage());
       }
     }
     boolean lacksRole = hasOtherGuardian && (at != null || !isAnyGuarded);
@@ -111,10 +111,12 @@ final class PauseOptions extends CommandSupport {
       return files;
     }
     List<ChainDescriptor> able =
-        files.stream().filter(file -> Families.of(file).pauses().hasSeparateSwitches()).toList();
+        files.stream()
+            .filter(file -> Families.of(file).capabilities().hasSeparateSwitches())
+            .toList();
     for (ChainDescriptor file : files) {
       if (!able.contains(file)) {
-        String reason = "chain " + file.id() + " has one switch for all its contracts";
+        String reason = file.label() + " has one switch for all its contracts";
         require(!able.isEmpty(), reason + ": omit --contract");
         warn(reason + ", so --contract skips it");
       }
@@ -122,17 +124,21 @@ final class PauseOptions extends CommandSupport {
     return able;
   }
 
-  private void apply(boolean pauses, ChainDescriptor file, PauseSession session)
-      throws IOException {
+  private void apply(boolean pauses, Planner planner) throws IOException {
+    ChainDescriptor file = planner.deployment().file();
+    List<Plan> plans = new ArrayList<>();
     List<PauseSwitch> changed = new ArrayList<>();
     List<PauseSwitch> selected = new ArrayList<>();
-    for (PauseSwitch pauseSwitch : switches(pauses, session)) {
-      if (!pauses && !pauseSwitch.isPaused()) {
+    for (PauseSwitch pauseSwitch : switches(pauses, planner.deployment())) {
+      if (!pauses && !pauseSwitch.read().isActive()) {
         continue;
       }
       selected.add(pauseSwitch);
-      Optional<String> other = pauseSwitch.describeOtherGuardian(pauses);
-      if (other.isPresent()) {
+      try {
+        plans.add(planner.setPaused(pauseSwitch.part(), pauseSwitch.remote(), pauses));
+        changed.add(pauseSwitch);
+        isAnyGuarded = true;
+      } catch (NotGuardianException other) {
         hasOtherGuardian = true;
         println(
             "Not "
@@ -140,28 +146,21 @@ final class PauseOptions extends CommandSupport {
                 + " for chain "
                 + pauseSwitch.remote()
                 + ": "
-                + other.get());
-        continue;
-      }
-      isAnyGuarded = true;
-      try {
-        if (pauses) {
-          pauseSwitch.addPause();
-        } else {
-          pauseSwitch.addResume();
-        }
-        changed.add(pauseSwitch);
+                + other.getMessage());
       } catch (IOException refused) {
         fail(String.valueOf(refused.getMessage()));
       }
     }
     if (selected.isEmpty()) {
-      println("There is no pause to end on chain " + file.id() + ".");
+      println("There is no pause to end on " + file.label() + ".");
     }
     if (!pauses) {
       warnOfPayouts(file, selected.stream().filter(PauseSwitch::holdsPayouts).toList());
     }
-    Plan plan = session.plan();
+    if (plans.isEmpty()) {
+      return;
+    }
+    Plan plan = plans.stream().reduce(Plan::and).orElseThrow();
     if (pauses && !plan.descriptions().isEmpty()) {
       println(
           "A pause ends within 7 days. The next must wait nine times its length, and at least 9"
@@ -191,26 +190,29 @@ final class PauseOptions extends CommandSupport {
       List<Payout> waiting = openChains().open(file).tokenBridge().payouts();
       for (PauseSwitch pauseSwitch : resumed) {
         long count =
-            waiting.stream().filter(payout -> payout.remote() == pauseSwitch.remote()).count();
+            waiting.stream()
+                .filter(payout -> payout.remote() == pauseSwitch.remote().longValue())
+                .count();
         if (count > 0) {
           warn(
               (count + (count == 1 ? " delayed payout" : " delayed payouts"))
                   + (" from chain " + pauseSwitch.remote() + (count == 1 ? " waits" : " wait"))
-                  + (" on chain " + file.id() + advice));
+                  + (" on " + file.label() + advice));
         }
       }
     } catch (IOException unreadable) {
       warn(
-          ("the delayed payouts on chain " + file.id() + " could not be counted (")
+          ("the delayed payouts on " + file.label() + " could not be counted (")
               + (unreadable.getMessage() + ")" + advice));
     }
   }
 
-  private List<PauseSwitch> switches(boolean pauses, PauseSession session) throws IOException {
+  private List<PauseSwitch> switches(boolean pauses, Deployment chain) throws IOException {
     List<Part> defaults = pauses ? List.of(Part.TOKEN_BRIDGE) : List.of(Part.values());
     List<PauseSwitch> switches =
-        session.switches(parts.isEmpty() ? defaults : parts.stream().distinct().toList()).stream()
-            .filter(pauseSwitch -> with == null || pauseSwitch.remote() == with)
+        PauseSwitch.all(chain, parts.isEmpty() ? defaults : parts.stream().distinct().toList())
+            .stream()
+            .filter(pauseSwitch -> with == null || pauseSwitch.remote().longValue() == with)
             .toList();
     if (switches.isEmpty()) {
       throw new IOException(

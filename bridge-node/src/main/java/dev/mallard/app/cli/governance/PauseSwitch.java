@@ -1,0 +1,51 @@
+package dev.mallard.app.cli.governance;
+
+import dev.mallard.family.Deployment;
+import dev.mallard.family.model.Pause;
+import dev.mallard.family.pause.Part;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A guardian's switch for the traffic with one remote chain. */
+record PauseSwitch(Deployment chain, Part part, BigInteger remote) {
+  /** Returns the switches that stop the given parts, for each connected chain. */
+  static List<PauseSwitch> all(Deployment chain, List<Part> parts) throws IOException {
+    List<PauseSwitch> switches = new ArrayList<>();
+    for (BigInteger remote : chain.outbox().destinations()) {
+      if (chain.family().capabilities().hasSeparateSwitches()) {
+        parts.forEach(part -> switches.add(new PauseSwitch(chain, part, remote)));
+      } else if (chain.inbox().stream(new RsmId(remote.longValueExact())).epoch().signum() != 0) {
+        // The single switch exists once the Inbox holds the remote validator set.
+        switches.add(new PauseSwitch(chain, Part.TOKEN_BRIDGE, remote));
+      }
+    }
+    return switches;
+  }
+
+  /** Returns whether a pause keeps delayed payouts from being released. */
+  boolean holdsPayouts() {
+    return part == Part.TOKEN_BRIDGE;
+  }
+
+  Pause read() throws IOException {
+    return chain.pause(part, remote);
+  }
+
+  /** Describes the switch's current state. */
+  String state() throws IOException {
+    Pause pause = read();
+    String verb = pause.isPaused() ? " is paused" : " is not paused";
+    String clause =
+        chain.family().capabilities().hasSeparateSwitches()
+            ? "The " + part + " of " + chain.label() + verb + " for chain " + remote
+            : "The traffic of " + chain.label() + " with chain " + remote + verb;
+    String end = pause.until().map(time -> " until " + time).orElse(", for at most 7 days");
+    return clause
+        + (pause.isPaused() ? end : "")
+        + "."
+        + pause.heldUntil().map(time -> " Payouts are held until " + time + ".").orElse("");
+  }
+}
