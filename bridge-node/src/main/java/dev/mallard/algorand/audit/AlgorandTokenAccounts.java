@@ -1,7 +1,7 @@
 package dev.mallard.algorand.audit;
 
 import dev.mallard.algorand.audit.Reserves.Reserve;
-import dev.mallard.algorand.token.AlgorandTokenView;
+import dev.mallard.algorand.token.Assets;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.PayloadHash;
@@ -85,8 +85,7 @@ final class AlgorandTokenAccounts {
 
   Escrow escrow(BridgeAddress token) throws IOException {
     Origin origin = new Origin(local, token);
-    Optional<String> id =
-        AlgorandTokenView.assetOf(token).stream().mapToObj(Long::toString).findFirst();
+    Optional<String> id = Assets.assetOf(token).stream().mapToObj(Long::toString).findFirst();
     TokenBox box = boxes.token(origin).orElse(null);
     if (box == null) {
       BigInteger none = BigInteger.ZERO;
@@ -104,7 +103,7 @@ final class AlgorandTokenAccounts {
         box.asset() == 0 ? Optional.empty() : issuerAction(box, reserve),
         reserve
             .asset()
-            .map(asset -> AlgorandTokenView.issuerWarnings(asset, reserves.bridge().address()))
+            .map(asset -> Assets.issuerWarnings(asset, reserves.bridge().address()))
             .orElse(List.of()));
   }
 
@@ -154,7 +153,7 @@ final class AlgorandTokenAccounts {
     return boxes
         .route(origin, remote)
         .filter(route -> route.capacity().signum() != 0)
-        .map(route -> AlgorandTokenView.limitAt(route, time.getEpochSecond()))
+        .map(route -> Assets.limitAt(route, time.getEpochSecond()))
         .map(limit ->
             new RateLimit(
                 limit.capacity().multiply(scale),

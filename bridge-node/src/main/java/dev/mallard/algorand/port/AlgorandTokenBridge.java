@@ -1,14 +1,15 @@
 package dev.mallard.algorand.port;
 
-import static dev.mallard.algorand.token.AlgorandTokenView.assetOf;
-import static dev.mallard.algorand.token.AlgorandTokenView.origin;
+import static dev.mallard.algorand.token.Assets.assetOf;
+import static dev.mallard.algorand.token.Assets.origin;
 
 import dev.mallard.algorand.claim.AlgorandPayouts;
 import dev.mallard.algorand.claim.Claimant;
+import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.node.AlgorandTransferTerms;
 import dev.mallard.algorand.node.AssetDirectory;
 import dev.mallard.algorand.node.TransferRecords;
-import dev.mallard.algorand.token.AlgorandTokenView;
+import dev.mallard.algorand.token.Assets;
 import dev.mallard.algorand.token.WrappedAssets;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TransferDelay;
@@ -19,8 +20,10 @@ import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.Origin;
 import dev.mallard.chain.algorand.internal.token.PeerBox;
 import dev.mallard.chain.algorand.internal.token.RouteBox;
+import dev.mallard.chain.algorand.internal.token.TokenBox;
 import dev.mallard.family.TokenBridgePort;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.claim.LoggedEntry;
 import dev.mallard.family.claim.Payout;
 import dev.mallard.family.claim.TransferEntry;
@@ -48,6 +51,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -83,9 +87,8 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
     Address escrow = deployment.tokens().client().address();
     return token.equals(BridgeAddress.ZERO)
         ? List.of()
-        : assets()
-            .asset(token)
-            .map(asset -> AlgorandTokenView.issuerWarnings(asset, escrow))
+        : asset(token)
+            .map(asset -> Assets.issuerWarnings(asset, escrow))
             .orElse(List.of("it does not exist, or its manager has destroyed it"));
   }
 
@@ -121,7 +124,7 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
             .filter(box -> box.capacity().signum() != 0);
     return route.isEmpty()
         ? Optional.empty()
-        : Optional.of(AlgorandTokenView.limitAt(route.get(), deployment.time().getEpochSecond()));
+        : Optional.of(Assets.limitAt(route.get(), deployment.time().getEpochSecond()));
   }
 
   @Override
@@ -131,17 +134,36 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
 
   @Override
   public TokenMetadata metadata(BridgeAddress token) throws IOException {
-    return assets().metadata(token);
+    if (token.equals(BridgeAddress.ZERO)) {
+      ChainListing listing = deployment.file().listing();
+      return new TokenMetadata(
+          TokenMetadata.fit(listing.nativeName().or(listing::nativeSymbol).orElse("Algo")),
+          listing.nativeSymbol().orElse(AlgorandChain.ALGO.label()),
+          OptionalInt.of(AlgorandChain.ALGO.decimals()));
+    }
+    return asset(token)
+        .map(asset ->
+            new TokenMetadata(
+                TokenMetadata.fit(asset.name()),
+                TokenMetadata.fit(asset.symbol()),
+                OptionalInt.of(asset.decimals())))
+        .orElse(TokenMetadata.UNKNOWN);
   }
 
   @Override
   public Optional<LocalToken> find(TokenId token) throws IOException {
-    return assets().find(token);
+    Optional<TokenBox> box = deployment.tokens().token(origin(token));
+    if (box.isEmpty()) {
+      return Optional.empty();
+    }
+    BridgeAddress address = ShortAddresses.ofApplication(box.get().asset());
+    return Optional.of(
+        new LocalToken(token, address, metadata(address), box.get().droppedDecimals()));
   }
 
   @Override
   public void requireToken(BridgeAddress token) throws IOException {
-    if (assets().asset(token).isEmpty()) {
+    if (asset(token).isEmpty()) {
       throw new IOException(TokenText.label(deployment, token) + " does not exist");
     }
   }
@@ -149,7 +171,7 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
   /** Many issuers create the largest total, and keep the unissued units in the reserve account. */
   @Override
   public Optional<TokenSupply> supply(BridgeAddress token) throws IOException {
-    Optional<Asset> asset = assets().asset(token);
+    Optional<Asset> asset = asset(token);
     if (asset.isEmpty()) {
       return Optional.empty();
     }
@@ -165,8 +187,12 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
             Optional.of(total)));
   }
 
-  private AlgorandTokenView assets() throws IOException {
-    return new AlgorandTokenView(deployment.chain(), deployment.tokens());
+  /**
+   * Returns an asset's parameters. They are empty for ALGO, and for an unknown or destroyed asset.
+   */
+  private Optional<Asset> asset(BridgeAddress token) throws IOException {
+    long id = assetOf(token).orElse(0);
+    return id == 0 ? Optional.empty() : deployment.chain().algod().asset(id);
   }
 
   @Override

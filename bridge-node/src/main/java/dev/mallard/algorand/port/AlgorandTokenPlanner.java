@@ -1,7 +1,7 @@
 package dev.mallard.algorand.port;
 
-import static dev.mallard.algorand.token.AlgorandTokenView.assetOf;
-import static dev.mallard.algorand.token.AlgorandTokenView.origin;
+import static dev.mallard.algorand.token.Assets.assetOf;
+import static dev.mallard.algorand.token.Assets.origin;
 import static dev.mallard.algorand.token.WrappedAssets.FIRST_SLOTS;
 
 import dev.mallard.algorand.claim.AlgorandPayouts;

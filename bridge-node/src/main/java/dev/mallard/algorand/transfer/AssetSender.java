@@ -6,7 +6,7 @@ import dev.mallard.algorand.account.AlgodEndpoint;
 import dev.mallard.algorand.account.AlgorandAccounts;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandWallet;
-import dev.mallard.algorand.token.AlgorandTokenView;
+import dev.mallard.algorand.token.Assets;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.PendingTransaction;
 import dev.mallard.chain.algorand.internal.app.Deposits;
@@ -38,7 +38,7 @@ public record AssetSender(AlgorandChain chain, TokenReader tokens, AlgorandWalle
 
   /** Returns the plan that lets the account hold an asset. */
   public Plan optIn(BridgeAddress token, String symbol) throws IOException {
-    long asset = AlgorandTokenView.assetOf(token).orElseThrow();
+    long asset = Assets.assetOf(token).orElseThrow();
 
     List<Transaction> calls = List.of(Transaction.optIn(wallet.signer(), asset));
     long unfunded =
@@ -89,7 +89,7 @@ public record AssetSender(AlgorandChain chain, TokenReader tokens, AlgorandWalle
                 wallet.signer(),
                 transfer.value().subtract(request.nativeAmount()).longValueExact(),
                 new TokenClient.Transfer(
-                    AlgorandTokenView.assetOf(request.token()).orElseThrow(),
+                    Assets.assetOf(request.token()).orElseThrow(),
                     request.amount(),
                     request.to(),
                     request.recipient().orElseThrow().bytes(),

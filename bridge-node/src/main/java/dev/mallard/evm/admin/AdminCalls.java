@@ -118,7 +118,7 @@ public final class AdminCalls {
             .registry()
             .validatorSet(epoch)
             .orElseThrow(() ->
-                new IOException("chain " + remote.id() + " has no validator set of epoch " + epoch))
+                new IOException(remote.file().label() + " has no validator set of epoch " + epoch))
             .toUpdate()
             .toArray();
     return call.encode(
@@ -150,7 +150,7 @@ public final class AdminCalls {
 
   private static IOException onlyEvm(String call, ChainDescriptor remote) {
     return new IOException(
-        (call + " supports only EVM chains, and chain " + remote.id())
+        (call + " supports only EVM chains, and " + remote.label())
             + (" is of the family \"" + remote.family() + "\""));
   }
 
@@ -290,8 +290,8 @@ public final class AdminCalls {
         .isEmpty()) {
       throw new IOException(
           subject
-              + " names a validator set that does not belong to chain "
-              + remote.id()
+              + " names a validator set that does not belong to "
+              + remote.file().label()
               + ": its proposer could forge that chain's messages. Do not approve it");
     }
   }
@@ -316,8 +316,8 @@ public final class AdminCalls {
       throw new IOException(
           "first execute `"
               + (remote instanceof OpenedChain ? opening : "mallard connect")
-              + "` on chain "
-              + remote.id()
+              + "` on "
+              + remote.file().label()
               + ", and wait until that is final");
     }
     if (!first.equals(invocation.epoch())) {
@@ -325,8 +325,8 @@ public final class AdminCalls {
           subject
               + " names epoch "
               + invocation.epoch()
-              + ", but the stream from chain "
-              + remote.id()
+              + ", but the stream from "
+              + remote.file().label()
               + " begins in epoch "
               + first);
     }
@@ -353,15 +353,15 @@ public final class AdminCalls {
     if (invocation.call().name().equals(REANCHOR)) {
       if (!divergence.hasDiverged() && !SetVerdict.isForged(remote, ports())) {
         throw new IOException(
-            "the Inbox agrees with chain "
-                + remote.id()
+            "the Inbox agrees with "
+                + remote.file().label()
                 + ", so there is nothing to rewind: Inbox.renewTable replaces only the set");
       }
       requireSame(invocation, reanchorArguments(divergence), subject);
     } else if (divergence.hasDiverged()) {
       throw new IOException(
-          "the Inbox has diverged from chain "
-              + remote.id()
+          "the Inbox has diverged from "
+              + remote.file().label()
               + ", which a new set alone does not repair: use Inbox.reanchor");
     }
     requireTrustworthy(
@@ -379,13 +379,16 @@ public final class AdminCalls {
     long end = RemoteSet.of(remote, invocation.epoch()).map(NamedTable::endSeconds).orElse(0L);
     if (BigInteger.valueOf(end).compareTo(ChainTime.now(local.chain())) < 0) {
       throw new IOException(
-          set + ", which has expired: chain " + remote.id() + " must finalize a later epoch first");
+          set
+              + ", which has expired: "
+              + remote.file().label()
+              + " must finalize a later epoch first");
     }
     if (certificates.exceedsFaultBound(invocation.epoch())) {
       throw new IOException(
           set
-              + ", of which a third or more signed a forgery: chain "
-              + remote.id()
+              + ", of which a third or more signed a forgery: "
+              + remote.file().label()
               + " must finalize an epoch with new validators first");
     }
   }

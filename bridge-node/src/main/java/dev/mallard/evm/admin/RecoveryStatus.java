@@ -164,7 +164,7 @@ public final class RecoveryStatus {
     AcceptedHistory.State state = divergence.accepted().state();
     List<String> lines = new ArrayList<>();
     String verdict = needsReanchor() ? "DIVERGED" : "the Inbox agrees with the Outbox";
-    lines.add("Chain " + source.id() + " to chain " + destination.id() + ": " + verdict);
+    lines.add(source.file().title() + " to " + destination.file().label() + ": " + verdict);
     lines.add(
         "  sent: count "
             + divergence.sent().count()
@@ -195,12 +195,12 @@ public final class RecoveryStatus {
     list(
         lines,
         describe(source, refunds.waiting()).stream()
-            .map(refund -> "on chain " + source.id() + ", as a refund: " + refund)
+            .map(refund -> "on " + source.file().label() + ", as a refund: " + refund)
             .toList());
     if (refunds.inFlight() > 0) {
       lines.add(
-          "  refunds of forged transfers in flight to chain "
-              + source.id()
+          "  refunds of forged transfers in flight to "
+              + source.file().label()
               + ": "
               + refunds.inFlight());
     }
@@ -235,7 +235,7 @@ public final class RecoveryStatus {
   private void addPayoutAdvice(List<String> lines, NextStep next) throws IOException {
     if (!paysStoredForgeries()) {
       lines.add(
-          ("  Change no rate limit on chain " + destination.id())
+          ("  Change no rate limit on " + destination.file().label())
               + " before the rewind: that restores its capacity for the forgers");
     }
     boolean mustHold = !trustedSet.isExpired() || !payouts.isEmpty();
@@ -260,11 +260,11 @@ public final class RecoveryStatus {
     BigInteger sent = ContractState.outgoing(destination.outbox(), source.number()).count();
     String last = destination.id() + "-" + source.id() + "-" + sent;
     String trust =
-        ("Chain " + source.id() + " trusts the validator set of chain " + destination.id())
+        (source.file().title() + " trusts the validator set of " + destination.file().label())
             + (" until " + reverse.trustedUntil().get() + ": deliver its updates weekly");
     if (refunds.inFlight() > 0 && !isSourcePaused()) {
       return Optional.of(
-          (trust + ", but only after payouts on chain " + source.id() + " are paused,")
+          (trust + ", but only after payouts on " + source.file().label() + " are paused,")
               + " because that also delivers the forgers' refunds");
     }
     return Optional.of(
@@ -298,7 +298,7 @@ public final class RecoveryStatus {
     }
     if (!isSourcePaused()) {
       return Optional.of(
-          ("Payouts on chain " + source.id() + " are not held: any account can deliver the")
+          ("Payouts on " + source.file().label() + " are not held: any account can deliver the")
               + " forgers' refunds, and release those that are due"
               + (refunds.inFlight() > 0 && !canPause(source, destination)
                   ? ". " + cooldownAdvice()
@@ -306,7 +306,7 @@ public final class RecoveryStatus {
     }
     BigInteger end = callView(source.bridge().pausedUntil(destination.number()));
     return Optional.of(
-        ("Keep payouts on chain " + source.id() + " held until the last refund is cancelled: ")
+        ("Keep payouts on " + source.file().label() + " held until the last refund is cancelled: ")
             + adminCommand(source, "TokenBridge.prolongPause " + destination.id())
             + (" must execute before " + time(end)));
   }
@@ -379,7 +379,7 @@ public final class RecoveryStatus {
    * payouts without a pause.
    */
   private String storedForgeryAdvice() throws IOException {
-    return ("chain " + destination.id() + " has version " + destination.version())
+    return (destination.file().label() + " has version " + destination.version())
         + " contracts, where stored forgeries (failed transfers and claims) stay payable after the"
         + " forgers' set has expired, and the guardian cannot pause again during its cooldown."
         + " Before payouts resume, or at once if they are not held, set a tiny rate limit for each"
@@ -474,8 +474,8 @@ public final class RecoveryStatus {
     if (refunds.inFlight() > 0) {
       return new NextStep(
           isSourcePaused()
-              ? "new validators on chain "
-                  + source.id()
+              ? "new validators on "
+                  + source.file().label()
                   + " must deliver the refunds; then cancel them"
               : cooldownAdvice());
     }
@@ -486,8 +486,8 @@ public final class RecoveryStatus {
     }
     if (certificates.exceedsFaultBound(callView(source.registry().epoch()))) {
       return new NextStep(
-          "new validators bond on chain "
-              + source.id()
+          "new validators bond on "
+              + source.file().label()
               + " (`mallard validator join`) and run their nodes, which start an epoch");
     }
     if (!isAnnounced) {

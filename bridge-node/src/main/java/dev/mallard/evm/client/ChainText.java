@@ -12,14 +12,6 @@ public final class ChainText {
     return file.label();
   }
 
-  /**
-   * Returns the unit for amounts of the native token: its symbol, or "native tokens" if that is
-   * unknown.
-   */
-  public static String nativeUnit(ChainFile file) {
-    return NativeToken.currency(file).label();
-  }
-
   /** Returns a label such as "token 0x… of chain 1" or "the native token of chain 1". */
   public static String token(ChainFile file, BridgeAddress token) {
     return (token.equals(BridgeAddress.ZERO) ? "the native token" : "token " + token.toHex())

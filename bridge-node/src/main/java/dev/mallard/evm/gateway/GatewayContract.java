@@ -97,13 +97,13 @@ public final class GatewayContract {
     return file.gateway()
         .map(address ->
             Eip55.checksummed(address)
-                + " on chain "
-                + file.id()
+                + " on "
+                + file.label()
                 + " is not this release's gateway for the file's Outbox: correct the chain file, or"
                 + " run `mallard gateway deploy FILE --replace`")
         .orElse(
-            "the file of chain "
-                + file.id()
+            "the file of "
+                + file.label()
                 + " names no gateway: any account can add one with `mallard gateway deploy FILE`");
   }
 

@@ -67,8 +67,8 @@ public final class AcceptedHistory {
     }
     if (next <= history.state.count()) {
       throw new IOException(
-          "the logs of chain "
-              + file.id()
+          "the logs of "
+              + file.label()
               + " lack the delivery of entry "
               + next
               + ": use an RPC that has all logs since block "

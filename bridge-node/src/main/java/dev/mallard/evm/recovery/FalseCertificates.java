@@ -185,8 +185,7 @@ public final class FalseCertificates {
     }
     if (!steps.isEmpty() && !canBeReported()) {
       throw new IOException(
-          "chain "
-              + source.id()
+          source.file().label()
               + " cannot slash this forgery: its Outbox does not know the Inbox of chain "
               + divergence.destination().id()
               + ", which version 1 learns only after the connection's first epoch");

@@ -60,8 +60,8 @@ public final class Rewind {
     OptionalLong target = target(divergence);
     if (target.isEmpty() && divergence.hasDiverged()) {
       throw new IOException(
-          "no rewind has begun on chain "
-              + destination.id()
+          "no rewind has begun on "
+              + destination.file().label()
               + ": `mallard recover status` names the next step");
     }
     List<Step> steps = new ArrayList<>();

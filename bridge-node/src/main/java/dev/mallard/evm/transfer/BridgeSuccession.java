@@ -77,17 +77,17 @@ public record BridgeSuccession(
   private static void requireSuccessor(WritableChain old, ChainFile next) throws IOException {
     if (next.bridge().equals(old.file().bridge())) {
       throw new IOException(
-          "--successor names the old bridge on chain " + next.id() + ": give the new one's files");
+          "--successor names the old bridge on " + next.label() + ": give the new one's files");
     }
     ContractsVersion version = ContractsVersion.read(old.chain().web3j(), next.outbox().toHex());
     if (!version.protectsHolders()) {
       throw new IOException(
-          "the successor has no version 2 contracts on chain " + next.id() + ": check its file");
+          "the successor has no version 2 contracts on " + next.label() + ": check its file");
     }
     if (version.isOutdated() && version.isOlderThan(old.version())) {
       throw new IOException(
-          "the successor has older contracts than the old bridge on chain "
-              + next.id()
+          "the successor has older contracts than the old bridge on "
+              + next.label()
               + ": check whether the files are swapped");
     }
   }
@@ -101,12 +101,12 @@ public record BridgeSuccession(
       throw new IOException(
           "bridge "
               + local.bridge().toHex()
-              + " on chain "
-              + local.id()
+              + " on "
+              + local.label()
               + " is not connected to "
               + remote.bridge().toHex()
-              + " on chain "
-              + remote.id()
+              + " on "
+              + remote.label()
               + ": check the files");
     }
   }

@@ -87,7 +87,7 @@ final class AssetRulesTest {
             BigInteger.valueOf(150),
             1_000,
             Optional.of(BigInteger.valueOf(1_000_000)));
-    assertEquals(room, AlgorandTokenView.limitAt(route, time).room());
+    assertEquals(room, Assets.limitAt(route, time).room());
   }
 
   @ParameterizedTest
@@ -109,7 +109,7 @@ final class AssetRulesTest {
             Optional.of(issuer),
             role.apply("freeze"),
             role.apply("clawback"));
-    List<String> warnings = AlgorandTokenView.issuerWarnings(asset, Address.ofApplication(2));
+    List<String> warnings = Assets.issuerWarnings(asset, Address.ofApplication(2));
     assertEquals(1, warnings.size());
     assertTrue(warnings.getFirst().contains(power));
   }

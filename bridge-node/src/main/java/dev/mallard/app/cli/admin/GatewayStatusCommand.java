@@ -15,7 +15,6 @@ import dev.mallard.evm.gateway.GatewayContract;
 import dev.mallard.evm.gateway.GatewayLink;
 import dev.mallard.evm.gateway.GatewayMessages;
 import dev.mallard.evm.port.EvmDeployment;
-import dev.mallard.family.chain.Currency;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -120,7 +119,7 @@ final class GatewayStatusCommand extends BaseCommand {
     for (DeployedChain chain : chains) {
       Optional<GatewayContract> gateway = GatewayContract.find(chain);
       if (gateway.isPresent()) {
-        gateways.add(report(gateway.get(), chain.currency()));
+        gateways.add(report(gateway.get(), chain));
       }
     }
     boolean isLinked = links.stream().allMatch(link -> link.state() == GatewayLink.State.LINKED);
@@ -128,11 +127,10 @@ final class GatewayStatusCommand extends BaseCommand {
     return isLinked ? ExitCode.OK : ExitCode.FAILED;
   }
 
-  private Gateway report(GatewayContract gateway, Currency currency) throws IOException {
+  private Gateway report(GatewayContract gateway, DeployedChain chain) throws IOException {
     Optional<BridgeAddress> admin = gateway.admin();
     json.printText(
-        "Chain "
-            + gateway.chain()
+        chain.file().title()
             + ": gateway "
             + Eip55.checksummed(gateway.address())
             + admin
@@ -142,7 +140,7 @@ final class GatewayStatusCommand extends BaseCommand {
         account == null || app == null
             ? Optional.empty()
             : Optional.of(gateway.credit(account, app));
-    credit.ifPresent(wei -> json.printText("  credit: " + currency.balance(wei)));
+    credit.ifPresent(wei -> json.printText("  credit: " + chain.currency().balance(wei)));
     GatewayMessages messages = new GatewayMessages(gateway);
     List<GatewayMessages.Unpaid> unpaid = messages.unpaid(blocks, Optional.ofNullable(app));
     List<GatewayMessages.Failed> failed = messages.failed(blocks, Optional.ofNullable(app));

@@ -86,14 +86,14 @@ final class TokenChanges {
     boolean isComplete = true;
     boolean hasRequired = true;
     for (int i = 0; i < changes.size(); i++) {
-      Change change = changes.get(i);
-      Change.Status status = change.status();
+      Change.Call call = changes.get(i).call();
+      Change.Status status = changes.get(i).status();
       steps.add(
           new Step(
-              change.call().chain().id(),
-              change.call().description(),
-              change.call().target(),
-              change.call().data(),
+              call.chain().id(),
+              call.description(),
+              call.target(),
+              call.data(),
               status.state(),
               status.proposal(),
               status.next()));
@@ -102,11 +102,7 @@ final class TokenChanges {
         isComplete = false;
         hasRequired &= i >= required.size();
         if (!isOnlyPlanned) {
-          out.println(
-              "Still to do on "
-                  + change.call().chain().label()
-                  + ": "
-                  + change.call().description());
+          out.println("Still to do on " + call.chain().label() + ": " + call.description());
           out.println("  Next: " + status.next() + ".");
         }
       }

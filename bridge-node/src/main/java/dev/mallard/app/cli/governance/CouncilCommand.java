@@ -83,11 +83,7 @@ public final class CouncilCommand extends CommandGroup {
         return EvmDeployment.in(bridge.openChains(), file);
       }
       throw new IOException(
-          ("chain "
-                  + chain.id()
-                  + " is of the family \""
-                  + chain.family()
-                  + "\", which has no council:")
+          (chain.label() + " is of the family \"" + chain.family() + "\", which has no council:")
               + (" its administrator can use `mallard council call` with "
                   + String.join(", ", REPLACEMENT_CALLS)
                   + (", " + CouncilCall.HOLD + ", " + CouncilCall.CANCEL)));
@@ -307,8 +303,7 @@ public final class CouncilCommand extends CommandGroup {
     ChainDescriptor file = at.descriptor();
     if (isTransfer == Families.of(file).capabilities().numbersPayouts()) {
       throw usageError(
-          "chain "
-              + file.id()
+          file.label()
               + " names a payout by "
               + (isTransfer ? "its number" : "its transfer's ID")
               + ": see `mallard release --list`, and name the paying chain with --at");
@@ -323,7 +318,7 @@ public final class CouncilCommand extends CommandGroup {
     long number = Long.parseUnsignedLong(remote);
     if (number <= 0 || number == file.id().value()) {
       throw new IOException(
-          ("chain " + file.id() + " is not connected to chain " + remote)
+          (file.label() + " is not connected to chain " + remote)
               + ": name the remote chain in the call, and the administered one with --at");
     }
     return new RsmId(number);

@@ -152,7 +152,7 @@ public final class RecoverCommand extends CommandGroup {
   }
 
   private static String name(DeployedChain source, DeployedChain destination) {
-    return "Chain " + source.file().id() + " to chain " + destination.file().id();
+    return source.file().title() + " to " + destination.file().label();
   }
 
   private boolean execute(Plan plan, TransactionOptions options, String ifEmpty)
