@@ -18,6 +18,9 @@ public interface Planner {
     return deployment().id();
   }
 
+  /** Returns the payer of all these plans. */
+  Plan.Payer payer();
+
   /** Returns the account in the chain's notation. */
   String account();
 

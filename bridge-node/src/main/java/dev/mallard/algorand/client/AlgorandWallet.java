@@ -45,6 +45,15 @@ public record AlgorandWallet(Algod algod, Bytes32 genesisHash, Signer signer) {
     };
   }
 
+  /**
+   * Finishes what an interrupted run of the command has left pending, because plans depend on its
+   * effect, and returns this wallet.
+   */
+  public AlgorandWallet resumed() throws IOException {
+    Runner.resume(new AlgorandTransactions(this));
+    return this;
+  }
+
   public Address address() {
     return signer.address();
   }

@@ -129,7 +129,7 @@ public final class AlgorandDeployment implements Deployment {
 
   @Override
   public Planner as(AccountKey key) throws IOException {
-    return new AlgorandPlanner(this, chain().wallet(key));
+    return new AlgorandPlanner(this, chain().wallet(key).resumed());
   }
 
   @Override

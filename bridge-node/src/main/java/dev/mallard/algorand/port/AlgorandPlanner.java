@@ -12,10 +12,16 @@ import dev.mallard.family.pause.Part;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.List;
 
 /** Plans the transactions of one wallet on an Algorand network. */
 public record AlgorandPlanner(AlgorandDeployment deployment, AlgorandWallet wallet)
     implements Planner {
+  @Override
+  public Plan.Payer payer() {
+    return wallet.plan(deployment.id().toString(), List.of()).payer();
+  }
+
   @Override
   public String account() {
     return wallet.address().toString();

@@ -8,7 +8,7 @@ import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.algorand.token.Assets;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
-import dev.mallard.chain.algorand.internal.algod.PendingTransaction;
+import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.plan.Plan.Ready;
 import dev.mallard.chain.algorand.internal.token.Tickets;
@@ -26,6 +26,7 @@ import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Plans one account's transfers from Algorand, and its opt-ins. */
@@ -77,8 +78,8 @@ public record AssetSender(AlgorandChain chain, TokenReader tokens, AlgorandWalle
     if (!params.genesisHash().equals(wallet.genesisHash())) {
       throw new AlgodException.Rejected("algod is no longer on the network of chain " + chain.id());
     }
-    String follow =
-        "mallard transfer --follow " + Tickets.ofTransfer(wallet.address(), nonce).toHex();
+    String ticket = Tickets.ofTransfer(wallet.address(), nonce).toHex();
+    String follow = "mallard transfer --follow " + ticket;
     progress.accept(
         ("sending; it can take effect until round " + params.lastValid())
             + (". If interrupted, find it with:  " + follow));
@@ -97,14 +98,14 @@ public record AssetSender(AlgorandChain chain, TokenReader tokens, AlgorandWalle
                     nonce,
                     request.deadlineSeconds(),
                     0));
-    Ready group = sign(calls, params);
+    Ready group = build(calls, params);
     int call = group.firstCall() + calls.size() - 1;
-    TransactionId id = group.signed().ids().get(call);
+    TransactionId id = group.group().ids().get(call);
     progress.accept("sending transaction " + id);
     try {
-      PendingTransaction result = chain.algod().sendAndWait(group.signed()).get(call);
+      ExecutedTransaction result = wallet.send(group, call, Optional.of(ticket)).get(call);
       return new TransferSearch(chain, tokens)
-          .in(id, result.transaction()).stream()
+          .in(id, result).stream()
               .findFirst()
               .orElseThrow(() -> new AlgodException.Malformed("algod returned no log of it"));
     } catch (AlgodException unknown) {
@@ -119,9 +120,9 @@ public record AssetSender(AlgorandChain chain, TokenReader tokens, AlgorandWalle
     }
   }
 
-  private Ready sign(List<Transaction> calls, TransactionParams params) throws AlgodException {
+  private Ready build(List<Transaction> calls, TransactionParams params) throws AlgodException {
     try {
-      return chain.apps().planner(chain.algod(), wallet.signer()).plan(calls, params).orThrow();
+      return chain.apps().planner(chain.algod(), wallet.signer()).build(calls, params).orThrow();
     } catch (AlgodException.Rejected refused) {
       throw new AlgodException.Rejected(
           chain.apps().explain(chain.algod(), String.valueOf(refused.getMessage())));

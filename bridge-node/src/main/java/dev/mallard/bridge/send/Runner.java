@@ -30,8 +30,11 @@ public final class Runner {
   /** The label of a step that {@code transfer --follow} can find. */
   public static final String TRANSFER = "transfer";
 
-  /** After this time, a step that no pool holds is planned again, because its checks are stale. */
-  private static final Duration RESEND_AGE_MAX = Duration.ofHours(1);
+  /** After this time, a step that no pool holds has stale checks, and a new one takes its nonce. */
+  private static final Duration RESEND_AGE_MAX = Duration.ofMinutes(5);
+
+  /** After this time, an executed step that is no payment may be wanted again. */
+  private static final Duration REUSE_AGE_MAX = Duration.ofHours(1);
 
   private static final ScopedValue<Runner> CURRENT = ScopedValue.newInstance();
   private static final ScopedValue<String> STEP = ScopedValue.newInstance();
@@ -82,6 +85,10 @@ public final class Runner {
   }
 
   private void close(boolean isComplete) {
+    if (isComplete && !invocation.isPayment()) {
+      journal.close(_ -> true); // The chain is in the wanted state.
+      return;
+    }
     RunRecord own = journal.own();
     if (!isComplete
         && invocation.isPayment()
@@ -154,7 +161,7 @@ public final class Runner {
     }
     // Concurrent equal payments would otherwise sign the same bytes, and both count them as theirs.
     Optional<String> turn =
-        isLabelled() && port.sender().hasNonces()
+        invocation.isPayment() && port.sender().hasNonces()
             ? Optional.of(journal.awaitTurn(port.sender()))
             : Optional.empty();
     try {
@@ -286,8 +293,11 @@ public final class Runner {
   }
 
   private void continueRun(TransactionPort<?> port, RunRecord run) throws IOException {
-    boolean isFresh =
-        invocation.isPayment() || clock.millis() - run.startedMillis() < RESEND_AGE_MAX.toMillis();
+    Duration age =
+        invocation.isPayment()
+            ? Duration.ZERO
+            : Duration.ofMillis(clock.millis() - run.startedMillis());
+    boolean isResent = age.compareTo(RESEND_AGE_MAX) < 0 || !port.sender().hasNonces();
     for (Place place :
         journal.places(
             run.key(),
@@ -298,7 +308,7 @@ public final class Runner {
         continue;
       }
       user.tell("An earlier run's " + found.describe() + ".");
-      if (found.status() == Status.POOLED || (found.status() == Status.MISSING && isFresh)) {
+      if (found.status() == Status.POOLED || (found.status() == Status.MISSING && isResent)) {
         if (invocation.isDryRun()) {
           user.tell("Without --dry-run, this command finishes it, and does not repeat its step.");
         } else if (user.confirms("Finish it?")) {
@@ -307,7 +317,8 @@ public final class Runner {
           throw new IOException("cancelled: the earlier " + found.describe());
         }
       }
-      if (journal.get(place).status() == Status.EXECUTED && isFresh) {
+      if (journal.get(place).status() == Status.EXECUTED
+          && (found.status().isOpen() || age.compareTo(REUSE_AGE_MAX) < 0)) {
         executed.add(journal.get(place));
       }
     }

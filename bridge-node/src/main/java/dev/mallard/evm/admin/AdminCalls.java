@@ -4,6 +4,7 @@ import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
+import dev.mallard.bridge.send.Runner;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.evm.admin.CouncilCall.Invocation;
@@ -436,7 +437,16 @@ public final class AdminCalls {
     if (refusal.isPresent()) {
       throw new IOException(text + " would fail: " + refusal.get());
     }
-    Step.Task task = () -> chain.transact(caller, target, BigInteger.ZERO, data);
+    String label = "call " + target + " " + data;
+    Step.Task task =
+        Runner.labelled(label, () -> chain.transact(caller, target, BigInteger.ZERO, data));
+    // An interrupted run's call counts only until the account's next transaction, which may undo
+    // it.
+    Step.Check isMade =
+        () ->
+            Runner.executed(caller, label)
+                .filter(made -> made.signed().slot() + 1 == caller.nonce().longValue())
+                .isPresent();
     CallNotes notes =
         CallNotes.readForPlan(local, call.contract(), Numeric.hexStringToByteArray(data));
     return caller.plan(
@@ -444,7 +454,7 @@ public final class AdminCalls {
             new Step(
                 "call " + text + notes.amounts(),
                 CALL_GAS,
-                () -> false,
+                isMade,
                 task,
                 notes.permanentEffects())));
   }

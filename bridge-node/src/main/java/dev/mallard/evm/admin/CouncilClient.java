@@ -4,6 +4,7 @@ import static dev.mallard.evm.client.ContractViews.callAddressView;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
+import dev.mallard.bridge.send.Runner;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
@@ -136,7 +137,13 @@ public final class CouncilClient {
    */
   public static Plan handOver(WritableChain deployment) throws IOException {
     Map<String, TokenBridge> administered = deployment.guarded().reversed();
-    BridgeAddress council = deployment.wallet().contractAt(deployment.wallet().nonce());
+    // Until the first contract names the Council, only the record of an interrupted run does.
+    String label = "council of " + deployment.file().registry().toHex();
+    BigInteger nonce =
+        Runner.executed(deployment.wallet(), label)
+            .map(earlier -> BigInteger.valueOf(earlier.signed().slot()))
+            .orElse(deployment.wallet().nonce());
+    BridgeAddress council = deployment.wallet().contractAt(nonce);
     for (TokenBridge contract : administered.values()) {
       BridgeAddress currentAdmin = callAddressView(contract.admin());
       if (deployment.council(currentAdmin.toHex()).isPresent()) {
@@ -156,8 +163,12 @@ public final class CouncilClient {
             "deploy the Council at " + councilAddress,
             1_600_000,
             () -> deployment.chain().hasCode(councilAddress),
-            () ->
-                deployment.chain().deploy(deployment.wallet(), Council.BINARY, List.of(registry))));
+            Runner.labelled(
+                label,
+                () ->
+                    deployment
+                        .chain()
+                        .deploy(deployment.wallet(), Council.BINARY, List.of(registry)))));
     administered.forEach((name, contract) ->
         steps.add(
             new Step(
@@ -325,8 +336,11 @@ public final class CouncilClient {
     String description =
         "propose " + CouncilCall.describe(call.contract(), bytes) + notes.amounts() + revertNote;
     Step.Task task = validator.transaction(council, council.propose(target, bytes));
-    return validator.plan(
-        List.of(new Step(description, 600_000, () -> false, task, notes.permanentEffects())));
+    Plan plan =
+        validator.plan(
+            List.of(new Step(description, 600_000, () -> false, task, notes.permanentEffects())));
+    // The council accepts the same proposal twice.
+    return Runner.once(plan, List.of("propose " + target + " " + data));
   }
 
   /**

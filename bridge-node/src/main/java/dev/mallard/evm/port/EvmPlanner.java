@@ -24,6 +24,11 @@ public record EvmPlanner(EvmDeployment deployment, WritableChain chain) implemen
   }
 
   @Override
+  public Plan.Payer payer() {
+    return chain.wallet();
+  }
+
+  @Override
   public String account() {
     return chain.wallet().isReadOnly() ? "none" : chain.wallet().address();
   }

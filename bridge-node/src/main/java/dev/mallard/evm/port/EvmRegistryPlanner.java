@@ -93,6 +93,6 @@ record EvmRegistryPlanner(WritableChain chain) implements RegistryPlanner {
         member.delegation().isPresent()
             ? AuthorizedOperator.of(wallet, member.delegation().get())
             : new Operator.Direct(wallet);
-    return new Registration(chain.file().registry(), operator, member.key(), wallet::awaitEarlier);
+    return new Registration(chain.file().registry(), operator, member.key());
   }
 }

@@ -3,6 +3,7 @@ package dev.mallard.evm.transfer;
 import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.bridge.guide.TransferQuote;
+import dev.mallard.bridge.send.Runner;
 import dev.mallard.chain.MessageId;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
@@ -168,7 +169,9 @@ public final class Migration {
                 .withRecipient(AccountAddress.of(migrator.address())),
             bridges.origin().file());
     return List.of(
-        migrator.planPreparation(prepaid), sender.send(holder, transfer, sent -> firstLeg = sent));
+        migrator.planPreparation(prepaid),
+        Runner.once(
+            sender.send(holder, transfer, sent -> firstLeg = sent), List.of(Runner.TRANSFER)));
   }
 
   /** Returns the message ID of the transfer over the old bridge, which must have been sent. */
@@ -183,12 +186,13 @@ public final class Migration {
    *
    * @param transaction the hash of the delivery that executed the transfer over the old bridge
    */
-  public MessageId secondLeg(String transaction) throws IOException {
+  public static MessageId secondLeg(
+      BridgeSuccession bridges, MessageId firstLeg, String transaction) throws IOException {
     boolean isReleased = false;
     for (Log log : bridges.origin().chain().awaitReceipt(transaction).getLogs()) {
       if (EventLogs.isOf(
           log, bridges.origin().file().bridge(), TokenBridge.TRANSFERRELEASED_EVENT)) {
-        isReleased = index(log) == firstLeg().index();
+        isReleased = index(log) == firstLeg.index();
       } else if (isReleased
           && EventLogs.isOf(log, bridges.newOrigin().bridge(), TokenBridge.TRANSFERSENT_EVENT)) {
         return new MessageId(

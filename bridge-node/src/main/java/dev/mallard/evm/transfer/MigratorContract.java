@@ -2,6 +2,7 @@ package dev.mallard.evm.transfer;
 
 import static dev.mallard.evm.client.ContractViews.callView;
 
+import dev.mallard.bridge.send.Runner;
 import dev.mallard.chain.evm.EvmVersion;
 import dev.mallard.contracts.Migrator;
 import dev.mallard.evm.chainfile.ChainFile;
@@ -28,6 +29,7 @@ import org.web3j.abi.datatypes.Type;
 public final class MigratorContract {
   private static final long DEPLOY_GAS = 800_000;
   private static final long FEE_GAS = 60_000;
+  private static final String DEPLOYMENT = "migrator";
 
   private final WritableChain origin;
   private final BridgeAddress newBridge;
@@ -39,7 +41,7 @@ public final class MigratorContract {
    *
    * @param origin the origin chain, with the old bridge's chain file
    * @param address the address of an existing Migrator; if empty, the account's next transaction
-   *     deploys a new one
+   *     deploys a new one, unless an earlier run with the idempotency key has
    * @throws IOException if the given address holds different code
    */
   public MigratorContract(
@@ -47,9 +49,14 @@ public final class MigratorContract {
       throws IOException {
     this.origin = origin;
     this.newBridge = successor.bridge();
-    this.isNew = address.isEmpty();
     Wallet payer = origin.wallet();
-    BridgeAddress migratorAddress = address.orElseGet(() -> payer.contractAt(payer.nonce()));
+    Optional<BridgeAddress> existing =
+        address.isPresent()
+            ? address
+            : Runner.executed(payer, DEPLOYMENT)
+                .map(earlier -> payer.contractAt(BigInteger.valueOf(earlier.signed().slot())));
+    this.isNew = existing.isEmpty();
+    BridgeAddress migratorAddress = existing.orElseGet(() -> payer.contractAt(payer.nonce()));
     this.contract = origin.chain().load(Migrator::load, migratorAddress.toHex());
     if (!isNew) {
       requireGenuine();
@@ -84,7 +91,11 @@ public final class MigratorContract {
     Wallet payer = origin.wallet();
     List<Step> steps = new ArrayList<>();
     if (isNew) {
-      steps.add(new Step("deploy a Migrator at " + address().toHex(), DEPLOY_GAS, this::deploy));
+      steps.add(
+          new Step(
+              "deploy a Migrator at " + address().toHex(),
+              DEPLOY_GAS,
+              Runner.labelled(DEPLOYMENT, this::deploy)));
     }
     if (wei.signum() > 0) {
       steps.add(
@@ -93,7 +104,8 @@ public final class MigratorContract {
               FEE_GAS,
               () -> payer.send(contract, wei, contract.deposit(payer.address(), BigInteger.ZERO))));
     }
-    return new Plan(payer, wei, steps);
+    return Runner.once(
+        new Plan(payer, wei, steps), wei.signum() > 0 ? List.of("prepayment") : List.of());
   }
 
   private void deploy() throws IOException {

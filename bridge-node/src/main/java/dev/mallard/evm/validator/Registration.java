@@ -42,7 +42,6 @@ public final class Registration {
   private final Operator operator;
   private final Wallet owner;
   private final BridgeAddress key;
-  private final Step.Task awaitPending;
 
   /**
    * Creates a registration without sending a transaction.
@@ -57,16 +56,6 @@ public final class Registration {
 
   /** Creates a registration whose calls reach the registry through the given operator. */
   public Registration(BridgeAddress registry, Operator operator, BridgeAddress key) {
-    this(registry, operator, key, () -> {});
-  }
-
-  /**
-   * Creates a registration that runs {@code awaitPending} before each payment. Other calls are safe
-   * to repeat, and never wait.
-   */
-  public Registration(
-      BridgeAddress registry, Operator operator, BridgeAddress key, Step.Task awaitPending) {
-    this.awaitPending = awaitPending;
     this.operator = operator;
     this.owner = operator.wallet();
     this.chain = owner.chain();
@@ -149,8 +138,7 @@ public final class Registration {
 
   /** Returns the same owner's membership for another key. */
   private Registration withKey(BridgeAddress other) {
-    return new Registration(
-        BridgeAddress.fromHex(registry.getContractAddress()), operator, other, awaitPending);
+    return new Registration(BridgeAddress.fromHex(registry.getContractAddress()), operator, other);
   }
 
   private static List<Step> after(List<Step> first, Step... steps) {
@@ -414,7 +402,7 @@ public final class Registration {
    * take this payment's nonce.
    */
   private void fund(BigInteger target, BigInteger paymentMax) throws IOException {
-    awaitPending.execute();
+    owner.awaitEarlier();
     String account = key.toHex();
     BigInteger before = chain.balance(account);
     BigInteger missing = target.subtract(before).min(paymentMax);
@@ -445,7 +433,7 @@ public final class Registration {
     }
     String to = registry.getContractAddress();
     return () -> {
-      awaitPending.execute();
+      owner.awaitEarlier();
       if (hasRisen.holds()
           || chain.transactUnless(hasRisen, owner, to, wei, call.encodeFunctionCall()).isEmpty()) {
         throw new IOException("the bond has changed meanwhile: repeat the command");

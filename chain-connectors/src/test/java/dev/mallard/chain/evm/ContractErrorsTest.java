@@ -5,10 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.evm.internal.rpc.NativeAmounts;
+import dev.mallard.contracts.BridgedToken;
+import dev.mallard.contracts.CosmosStaking;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Migrator;
 import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.QbftHeaderStake;
+import dev.mallard.contracts.SonicStake;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
 import java.math.BigInteger;
@@ -35,6 +40,29 @@ final class ContractErrorsTest {
   void anExpiredSetIsExplainedForRetriesAndClaimsToo() {
     String text = explain(selector(Inbox.TABLEENDED_ERROR), FORTY_TWO);
     assertTrue(text.matches(".*1970-01-01T00:00:42Z.*retries and claims wait.*"), text);
+  }
+
+  @Test
+  void everyErrorOfTheContractsHasItsName() throws IllegalAccessException {
+    for (Class<?> contract :
+        List.of(
+            Inbox.class,
+            Outbox.class,
+            StakeRegistry.class,
+            TokenBridge.class,
+            BridgedToken.class,
+            Council.class,
+            Gateway.class,
+            Migrator.class,
+            CosmosStaking.class,
+            SonicStake.class,
+            QbftHeaderStake.class)) {
+      for (var field : contract.getFields()) {
+        if (field.getType() == CustomError.class && field.get(null) instanceof CustomError error) {
+          assertEquals(error.getName(), errors.nameOf(HexFormat.of().parseHex(selector(error))));
+        }
+      }
+    }
   }
 
   @Test

@@ -51,8 +51,8 @@ final class HolderChains implements AutoCloseable {
     final BigInteger id;
     private String snapshot = "";
 
-    private Chain(long id, int port, Path folder) throws IOException {
-      this.anvil = AnvilChain.start(new RsmId(id), port, 1, 6, folder);
+    private Chain(long id, int port, int slots, Path folder) throws IOException {
+      this.anvil = AnvilChain.start(new RsmId(id), port, slots, 6, folder);
       this.client = ChainClient.open(id, anvil.rpcUrl().toString());
       this.rpc = new EvmNode(anvil.rpcUrl());
       this.id = BigInteger.valueOf(id);
@@ -110,12 +110,17 @@ final class HolderChains implements AutoCloseable {
   }
 
   HolderChains(Path folder) throws IOException {
+    this(folder, 1);
+  }
+
+  /** Starts chains on which a block is final after twice the given number of blocks. */
+  HolderChains(Path folder, int slots) throws IOException {
     this.folder = folder;
     this.key = TestCli.account(folder, "holder", HOLDER);
     List<Integer> ports = FreePorts.pick(2);
-    this.a = new Chain(71, ports.getFirst(), folder);
+    this.a = new Chain(71, ports.getFirst(), slots, folder);
     try {
-      this.b = new Chain(72, ports.getLast(), folder);
+      this.b = new Chain(72, ports.getLast(), slots, folder);
     } catch (StartFailedException failure) {
       a.anvil.close();
       throw failure;

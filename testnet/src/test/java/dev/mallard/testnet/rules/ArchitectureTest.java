@@ -201,6 +201,34 @@ final class ArchitectureTest {
         .check(all);
   }
 
+  /** A transaction that bypasses the runner has no record, so a repeat could pay it again. */
+  @Test
+  void commandsSendOnlyThroughTheRunner() {
+    String sending =
+        String.join(
+            "|",
+            "TransactionClient[.](send|transact|complete)",
+            "ChainClient[.]send",
+            "(Ethereum|Web3j)[.]ethSend\\w+",
+            "Algod[.]send(AndWait)?",
+            "(BridgeApps|GroupPlanner)[.]execute",
+            "Deployer[.](deploy|connect)",
+            "(TransactionPort|EvmTransactions|AlgorandTransactions)[.]send");
+    // ChainClient.send serves the load generators of test networks.
+    String allowed =
+        ".*[.](Runner[.]\\w+|(EvmTransactions|AlgorandTransactions|ChainClient)[.]send)[(].*";
+    List<String> bypasses =
+        all.stream()
+            .filter(not(resideInAnyPackage("dev.mallard.chain..", "dev.mallard.testnet..")))
+            .flatMap(type -> type.getAccessesFromSelf().stream())
+            .filter(use ->
+                (use.getTargetOwner().getSimpleName() + "." + use.getName()).matches(sending))
+            .map(use -> use.getOrigin().getFullName())
+            .filter(origin -> !origin.matches(allowed))
+            .toList();
+    assertEquals(List.of(), bypasses);
+  }
+
   @Test
   void oneClassConfiguresVertx() {
     noClasses()

@@ -7,6 +7,7 @@ import dev.mallard.app.cli.CommandGroup;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.bridge.send.Runner;
 import dev.mallard.chain.MessageId;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.config.input.Eip55;
@@ -225,13 +226,17 @@ public final class GatewayCommand extends CommandGroup {
               description = "In native tokens, as in 0.05.")
           BigDecimal amount,
       @Mixin CreditOptions credit,
-      @Mixin TransactionOptions options)
+      @Mixin TransactionOptions options,
+      @Mixin TransactionOptions.Payment payment)
       throws IOException {
     require(amount.signum() > 0, "--amount " + amount + " must be greater than 0");
     return changeCredit(
         credit,
         options,
-        (gateway, end) -> gateway.planDeposit(end.wallet(), credit.app, Amounts.toWei(amount)));
+        (gateway, end) ->
+            Runner.once(
+                gateway.planDeposit(end.wallet(), credit.app, Amounts.toWei(amount)),
+                List.of("deposit")));
   }
 
   @Command(

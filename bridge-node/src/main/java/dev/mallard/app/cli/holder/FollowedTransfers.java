@@ -1,37 +1,64 @@
 package dev.mallard.app.cli.holder;
 
+import dev.mallard.bridge.send.Runner;
+import dev.mallard.bridge.send.TransactionRecord;
 import dev.mallard.family.Chains;
 import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.Plan;
 import dev.mallard.family.message.Lookup;
 import dev.mallard.family.transfer.SentTransfer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** The transfers that {@code mallard transfer --follow} names, and their source. */
 record FollowedTransfers(ChainDescriptor source, List<SentTransfer> transfers) {
-  /** Asks each chain in turn. It reports that none has the reference only if all could be read. */
+  /** Returns the transfer that an earlier run with the command's idempotency key has sent. */
+  static Optional<FollowedTransfers> ofEarlierRun(
+      Chains chains, ChainDescriptor source, Plan.Payer payer) throws IOException {
+    Optional<TransactionRecord> sent = Runner.executed(payer, Runner.TRANSFER);
+    if (sent.isEmpty()) {
+      return Optional.empty();
+    }
+    FollowedTransfers found =
+        find(chains, List.of(source), List.of(sent.get().id(), sent.get().signed().reference()));
+    if (found.transfers().isEmpty()) {
+      throw new IOException("the idempotency key was used for another bridge: choose a new key");
+    }
+    return Optional.of(found);
+  }
+
+  /** Finds a reference, or the transaction with which a command has replaced it. */
   static FollowedTransfers find(Chains chains, List<ChainDescriptor> sources, String reference)
       throws IOException {
+    return find(chains, sources, Runner.current().orElseThrow().versions(reference));
+  }
+
+  /** Asks each chain in turn. It reports that none has a reference only if all could be read. */
+  private static FollowedTransfers find(
+      Chains chains, List<ChainDescriptor> sources, List<String> references) throws IOException {
     List<IOException> failures = new ArrayList<>();
     Set<String> advice = new LinkedHashSet<>();
     for (ChainDescriptor source : sources) {
-      try {
-        Lookup<List<SentTransfer>> sent = chains.open(source).history().transfers(reference);
-        if (sent.found().isPresent()) {
-          return new FollowedTransfers(source, sent.found().get());
+      for (String reference : references) {
+        try {
+          Lookup<List<SentTransfer>> sent = chains.open(source).history().transfers(reference);
+          if (sent.found().isPresent()) {
+            return new FollowedTransfers(source, sent.found().get());
+          }
+          sent.obstacle().ifPresent(advice::add);
+        } catch (IOException unreadable) {
+          failures.add(unreadable);
         }
-        sent.obstacle().ifPresent(advice::add);
-      } catch (IOException unreadable) {
-        failures.add(unreadable);
       }
     }
     throw failures.isEmpty()
         ? new IOException(
-            ("none of the known chains has mined transaction " + reference)
+            ("none of the known chains has mined transaction " + references.getFirst())
                 + (": " + String.join("; ", advice)))
         : failures.getFirst();
   }

@@ -20,7 +20,6 @@ import dev.mallard.evm.transfer.MigratorContract;
 import dev.mallard.guide.Quote;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -109,6 +108,7 @@ public final class MigrateCommand extends BaseCommand {
 
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private TransactionOptions options = new TransactionOptions();
+  @Mixin final TransactionOptions.Payment payment = new TransactionOptions.Payment();
 
   @Override
   public Integer call() throws IOException {
@@ -130,6 +130,19 @@ public final class MigrateCommand extends BaseCommand {
       return withdrawFees(migrator(bridges));
     }
     BridgeAddress named = NATIVE.equals(token) ? BridgeAddress.ZERO : address("--token", token);
+    for (BridgeSuccession direction : List.of(bridges, bridges.reversed())) {
+      Optional<FollowedTransfers> earlier =
+          FollowedTransfers.ofEarlierRun(
+              openChains(), direction.holder().file(), direction.holder().wallet());
+      if (earlier.isPresent()) {
+        MigratorContract contract = migrator(direction);
+        return track(
+            direction,
+            earlier.get().transfers().getFirst().id(),
+            contract,
+            contract.prepaid().signum() > 0);
+      }
+    }
     for (BridgeSuccession direction :
         from == null ? List.of(bridges, bridges.reversed()) : List.of(bridges)) {
       Optional<BridgeAddress> wrapped = direction.wrapped(named);
@@ -203,7 +216,6 @@ public final class MigrateCommand extends BaseCommand {
     }
     MigratorContract contract = migrator(bridges);
     Migration migration = new Migration(bridges, contract, wrapped, units, to);
-    RsmId holderChain = bridges.newHolder().id();
     println(
         "On "
             + bridges.newHolder().label()
@@ -232,15 +244,21 @@ public final class MigrateCommand extends BaseCommand {
     if (!result.isDone()) {
       return result.exitCode();
     }
-    println("sent " + migration.firstLeg() + " through the old bridge");
-    if (!migration.isNative()) {
+    return track(bridges, migration.firstLeg(), contract, !migration.isNative());
+  }
+
+  private int track(
+      BridgeSuccession bridges, MessageId firstLeg, MigratorContract contract, boolean isPrepaid)
+      throws IOException {
+    println("sent " + firstLeg + " through the old bridge");
+    if (isPrepaid) {
       println(
           "Once it has arrived, withdraw the unused fee: repeat with  --withdraw --from "
-              + holderChain
+              + bridges.newHolder().id()
               + " --migrator "
               + contract.address().toHex());
     }
-    return !wait || hasArrived(migration, bridges) ? ExitCode.OK : ExitCode.FAILED;
+    return !wait || hasArrived(firstLeg, bridges) ? ExitCode.OK : ExitCode.FAILED;
   }
 
   /**
@@ -266,15 +284,14 @@ public final class MigrateCommand extends BaseCommand {
     return warnings;
   }
 
-  private boolean hasArrived(Migration migration, BridgeSuccession bridges) throws IOException {
+  private boolean hasArrived(MessageId firstLeg, BridgeSuccession bridges) throws IOException {
     ArrivalWait waiting = new ArrivalWait(openChains(), timeoutSeconds, out());
     ArrivalWait.Result first =
-        waiting.await(
-            List.of(bridges.holder().file(), bridges.origin().file()), migration.firstLeg());
+        waiting.await(List.of(bridges.holder().file(), bridges.origin().file()), firstLeg);
     if (!first.hasArrived()) {
       return false;
     }
-    MessageId id = migration.secondLeg(first.transaction());
+    MessageId id = Migration.secondLeg(bridges, firstLeg, first.transaction());
     println("sent " + id + " through the successor; use the successor's chain files to track it");
     return waiting.await(List.of(bridges.newOrigin(), bridges.newHolder()), id).hasArrived();
   }

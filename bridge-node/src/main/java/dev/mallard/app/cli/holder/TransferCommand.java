@@ -10,10 +10,12 @@ import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.NodeUrlOptions;
 import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.bridge.send.Runner;
 import dev.mallard.config.input.PastedText;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
+import dev.mallard.family.Planner;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.model.AccountAddress;
@@ -50,7 +52,8 @@ import picocli.CommandLine.Option;
     })
 public final class TransferCommand extends BaseCommand {
   private static final String NATIVE = TokenChoice.NATIVE;
-  private static final List<String> KEY_OPTIONS = List.of("--key", "--password-file", "--account");
+  private static final List<String> KEY_OPTIONS =
+      List.of("--key", "--password-file", "--account", TransactionOptions.Payment.KEY);
   private static final List<String> NEW_TRANSFER_OPTIONS =
       List.of("--amount", "--token", "--recipient", "--deadline", "--data", "--gas", "--to");
 
@@ -149,6 +152,7 @@ public final class TransferCommand extends BaseCommand {
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private NodeUrlOptions nodes = new NodeUrlOptions();
   @Mixin private TransactionOptions options = new TransactionOptions();
+  @Mixin final TransactionOptions.Payment payment = new TransactionOptions.Payment();
 
   @Override
   public Integer call() throws IOException {
@@ -174,6 +178,12 @@ public final class TransferCommand extends BaseCommand {
     AccountAddress receiver =
         recipient == null ? ownAccount(chains.getLast(), key) : parseRecipient(recipient, chains);
     Deployment source = openChains().open(chains.getFirst());
+    Planner planner = source.as(key);
+    Optional<FollowedTransfers> earlier =
+        FollowedTransfers.ofEarlierRun(openChains(), source.file(), planner.payer());
+    if (earlier.isPresent()) {
+      return track(source.file(), earlier.get().transfers(), chains, report);
+    }
     TransferRequest request = request(chains, account, receiver);
     Optional<TransferCheck.Passed> passed =
         check(source, chains.getLast(), report).run(request, Optional.of(key));
@@ -182,12 +192,12 @@ public final class TransferCommand extends BaseCommand {
     }
     List<SentTransfer> sent = new ArrayList<>();
     List<Plan> plans = new ArrayList<>(passed.get().optIn().stream().toList());
-    plans.add(
-        source
-            .as(key)
+    Plan sending =
+        planner
             .tokenBridge()
             .transfer(
-                passed.get().transfer(), TransactionOptions.progress(report.out()), sent::add));
+                passed.get().transfer(), TransactionOptions.progress(report.out()), sent::add);
+    plans.add(Runner.once(sending, List.of(Runner.TRANSFER)));
     TransactionOptions.Result result = options.execute(plans);
     return result.isDone()
         ? track(source.file(), sent, chains, report)

@@ -1,0 +1,241 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.HolderChains.HOLDER;
+import static dev.mallard.testnet.app.HolderChains.address;
+import static dev.mallard.testnet.app.HolderChains.tokens;
+import static dev.mallard.testnet.app.TestCli.assertContains;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.TimedWait;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.testnet.localnet.node.JavaCommand;
+import dev.mallard.testnet.repeat.Interrupter;
+import dev.mallard.testnet.repeat.Interrupter.Point;
+import dev.mallard.testnet.repeat.Interrupter.Result;
+import dev.mallard.testnet.repeat.ObservedChain;
+import dev.mallard.testnet.repeat.Story;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests what a repeat does with the record of a payment on an EVM chain. */
+@Tag("system")
+final class InterruptedPaymentTest {
+  private static final String KEY = " --idempotency-key order-1";
+
+  @TempDir private Path folder;
+  @AutoClose private HolderChains chains;
+  @AutoClose private Interrupter interrupter;
+  private String payer;
+  private String pay;
+
+  @BeforeEach
+  void start() throws IOException {
+    chains = new HolderChains(folder, 0);
+    interrupter = new Interrupter(folder);
+    interrupter.observe(new ObservedChain.Evm(chains.a.anvil.rpcUrl(), chains.a.client));
+    payer = Story.key(folder, "payer", HOLDER);
+    pay = "key send " + address(9) + " --amount 1 --rpc " + chains.a.anvil.rpcUrl() + payer;
+  }
+
+  private Result run(String line) throws Exception {
+    return interrupter.run(line, () -> Point.NEVER);
+  }
+
+  private void kill(String line, Point point) throws Exception {
+    assertTrue(interrupter.run(line, () -> point).isKilled());
+  }
+
+  private void assertPaid(int times) throws IOException {
+    assertEquals(tokens(times), chains.a.client.balance(address(9)));
+  }
+
+  private static String find(String regex, String text) {
+    return new HolderChains.Result(0, text).find(regex);
+  }
+
+  private Path record() throws IOException {
+    try (Stream<Path> files = Files.list(folder.resolve("state/transactions/open"))) {
+      return files.findFirst().orElseThrow();
+    }
+  }
+
+  @Test
+  void aRepeatWithoutAKeyAsksOrWarnsOnce() throws Exception {
+    kill(pay, Point.WHILE_PENDING);
+    assertContains(run(pay.replace(" --yes", "")).expect(1).err(), "is pending", "no terminal");
+    assertPaid(0);
+    assertContains(run(pay.replace("--amount 1", "--amount 1.0")).expect(0).err(), "pays again");
+    assertPaid(2);
+    assertEquals("", run(pay).expect(0).err());
+  }
+
+  @Test
+  void aDryRunSendsNothingAndNamesAKeyThatFinishesThePayment() throws Exception {
+    kill(pay, Point.BEFORE_SENDING);
+    String key = find("( --idempotency-key \\S+)", run(pay + " --dry-run").expect(0).err());
+    run(pay + key + " --dry-run").expect(0);
+    assertPaid(0);
+    run(pay + key).expect(0);
+    run(pay + key).expect(0);
+    assertPaid(1);
+  }
+
+  @Test
+  void aKeyReportsItsFirstResultAndRejectsAnotherPayment() throws Exception {
+    String first = run(pay + KEY + " --json").expect(0).out();
+    run(pay.replace("--amount 1", "--amount 2") + KEY).expect(1);
+    run(pay.replace(payer, Story.key(folder, "other", HolderChains.OTHER)) + KEY).expect(1);
+    run(pay.replace(chains.a.anvil.rpcUrl().toString(), chains.b.anvil.rpcUrl().toString()) + KEY)
+        .expect(1);
+    chains.a.rpc.order("anvil_setBalance", address(HOLDER), "0x0");
+    assertEquals(first, run(pay + KEY + " --json").expect(0).out());
+    assertPaid(1);
+  }
+
+  @Test
+  void equalPaymentsWithTwoKeysAreBothMade() throws Exception {
+    kill(pay + KEY, Point.BEFORE_SENDING);
+    run(pay + KEY + "b").expect(0);
+    assertPaid(1);
+    run(pay + KEY).expect(0);
+    assertPaid(2);
+  }
+
+  @Test
+  void aPaymentWhoseNonceAnotherProgramUsedIsSentAgain() throws Exception {
+    kill(pay + KEY, Point.BEFORE_SENDING);
+    chains.a.client.transfer(Wallet.open(chains.a.client, HOLDER), address(8), BigInteger.ONE);
+    run(pay + KEY).expect(0);
+    assertPaid(1);
+  }
+
+  @Test
+  void aDamagedRecordIsNotTakenAsUnsent() throws Exception {
+    kill(pay + KEY, Point.AFTER_INCLUSION);
+    String text = Files.readString(record());
+    for (String damaged :
+        List.of(
+            "",
+            text.substring(0, text.length() / 2),
+            text.replace("SIGNED", "DROPPED"),
+            text.replaceFirst(" 1 ", " 2 "))) {
+      Files.writeString(record(), damaged);
+      assertContains(run(pay + KEY).expect(1).err(), record().toString());
+      assertContains(run(pay + " --dry-run").expect(0).err(), record().toString());
+    }
+    assertPaid(1);
+  }
+
+  @Test
+  void withoutAWritableFolderOnlyAKeyRefuses() throws Exception {
+    Files.writeString(folder.resolve("state"), "not a folder");
+    run(pay + KEY).expect(1);
+    assertPaid(0);
+    assertContains(run(pay).expect(0).err(), "MALLARD_STATE_DIR");
+    assertPaid(1);
+  }
+
+  @Test
+  void theRecordsOfAResetChainDoNotCount() throws Exception {
+    chains.save();
+    run(pay).expect(0);
+    kill(pay + KEY, Point.AFTER_INCLUSION);
+    chains.restore();
+    run(pay + KEY).expect(1);
+    chains.a.advanceTime(Duration.ofMinutes(1));
+    assertContains(run(pay + KEY).expect(1).err(), "reset");
+    assertEquals("", run(pay).expect(0).err());
+    assertPaid(1);
+  }
+
+  @Test
+  void anOldUnfinishedRunIsArchivedAndKeepsItsKey() throws Exception {
+    kill(pay + KEY, Point.AFTER_INCLUSION);
+    Path old =
+        Files.setLastModifiedTime(
+            record(), FileTime.from(Instant.now().minus(Duration.ofDays(31))));
+    TestCli.run(
+        pay.replace(payer, Story.key(folder, "other", HolderChains.OTHER))
+            .replace(address(9), address(8))
+            .split(" ", -1));
+    assertFalse(Files.exists(old));
+    run(pay + KEY).expect(0);
+    assertPaid(1);
+  }
+
+  @Test
+  void aDeploymentThatIsRepeatedWithOtherOptionsKeepsItsContracts() throws Exception {
+    String deploy = "deploy --out ./a.toml --rpc " + chains.a.anvil.rpcUrl() + payer;
+    kill(deploy, Point.WHILE_PENDING);
+    run(deploy + " --name Alpha").expect(0);
+    assertEquals(
+        Wallet.open(chains.a.client, HOLDER).contractAt(BigInteger.ZERO),
+        ChainFile.read(folder.resolve("a.toml")).outbox());
+  }
+
+  @Test
+  void anUnderpricedTransferIsReplacedAndFollowedByItsFirstHash() throws Exception {
+    try (HolderBridge bridge = new HolderBridge(chains, false)) {
+      String files = " " + String.join(" ", bridge.files("--chain"));
+      String transfer = "transfer --amount 1" + files + payer + KEY;
+      String first =
+          find("transaction (0x\\w+)", interrupter.run(transfer, () -> Point.WHILE_PENDING).out());
+      chains.a.rpc.order("anvil_setNextBlockBaseFeePerGas", "0x2540be400");
+      chains.a.rpc.order("anvil_mine", 1);
+
+      run(transfer).expect(0);
+
+      assertEquals(Optional.empty(), chains.a.client.receipt(first));
+      assertEquals(BigInteger.ONE, chains.a.nonce(HOLDER));
+      assertContains(run("transfer --json --follow " + first + files).expect(0).out(), "71-72-1");
+    }
+  }
+
+  @Test
+  void aProcessLocksItsKeyAndReportsWhatIsPendingWhenItIsStopped() throws Exception {
+    List<String> command = new ArrayList<>(JavaCommand.shippedJvm(folder));
+    command.add(JavaCommand.INSTALLED);
+    command.addAll(List.of((pay + KEY).split(" ", -1)));
+    Path log = folder.resolve("process.log");
+    ProcessBuilder builder =
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
+    builder.environment().put("MALLARD_STATE_DIR", folder.resolve("state").toString());
+    chains.a.rpc.order("evm_setAutomine", false);
+    Process process = builder.start();
+    try {
+      TimedWait wait = new TimedWait(Duration.ofMinutes(2), _ -> {}, InstantSource.system());
+      while (chains.a.nonce(HOLDER).signum() == 0) {
+        assertTrue(process.isAlive() && wait.pause(""), Files.readString(log));
+      }
+      assertEquals(
+          "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(record())));
+      assertContains(run(pay + KEY).expect(1).err(), "another command is using");
+    } finally {
+      process.destroy();
+      process.waitFor();
+    }
+    assertContains(Files.readString(log), "Interrupted: transaction 0x", KEY);
+    chains.a.rpc.order("anvil_mine", 1);
+    run(pay + KEY).expect(0);
+    assertPaid(1);
+  }
+}

@@ -1,0 +1,213 @@
+package dev.mallard.testnet.repeat;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpExchange;
+import dev.mallard.app.Mallard;
+import dev.mallard.app.SendingCommand;
+import dev.mallard.chain.http.HttpStatusException;
+import dev.mallard.fixture.StubHttpServer;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.FutureTask;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+
+/**
+ * Runs commands behind proxies of their chains, and kills them at a transaction. A kill is as
+ * abrupt as SIGKILL: the chains hear nothing more, and the records and chain files are put back as
+ * they were at that moment.
+ */
+public final class Interrupter implements AutoCloseable {
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+  /** A repeat that only waits for a pending transaction gets its block after this time. */
+  private static final Duration PENDING_MAX = Duration.ofSeconds(10);
+
+  private final Path folder;
+  private final String previousState;
+  private final Map<ObservedChain, StubHttpServer> proxies = new LinkedHashMap<>();
+  private final Set<String> seen = new HashSet<>();
+  private Supplier<Point> points = () -> Point.NEVER;
+  private volatile Map<Path, String> filesAtKill;
+  private ObservedChain withPending;
+  private Instant startedAt = Instant.now();
+
+  /** When a command is killed, relative to one of its transactions. */
+  public enum Point {
+    NEVER,
+    BEFORE_SENDING,
+    WHILE_PENDING,
+    AFTER_INCLUSION
+  }
+
+  /** How a command ended. */
+  public record Result(boolean isKilled, int code, String out, String err) {
+    public Result expect(int expected) {
+      assertFalse(isKilled);
+      assertEquals(expected, code, out + err);
+      return this;
+    }
+  }
+
+  /** Uses a folder that holds all files of the commands. In arguments, "./" stands for it. */
+  public Interrupter(Path folder) {
+    this.folder = folder;
+    this.previousState = System.getProperty(SendingCommand.STATE_PROPERTY, "");
+    System.setProperty(SendingCommand.STATE_PROPERTY, folder.resolve("state").toString());
+  }
+
+  public void observe(ObservedChain chain) throws IOException {
+    proxies.put(chain, StubHttpServer.start("/", exchange -> handle(chain, exchange)));
+  }
+
+  /** Describes the transactions that the chains have included since the last call. */
+  public synchronized List<String> newTransactions() throws IOException {
+    includePending();
+    List<String> all = new ArrayList<>();
+    for (ObservedChain chain : proxies.keySet()) {
+      all.addAll(chain.newTransactions());
+    }
+    return all;
+  }
+
+  /** Runs a command, and asks for a point whenever it sends a transaction for the first time. */
+  public Result run(String line, Supplier<Point> chosen) throws Exception {
+    synchronized (this) {
+      points = chosen;
+      filesAtKill = null;
+      startedAt = Instant.now();
+    }
+    String[] words = route(line, true).replace(" ./", " " + folder + "/").split(" ", -1);
+    StringWriter out = new StringWriter();
+    StringWriter err = new StringWriter();
+    CommandLine command =
+        Mallard.commandLineFor(words).setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
+    restore(files(), true);
+    FutureTask<Integer> exit = new FutureTask<>(() -> command.execute(words));
+    Thread thread = Thread.ofPlatform().daemon().start(exit);
+    while (!thread.join(Duration.ofMillis(10))) {
+      assertTrue(
+          Instant.now().isBefore(startedAt.plus(TIMEOUT)), () -> line + " hangs:\n" + out + err);
+      if (filesAtKill != null) {
+        thread.interrupt();
+      }
+    }
+    restore(filesAtKill == null ? files() : filesAtKill, false);
+    return new Result(filesAtKill != null, exit.get(), out.toString(), err.toString());
+  }
+
+  private synchronized void handle(ObservedChain chain, HttpExchange exchange) throws IOException {
+    int status = 200;
+    byte[] response;
+    try {
+      response =
+          forward(
+              chain, exchange.getRequestURI().toString(), exchange.getRequestBody().readAllBytes());
+    } catch (HttpStatusException refused) {
+      status = refused.status();
+      response = refused.body().getBytes(StandardCharsets.UTF_8);
+    }
+    try (exchange) {
+      exchange.getResponseHeaders().add("Connection", "close");
+      exchange.sendResponseHeaders(status, response.length);
+      exchange.getResponseBody().write(response);
+    }
+  }
+
+  private byte[] forward(ObservedChain chain, String path, byte[] body) throws IOException {
+    if (filesAtKill != null) {
+      throw new HttpStatusException(503, "", "killed");
+    }
+    Optional<String> transaction = chain.transactionIn(path, body);
+    if (transaction.isPresent() || Instant.now().isAfter(startedAt.plus(PENDING_MAX))) {
+      includePending();
+    }
+    switch (transaction.isPresent() && seen.add(transaction.get()) ? points.get() : Point.NEVER) {
+      case NEVER -> {
+        return chain.request(path, body);
+      }
+      case BEFORE_SENDING -> {}
+      case WHILE_PENDING -> {
+        chain.sendWithoutBlock(path, body);
+        withPending = chain;
+      }
+      case AFTER_INCLUSION -> {
+        chain.sendWithoutBlock(path, body);
+        chain.includePending();
+      }
+    }
+    filesAtKill = files();
+    throw new HttpStatusException(503, "", "killed");
+  }
+
+  private void includePending() throws IOException {
+    if (withPending != null) {
+      withPending.includePending();
+      withPending = null;
+    }
+  }
+
+  /** Reads the records, and the files that name a chain's node. */
+  private Map<Path, String> files() throws IOException {
+    Map<Path, String> files = new HashMap<>();
+    collect(folder, files);
+    return files;
+  }
+
+  private void collect(Path path, Map<Path, String> files) throws IOException {
+    if (Files.isDirectory(path)) {
+      try (Stream<Path> children = Files.list(path)) {
+        for (Path child : children.toList()) {
+          collect(child, files);
+        }
+      }
+    } else if (path.getFileName().toString().matches(".*[.](toml|rpc)|[0-9a-f]{64}")) {
+      files.put(path, Files.readString(path));
+    }
+  }
+
+  private void restore(Map<Path, String> files, boolean isProxied) throws IOException {
+    for (Path file : files().keySet()) {
+      if (!files.containsKey(file)) {
+        Files.delete(file);
+      }
+    }
+    for (Map.Entry<Path, String> file : files.entrySet()) {
+      Files.writeString(file.getKey(), route(file.getValue(), isProxied));
+    }
+  }
+
+  private String route(String text, boolean isProxied) {
+    String routed = text;
+    for (Map.Entry<ObservedChain, StubHttpServer> proxy : proxies.entrySet()) {
+      String direct = "127.0.0.1:" + proxy.getKey().port();
+      String proxied = "127.0.0.1:" + proxy.getValue().port();
+      routed = isProxied ? routed.replace(direct, proxied) : routed.replace(proxied, direct);
+    }
+    return routed;
+  }
+
+  @Override
+  public void close() {
+    proxies.values().forEach(StubHttpServer::close);
+    System.setProperty(SendingCommand.STATE_PROPERTY, previousState);
+  }
+}

@@ -1,0 +1,193 @@
+package dev.mallard.testnet.repeat;
+
+import dev.mallard.chain.algorand.internal.algod.Block;
+import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.chain.http.HttpStatusException;
+import dev.mallard.evm.client.ChainClient;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.web3j.crypto.TransactionDecoder;
+import org.web3j.protocol.core.methods.response.Transaction;
+
+/** A development chain whose transactions a test can delay and list. */
+public interface ObservedChain {
+  int port();
+
+  byte[] request(String path, byte[] body) throws IOException;
+
+  /** Returns the signed transaction that a request sends, if any. */
+  Optional<String> transactionIn(String path, byte[] body);
+
+  void sendWithoutBlock(String path, byte[] body) throws IOException;
+
+  void includePending() throws IOException;
+
+  /** Describes the transactions since the last call, without what depends on time or chance. */
+  List<String> newTransactions() throws IOException;
+
+  /** An anvil that mines each transaction at once. */
+  final class Evm implements ObservedChain {
+    private static final Pattern SENT = Pattern.compile("eth_sendRawTransaction.*?(0x\\w+)");
+
+    private final URI url;
+    private final ChainClient client;
+    private final HttpEndpoint http;
+    private long block;
+
+    public Evm(URI url, ChainClient client) {
+      this.url = url;
+      this.client = client;
+      this.http = new HttpEndpoint(url, Duration.ofMinutes(1), 1 << 24);
+    }
+
+    @Override
+    public int port() {
+      return url.getPort();
+    }
+
+    @Override
+    public byte[] request(String path, byte[] body) throws IOException {
+      return body.length == 0 ? http.getOrThrow(path) : http.post(body);
+    }
+
+    @Override
+    public Optional<String> transactionIn(String path, byte[] body) {
+      return SENT.matcher(new String(body, StandardCharsets.UTF_8))
+          .results()
+          .findFirst()
+          .map(match -> match.group(1))
+          .map(raw -> {
+            var sent = TransactionDecoder.decode(raw);
+            return isEmpty(sent.getValue(), sent.getData()) ? "a block on " + url : raw;
+          });
+    }
+
+    /** Each run may make a block with an empty transfer, to read an idle chain's time afresh. */
+    private static boolean isEmpty(BigInteger value, String data) {
+      return value.signum() == 0 && data.matches("(0x)?");
+    }
+
+    @Override
+    public void sendWithoutBlock(String path, byte[] body) throws IOException {
+      client.node().order("evm_setAutomine", false);
+      request(path, body);
+    }
+
+    @Override
+    public void includePending() throws IOException {
+      client.node().order("anvil_mine", 1);
+      client.node().order("evm_setAutomine", true);
+    }
+
+    @Override
+    public List<String> newTransactions() throws IOException {
+      List<String> found = new ArrayList<>();
+      while (block < client.latestBlock()) {
+        for (Object included : client.block(++block).getTransactions()) {
+          Transaction sent = (Transaction) included;
+          if (isEmpty(sent.getValue(), sent.getInput())) {
+            continue;
+          }
+          var receipt = client.receipt(sent.getHash()).orElseThrow();
+          String selector = sent.getInput().substring(0, Math.min(10, sent.getInput().length()));
+          found.add(
+              (sent.getFrom()
+                      + " calls "
+                      + selector
+                      + " of "
+                      + sent.getTo()
+                      + " with "
+                      + sent.getValue())
+                  + (": status "
+                      + receipt.getStatus()
+                      + ", "
+                      + receipt.getLogs().size()
+                      + " events"));
+        }
+      }
+      return found;
+    }
+  }
+
+  /** An algod in development mode. It has no pool, so a pending group waits as if at a relay. */
+  final class Algorand implements ObservedChain {
+    private static final String SEND = "/v2/transactions";
+
+    private final DevAlgod algod;
+    private final HttpEndpoint http;
+    private final int port;
+    private byte[] pending = {};
+    private long round;
+    private volatile String hidden = "";
+
+    public Algorand(DevAlgod algod) throws IOException {
+      this.algod = algod;
+      this.http = algod.http();
+      this.port = algod.url().getPort();
+    }
+
+    /** Responds to the matching paths as if their data were pruned. */
+    public void hide(String regex) {
+      hidden = regex;
+    }
+
+    @Override
+    public int port() {
+      return port;
+    }
+
+    @Override
+    public byte[] request(String path, byte[] body) throws IOException {
+      if (path.matches(hidden)) {
+        throw new HttpStatusException(404, "", "{\"message\":\"not found\"}");
+      }
+      return body.length == 0 ? http.getOrThrow(path) : http.post(path, body);
+    }
+
+    @Override
+    public Optional<String> transactionIn(String path, byte[] body) {
+      return path.equals(SEND) ? Optional.of(HexFormat.of().formatHex(body)) : Optional.empty();
+    }
+
+    @Override
+    public void sendWithoutBlock(String path, byte[] body) {
+      pending = body.clone();
+    }
+
+    @Override
+    public void includePending() throws IOException {
+      request(SEND, pending);
+    }
+
+    @Override
+    public List<String> newTransactions() throws IOException {
+      List<String> found = new ArrayList<>();
+      while (round < algod.client().status().lastRound()) {
+        found.add(
+            algod.client().block(++round).transactions().stream()
+                .map(Block.Entry::transaction)
+                .map(sent ->
+                    sent.type()
+                        + " "
+                        + sent.arguments().stream().limit(1).toList()
+                        + " with "
+                        + sent.amount()
+                        + ": "
+                        + sent.logs().size()
+                        + " logs")
+                .collect(Collectors.joining(", ", "group ", "")));
+      }
+      return found;
+    }
+  }
+}

@@ -1,0 +1,45 @@
+package dev.mallard.testnet.repeat;
+
+import dev.mallard.config.SecretFile;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.BridgeKeystore;
+import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.testnet.localnet.process.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+
+/** Takes fresh chains through every command that sends on their family. */
+@FunctionalInterface
+public interface Story {
+  /** Starts the chains in the folder, has them observed, and runs the commands. */
+  void tell(Path folder, Interrupter interrupter, Commands commands) throws Exception;
+
+  /** Runs a command to its end, perhaps with interruptions. It must send a transaction. */
+  @FunctionalInterface
+  interface Commands {
+    void run(String line) throws Exception;
+  }
+
+  /** Writes {@code NAME.json} and its password for a test account, and returns its options. */
+  static String key(Path folder, String name, int account) throws IOException {
+    Path password = Files.createDirectories(folder).resolve(name + ".password");
+    Path keystore = folder.resolve(name + ".json");
+    SecretFile.write(password, "open sesame");
+    BridgeKey key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(account));
+    SecretFile.write(keystore, BridgeKeystore.encrypt(key, password, 2, new SecureRandom()));
+    return " --yes --key " + keystore;
+  }
+
+  /** Returns the command that sets up a validator with a test account as its bridge key. */
+  static String setup(Path home, int account, String chain, String remote) throws IOException {
+    key(home, "bridge-key", account);
+    List<Integer> ports = FreePorts.pick(2);
+    return ("validator setup --dir " + home + " --chain " + chain + " --remote " + remote)
+        + (" --endpoint 127.0.0.1:" + ports.getFirst() + " --api-port " + ports.getLast())
+        + " --listen-host 127.0.0.1 --set chain.head-age-seconds-max=86400 --bond 10 --fund 20";
+  }
+}

@@ -1,0 +1,2 @@
+/** Interrupts and repeats the commands that send transactions. */
+package dev.mallard.testnet.repeat;
