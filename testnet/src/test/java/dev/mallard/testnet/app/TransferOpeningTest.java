@@ -1,0 +1,55 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.HolderChains.tokens;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.mallard.evm.chainfile.ChainFile;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Counts how often {@code transfer} opens its chains, by the request with which each opening
+ * begins.
+ */
+@Tag("system")
+final class TransferOpeningTest extends HolderTestBase {
+  @Test
+  void aTransferOpensEachChainOnce() throws Exception {
+    AtomicInteger sourceIds = new AtomicInteger();
+    AtomicInteger destinationIds = new AtomicInteger();
+    ChainFile from = ChainFile.read(v2.a.file());
+    ChainFile to = ChainFile.read(v2.b.file());
+    try (DialectProxy source = new DialectProxy(from.rpc());
+        DialectProxy destination = new DialectProxy(to.rpc())) {
+      List<String> files =
+          List.of(counted(from, source, sourceIds), counted(to, destination, destinationIds));
+
+      // No node delivers, so the wait ends with its timeout.
+      chains.run("transfer --amount 1 --wait --timeout 1", files).expect(1);
+    }
+
+    assertEquals(2, sourceIds.get(), "one opening, and one check when the transaction is prepared");
+    assertEquals(1, destinationIds.get());
+    v2.deliver(v2.a.lastMessageId(v2.b)).expect(0);
+    assertEquals(tokens(1), wrappedBalance(v2));
+  }
+
+  /** Returns the option that leads a command to a chain through its counting proxy. */
+  private String counted(ChainFile file, DialectProxy proxy, AtomicInteger chainIds)
+      throws IOException {
+    proxy.setRules(
+        List.of(call -> {
+          chainIds.addAndGet(call.is("eth_chainId") ? 1 : 0);
+          return null;
+        }));
+    Path proxied = chains.folder.resolve("counted-" + file.id() + ".toml");
+    Files.writeString(proxied, file.withRpc(URI.create(proxy.url())).toToml());
+    return "--chain=" + proxied;
+  }
+}
