@@ -60,21 +60,23 @@ public record Quote(
     return ofMessage(Optional.empty(), Optional.empty(), List.of(reason));
   }
 
+  /** Returns a copy with one more warning after the others. */
+  public Quote plus(Warning warning) {
+    return with(Stream.concat(warnings.stream(), Stream.of(warning)).toList());
+  }
+
+  private Quote with(List<Warning> all) {
+    return new Quote(price, arrives, balance, allowance, balanceThere, limitSeconds, all, transfer);
+  }
+
   /** Returns a copy with further warnings. A pause comes first, and only once. */
   public Quote withWarnings(List<Warning> further) {
     List<Warning> all = Stream.concat(warnings.stream(), further.stream()).toList();
     Predicate<Warning> isPause = warning -> warning.code().equals(StreamWarning.PAUSED);
-    return new Quote(
-        price,
-        arrives,
-        balance,
-        allowance,
-        balanceThere,
-        limitSeconds,
+    return with(
         Stream.concat(all.stream().filter(isPause).limit(1), all.stream().filter(isPause.negate()))
             .distinct()
-            .toList(),
-        transfer);
+            .toList());
   }
 
   /**
@@ -119,6 +121,9 @@ public record Quote(
    * @param isFatal whether the message or transfer would fail
    */
   public record Warning(String code, String text, String remedy, boolean isFatal) {
+    /** The warning code for a stream with an overdue message. */
+    public static final String OVERDUE = "overdue";
+
     /** The age below which no message is overdue. */
     public static final Duration OVERDUE_AGE = Duration.ofMinutes(1);
 
@@ -155,7 +160,7 @@ public record Quote(
       String waited =
           waitedSeconds < 120 ? waitedSeconds + " seconds" : waitedSeconds / 60 + " minutes";
       return new Warning(
-          "overdue",
+          OVERDUE,
           String.format(
               Locale.ROOT,
               "A message from chain %s to chain %s is overdue after %s: %s.",

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.apache.tuweni.bytes.Bytes;
 
@@ -48,6 +49,9 @@ public final class FakeGuide implements BridgeGuide {
   private final List<QuoteRequest> quoteRequests = new ArrayList<>();
   private int deployments;
   private boolean isUnreachable;
+  private final List<Quote.Warning> warnings =
+      new CopyOnWriteArrayList<>(
+          List.of(new Quote.Warning("limit", "It waits.", "Send less.", false)));
   private final CountDownLatch quoteLatch = new CountDownLatch(1);
   private volatile boolean isSlow;
 
@@ -160,7 +164,7 @@ public final class FakeGuide implements BridgeGuide {
         Optional.empty(),
         Optional.of(BigInteger.ZERO),
         600,
-        List.of(new Quote.Warning("limit", "It waits.", "Send less.", false)),
+        warnings,
         transferOf(request));
   }
 
@@ -190,4 +194,8 @@ public final class FakeGuide implements BridgeGuide {
 
   @Override
   public void close() {}
+
+  void addWarning(Quote.Warning warning) {
+    warnings.add(warning);
+  }
 }

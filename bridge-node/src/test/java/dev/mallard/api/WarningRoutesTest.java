@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.api.http.ApiLimits;
 import dev.mallard.chain.Outcome;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.guide.Quote;
 import dev.mallard.guide.StakeCoverage;
 import dev.mallard.guide.StakeSource;
+import dev.mallard.stake.StreamId;
 import dev.mallard.status.CoverageStatus;
 import dev.mallard.store.index.MessageStage;
 import io.vertx.core.json.JsonArray;
@@ -35,13 +37,16 @@ final class WarningRoutesTest {
   @SuppressWarnings("NullAway.Init")
   private RestFixture rest;
 
+  private final FakeGuide guide = new FakeGuide();
+
   @BeforeEach
   void start(@TempDir Path folder) throws IOException {
     Optional<Path> token = Optional.of(Files.writeString(folder.resolve("api.token"), TOKEN));
     rest =
         new RestFixture(
             ApiLimits.defaults(),
-            new NodeConfig.Api("127.0.0.1", 0, token, true, List.of(), List.of()));
+            new NodeConfig.Api("127.0.0.1", 0, token, true, List.of(), List.of()),
+            guide);
   }
 
   @AfterEach
@@ -112,6 +117,21 @@ final class WarningRoutesTest {
     assertTrue(status().getBoolean("ready"));
     assertEquals(200, rest.get("/health/ready").statusCode());
     assertEquals(401, rest.get("/v1/status").statusCode());
+  }
+
+  @Test
+  void anOverdueMessageOnTheChainsOmitsTheDurationAndYieldsToTheNodesWarning() throws Exception {
+    recordALatencySample();
+    String transfer = "/v1/quote?from=1&to=2" + NATIVE_AMOUNT;
+    guide.addWarning(Quote.Warning.overdue(StreamId.parse("1-2"), 99, "unknown"));
+    JsonObject quote = rest.json(transfer);
+    assertEquals(List.of("limit", "overdue"), codes(quote));
+    assertFalse(quote.containsKey("seconds"));
+
+    rest.view().setOverdue(true);
+    quote = rest.json(transfer);
+    assertEquals(List.of("limit", "overdue"), codes(quote));
+    assertTrue(quote.encode().contains("it waits for chain 2"));
   }
 
   @Test

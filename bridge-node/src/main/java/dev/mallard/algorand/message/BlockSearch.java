@@ -43,16 +43,22 @@ record BlockSearch(RsmId chain, Blocks blocks, long first, long last, InstantSou
    * goes backwards, so an event whose block is pruned or out of reach is older than every block
    * that was read, and gets the age of the oldest of them.
    *
+   * @param isBrief whether to settle for a lower bound of at least {@code ageMin} after a second
    * @throws IOException also if those blocks are too young to tell
    */
-  Optional<Duration> age(Predicate<Block> hasEvent, Duration ageMin) throws IOException {
+  Optional<Duration> age(Predicate<Block> hasEvent, Duration ageMin, boolean isBrief)
+      throws IOException {
+    Instant enough = isBrief ? clock.instant().plusSeconds(1) : Instant.MAX;
     List<Instant> times = new ArrayList<>();
     Lookup<Block> event =
         scan(
             Optional.empty(),
             block -> {
               times.add(block.timestamp());
-              return Optional.of(block).filter(hasEvent);
+              boolean isOld =
+                  Duration.between(block.timestamp(), times.getFirst()).compareTo(ageMin) >= 0;
+              return Optional.of(block)
+                  .filter(hasEvent.or(_ -> isOld && isBrief && clock.instant().isAfter(enough)));
             },
             AGE_TIMEOUT);
     Duration age =

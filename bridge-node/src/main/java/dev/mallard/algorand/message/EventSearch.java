@@ -34,14 +34,15 @@ public record EventSearch(AlgorandChain chain) {
 
   /**
    * Returns the time since an entry was sent, if that is at least {@code ageMin}. It is a lower
-   * bound if the entry's block is pruned or out of reach.
+   * bound if the entry's block is pruned or out of reach, or if a brief search ends first.
    */
-  public Optional<Duration> age(MessageId id, Duration ageMin) throws IOException {
+  public Optional<Duration> age(MessageId id, Duration ageMin, boolean isBrief) throws IOException {
     try {
       return search()
           .age(
               block -> eventsIn(block).stream().anyMatch(event -> asSent(id, event).isPresent()),
-              ageMin);
+              ageMin,
+              isBrief);
     } catch (IllegalArgumentException malformed) {
       throw malformed(malformed);
     }

@@ -42,17 +42,19 @@ public final class AlgorandDeployment implements Deployment {
 
   private final AlgorandChainFile file;
   private final Algod algod;
+  private final Access access;
   private final AssetDirectory assets;
   private final AtomicReference<@Nullable ConnectionReader> connections = new AtomicReference<>();
   private volatile @Nullable AlgorandChain verified;
   private volatile @Nullable TokenReader tokens;
 
   public AlgorandDeployment(AlgorandChain connected) {
-    this(connected.file(), connected.algod());
+    this(connected.file(), connected.algod(), Access.COMMAND);
     this.verified = connected;
   }
 
-  private AlgorandDeployment(AlgorandChainFile file, Algod algod) {
+  private AlgorandDeployment(AlgorandChainFile file, Algod algod, Access access) {
+    this.access = access;
     this.file = file;
     this.algod = algod;
     this.assets = new AssetDirectory(file);
@@ -63,7 +65,7 @@ public final class AlgorandDeployment implements Deployment {
     return switch (access) {
       case COMMAND -> new AlgorandDeployment(AlgorandChain.connect(file));
       case THIRD_PARTIES ->
-          new AlgorandDeployment(file, new Algod(file.rpc(), "", THIRD_PARTY_TIMEOUT));
+          new AlgorandDeployment(file, new Algod(file.rpc(), "", THIRD_PARTY_TIMEOUT), access);
     };
   }
 
@@ -91,6 +93,10 @@ public final class AlgorandDeployment implements Deployment {
   ConnectionReader connections() throws IOException {
     ConnectionReader created = new ConnectionReader(chain());
     return Objects.requireNonNullElse(connections.compareAndExchange(null, created), created);
+  }
+
+  Access access() {
+    return access;
   }
 
   AssetDirectory assets() {

@@ -12,6 +12,7 @@ import dev.mallard.family.claim.LoggedEntry;
 import dev.mallard.family.message.Arrival;
 import dev.mallard.family.message.ChainLocation;
 import dev.mallard.family.message.Lookup;
+import dev.mallard.family.model.Access;
 import dev.mallard.family.model.DeliveryCosts;
 import dev.mallard.family.transfer.PayoutStatus;
 import dev.mallard.family.transfer.SentTransfer;
@@ -79,7 +80,8 @@ record AlgorandHistory(AlgorandDeployment deployment) implements History {
     // Block times lag after a halt, so they are compared only with each other.
     return deployment.outbox().stream(id.stream().destination()).last() < id.index()
         ? Optional.empty()
-        : new EventSearch(deployment.chain()).age(id, Quote.Warning.OVERDUE_AGE);
+        : new EventSearch(deployment.chain())
+            .age(id, Quote.Warning.OVERDUE_AGE, deployment.access() == Access.THIRD_PARTIES);
   }
 
   @Override

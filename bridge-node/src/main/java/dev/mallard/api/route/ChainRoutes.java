@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -156,7 +157,11 @@ public final class ChainRoutes {
     List<Quote.Warning> warnings = new ArrayList<>(quote.warnings());
     // The latency estimate and parts of the quote are cached, so they can miss a new delay. Each
     // request therefore checks afresh whether a message of this stream is overdue.
-    Optional<Quote.Warning> overdue = overdue(stream);
+    // The node's own warning replaces that of the chains, because it names the cause.
+    Predicate<Quote.Warning> isOverdue = warning -> warning.code().equals(Quote.Warning.OVERDUE);
+    Optional<Quote.Warning> overdue =
+        overdue(stream).or(() -> warnings.stream().filter(isOverdue).findFirst());
+    warnings.removeIf(isOverdue);
     overdue.ifPresent(warnings::add);
     NodeStatus status = view.status();
     boolean isHalted =

@@ -17,6 +17,7 @@ import dev.mallard.guide.QuoteRequest;
 import dev.mallard.guide.TransferRequest;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -42,6 +43,7 @@ public final class ChainGuide implements BridgeGuide {
 
   private final List<Deployment> chains;
   private final Map<Family, ReadLimit> transactionReads = new ConcurrentHashMap<>();
+  private final Map<StreamId, OverdueSearch> searches = new ConcurrentHashMap<>();
 
   private ChainGuide(List<Deployment> chains) {
     this.chains = List.copyOf(chains);
@@ -87,14 +89,20 @@ public final class ChainGuide implements BridgeGuide {
   public Quote quote(QuoteRequest request) throws IOException {
     Deployment source = chain(request.from());
     Deployment destination = chain(request.to());
-    return switch (request) {
-      case QuoteRequest.OfMessage message ->
-          source
-              .outbox()
-              .quote(message, destination.file())
-              .withWarnings(destination.inbox().checkDelivery(message, source.file()));
-      case TransferRequest transfer -> TransferQuote.read(transfer, source, destination);
-    };
+    OverdueSearch overdue =
+        searches.computeIfAbsent(
+            request.stream(), _ -> new OverdueSearch(source, destination, System::nanoTime));
+    OverdueSearch.Run search = overdue.start();
+    Quote quote =
+        switch (request) {
+          case QuoteRequest.OfMessage message ->
+              source
+                  .outbox()
+                  .quote(message, destination.file())
+                  .withWarnings(destination.inbox().checkDelivery(message, source.file()));
+          case TransferRequest transfer -> TransferQuote.read(transfer, source, destination);
+        };
+    return overdue.await(search).map(quote::plus).orElse(quote);
   }
 
   @Override
@@ -142,6 +150,7 @@ public final class ChainGuide implements BridgeGuide {
 
   @Override
   public void close() {
+    searches.values().forEach(OverdueSearch::cancel);
     chains.forEach(Deployment::close);
   }
 }

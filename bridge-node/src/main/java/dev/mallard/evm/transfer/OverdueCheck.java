@@ -2,7 +2,6 @@ package dev.mallard.evm.transfer;
 
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.MessageId;
-import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
@@ -129,8 +128,14 @@ public final class OverdueCheck {
 
   /** Returns the seconds between the chain's finalized block and its newest block. */
   private static long finalityLag(DeployedChain chain, long newestSeconds) throws IOException {
+    // A client for third parties does not know the file's overrides.
+    if (chain.chain().profile().overriddenBy(chain.file().profile()).isFinalityInstant()) {
+      return 0;
+    }
     BlockHead finalized =
-        new EvmNode(chain.file().rpc(), chain.chain().profile())
+        chain
+            .chain()
+            .node()
             .block("finalized")
             .orElseThrow(() -> new IOException("chain " + chain.id() + " has no finalized block"));
     return Math.max(0, newestSeconds - finalized.timestampSeconds());

@@ -83,7 +83,16 @@ final class BlockSearchTest {
     assertEquals(
         Optional.of(Duration.ofSeconds(90)),
         new BlockSearch(new RsmId(7), this::block, 10, 5_000, clock)
-            .age(_ -> false, Duration.ofMinutes(1)));
+            .age(_ -> false, Duration.ofMinutes(1), /* isBrief= */ false));
+  }
+
+  @Test
+  void aBriefSearchEndsOnceTheEventIsOldEnough() throws IOException {
+    InstantSource clock = () -> Instant.ofEpochMilli(requested.size() * 500L);
+    assertEquals(
+        Optional.of(Duration.ofMinutes(1)),
+        new BlockSearch(new RsmId(7), this::block, 10, 5_000, clock)
+            .age(_ -> false, Duration.ofMinutes(1), /* isBrief= */ true));
   }
 
   @Test
@@ -94,7 +103,7 @@ final class BlockSearchTest {
 
   private Optional<Duration> age(long round) throws IOException {
     return new BlockSearch(new RsmId(7), this::block, 10, 5_000, () -> Instant.EPOCH)
-        .age(block -> block.round() == round, Duration.ofMinutes(1));
+        .age(block -> block.round() == round, Duration.ofMinutes(1), /* isBrief= */ false);
   }
 
   private static Optional<Instant> near(long round) {

@@ -7,18 +7,25 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.bridge.guide.ChainGuide;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.client.NodeApi;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.fixture.Waiter;
+import dev.mallard.guide.TransferRequest;
 import dev.mallard.node.MallardNode;
+import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -120,9 +127,24 @@ final class AlgorandNodeOperationTest {
         TestCli.output("check", "--live", "--config=" + config),
         "WARN  algod history",
         "MaxBlockHistoryLookback");
+    // The destination's nodes know of no message, so their quotes have only the two chains.
+    ChainDescriptor source = Families.read(chainFile);
+    ChainDescriptor destination = Families.read(evm.path);
+    try (ChainGuide guide = ChainGuide.open(List.of(source, destination))) {
+      TransferRequest request =
+          TransferRequest.of(source.id(), destination.id(), BridgeAddress.ZERO, BigInteger.ONE);
+      Waiter.waitForProcess(
+          () -> "a quote to warn of the deposit",
+          Duration.ofSeconds(20),
+          Duration.ofSeconds(1),
+          () ->
+              guide.quote(request).warnings().stream()
+                  .anyMatch(warning -> warning.code().equals("overdue")));
+    }
     startNode();
     String quote = "/v1/quote?from=4160&to=31452&gas=100000";
-    await(() -> api.read(quote).findValuesAsString("code").contains("overdue"));
+    await(() -> !api.read("/v1/status").path("overdue").isEmpty());
+    assertEquals(1, Collections.frequency(api.read(quote).findValuesAsString("code"), "overdue"));
     assertContains(api.statusText().orElseThrow(), "Add an archival algod");
 
     node.close();

@@ -9,8 +9,10 @@ import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.mallard.bridge.guide.ChainGuide;
+import dev.mallard.bridge.guide.TransferQuote;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.family.Chains;
+import dev.mallard.family.model.Access;
 import dev.mallard.family.model.AccountAddress;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.TransferRequest;
@@ -140,7 +142,7 @@ final class NoticeCommandsTest {
 
   /**
    * Returns the quote that a node would give for sending the holder's 10 wrapped tokens back to
-   * their origin chain.
+   * their origin chain. It omits the search for overdue messages, because no node delivers here.
    */
   private Quote quoteExit() throws Exception {
     ChainFile from = ChainFile.read(bridge.b.file());
@@ -148,8 +150,9 @@ final class NoticeCommandsTest {
     BridgeAddress holder = BridgeAddress.fromHex(address(HOLDER));
     BridgeAddress token = BridgeAddress.fromHex(bridge.b.wrapped(bridge.a, NATIVE));
     var exit = TransferRequest.of(from.id(), to.id(), token, tokens(10));
-    try (ChainGuide service = ChainGuide.open(List.of(from, to))) {
-      return service.quote(exit.withSender(AccountAddress.of(holder)));
+    try (Chains opened = new Chains(Access.THIRD_PARTIES)) {
+      return TransferQuote.read(
+          exit.withSender(AccountAddress.of(holder)), opened.open(from), opened.open(to));
     }
   }
 }

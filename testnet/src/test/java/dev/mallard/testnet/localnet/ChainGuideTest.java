@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.guide.ChainGuide;
+import dev.mallard.bridge.guide.TransferQuote;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
@@ -15,6 +16,8 @@ import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.evm.transfer.TokenSender;
+import dev.mallard.family.Chains;
+import dev.mallard.family.model.Access;
 import dev.mallard.family.model.AccountAddress;
 import dev.mallard.family.transfer.SentTransfer;
 import dev.mallard.guide.BridgeDirectory.Token;
@@ -121,8 +124,9 @@ final class ChainGuideTest {
       try (ChainGuide service = ChainGuide.open(files)) {
         checkTokens(service);
         checkPrice(service, files, source);
-        checkDetails(service, files, source);
         checkRecipients(service, files, contracts);
+        // This leaves an undelivered transfer, of which the guide would then warn.
+        checkDetails(service, files, source);
         checkPause(files, source);
       }
       checkUnreachableChain(
@@ -219,8 +223,12 @@ final class ChainGuideTest {
             .setPaused(BigInteger.valueOf(B.value()), true)
             .encodeFunctionCall();
     source.transact(Wallet.open(source, 0), bridge, BigInteger.ZERO, pause);
-    try (ChainGuide fresh = ChainGuide.open(files)) {
-      Quote quote = fresh.quote(transfer(BridgeAddress.ZERO, UNITS, UNUSED_ADDRESS, 0));
+    try (Chains fresh = new Chains(Access.THIRD_PARTIES)) {
+      Quote quote =
+          TransferQuote.read(
+              transfer(BridgeAddress.ZERO, UNITS, UNUSED_ADDRESS, 0),
+              fresh.open(files.getFirst()),
+              fresh.open(files.getLast()));
       assertEquals(List.of("paused"), codes(quote));
       assertTrue(quote.warnings().getFirst().isFatal());
     }
