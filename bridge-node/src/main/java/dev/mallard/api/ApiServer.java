@@ -13,7 +13,7 @@ import dev.mallard.api.route.ChainRoutes;
 import dev.mallard.api.route.NodeRoutes;
 import dev.mallard.api.route.SearchRoutes;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.guide.BridgeGuide;
+import dev.mallard.family.model.guide.BridgeGuide;
 import dev.mallard.status.NodeView;
 import dev.mallard.status.RedactedView;
 import java.io.IOException;

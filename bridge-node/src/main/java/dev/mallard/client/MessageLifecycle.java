@@ -3,7 +3,7 @@ package dev.mallard.client;
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.mallard.chain.Printable;
-import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.family.model.token.TokenMetadata;
 import dev.mallard.text.TextTable;
 import java.time.Instant;
 import java.util.ArrayList;

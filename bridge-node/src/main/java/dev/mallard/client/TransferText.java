@@ -1,7 +1,7 @@
 package dev.mallard.client;
 
 import dev.mallard.chain.Printable;
-import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.family.model.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import java.util.Optional;

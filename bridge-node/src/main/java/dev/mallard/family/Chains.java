@@ -1,7 +1,6 @@
 package dev.mallard.family;
 
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.model.Access;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,11 +1,11 @@
 package dev.mallard.family;
 
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.connect.Administrator;
-import dev.mallard.family.connect.Finding;
-import dev.mallard.family.model.Pause;
-import dev.mallard.family.pause.Part;
-import dev.mallard.guide.Governance;
+import dev.mallard.family.model.Finding;
+import dev.mallard.family.model.connect.Administrator;
+import dev.mallard.family.model.guide.Governance;
+import dev.mallard.family.model.pause.Part;
+import dev.mallard.family.model.pause.Pause;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

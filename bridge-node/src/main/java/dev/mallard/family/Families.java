@@ -5,7 +5,7 @@ import dev.mallard.config.TomlFields;
 import dev.mallard.config.input.PastedText;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainFileReader;
-import dev.mallard.family.model.AccountAddress;
+import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.RekeyedAccount;
 import dev.mallard.keys.StoredKey;

@@ -1,6 +1,5 @@
 package dev.mallard.family;
 
-import dev.mallard.family.chain.UnrecognizedNodeException;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;

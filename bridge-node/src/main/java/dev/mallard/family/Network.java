@@ -1,12 +1,12 @@
 package dev.mallard.family;
 
-import dev.mallard.family.chain.Plan;
-import dev.mallard.family.deploy.Assessment;
-import dev.mallard.family.deploy.DeployDraft;
-import dev.mallard.family.deploy.DeployRequest;
-import dev.mallard.family.deploy.Feedback;
-import dev.mallard.family.model.AccountBalance;
-import dev.mallard.family.model.NetworkId;
+import dev.mallard.family.model.Plan;
+import dev.mallard.family.model.account.AccountBalance;
+import dev.mallard.family.model.account.NetworkId;
+import dev.mallard.family.model.deploy.Assessment;
+import dev.mallard.family.model.deploy.DeployDraft;
+import dev.mallard.family.model.deploy.DeployRequest;
+import dev.mallard.family.model.deploy.Feedback;
 import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.math.BigInteger;

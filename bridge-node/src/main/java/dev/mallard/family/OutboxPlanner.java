@@ -1,13 +1,13 @@
 package dev.mallard.family;
 
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.chain.Plan;
-import dev.mallard.family.claim.Claimable;
-import dev.mallard.family.claim.TransferEntry;
-import dev.mallard.family.model.PriceTerms;
-import dev.mallard.family.price.PriceCall;
-import dev.mallard.family.price.PriceSchedule;
-import dev.mallard.family.validator.EpochFees;
+import dev.mallard.family.model.Plan;
+import dev.mallard.family.model.claim.Claimable;
+import dev.mallard.family.model.claim.TransferEntry;
+import dev.mallard.family.model.price.PriceCall;
+import dev.mallard.family.model.price.PriceSchedule;
+import dev.mallard.family.model.price.PriceTerms;
+import dev.mallard.family.model.validator.EpochFees;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

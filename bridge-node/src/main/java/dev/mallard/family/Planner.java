@@ -1,9 +1,9 @@
 package dev.mallard.family;
 
-import dev.mallard.family.chain.Plan;
-import dev.mallard.family.model.GatewayLinks;
-import dev.mallard.family.model.NotGuardianException;
-import dev.mallard.family.pause.Part;
+import dev.mallard.family.model.Plan;
+import dev.mallard.family.model.connect.GatewayLinks;
+import dev.mallard.family.model.pause.NotGuardianException;
+import dev.mallard.family.model.pause.Part;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -1,11 +1,11 @@
 package dev.mallard.family;
 
-import dev.mallard.family.chain.Plan;
-import dev.mallard.family.connect.Candidates;
-import dev.mallard.family.validator.Authorization;
-import dev.mallard.family.validator.BondPlan;
-import dev.mallard.family.validator.EpochOutlook;
-import dev.mallard.family.validator.Membership;
+import dev.mallard.family.model.Plan;
+import dev.mallard.family.model.connect.Candidates;
+import dev.mallard.family.model.validator.Authorization;
+import dev.mallard.family.model.validator.BondPlan;
+import dev.mallard.family.model.validator.EpochOutlook;
+import dev.mallard.family.model.validator.Membership;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.stake.BridgeAddress;

@@ -1,13 +1,13 @@
 package dev.mallard.family;
 
 import dev.mallard.chain.ledger.NamedTable;
-import dev.mallard.family.connect.Candidates;
-import dev.mallard.family.model.KeyBalance;
-import dev.mallard.family.model.KeyStatus;
-import dev.mallard.family.model.TrustedSet;
-import dev.mallard.family.validator.EpochOutlook;
-import dev.mallard.guide.StakeCoverage;
-import dev.mallard.guide.StakeSource;
+import dev.mallard.family.model.account.KeyBalance;
+import dev.mallard.family.model.connect.Candidates;
+import dev.mallard.family.model.guide.StakeCoverage;
+import dev.mallard.family.model.guide.StakeSource;
+import dev.mallard.family.model.trust.TrustedSet;
+import dev.mallard.family.model.validator.EpochOutlook;
+import dev.mallard.family.model.validator.KeyStatus;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;

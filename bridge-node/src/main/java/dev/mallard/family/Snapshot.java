@@ -1,15 +1,15 @@
 package dev.mallard.family;
 
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.family.audit.AuditReport;
-import dev.mallard.family.audit.OpenItem;
-import dev.mallard.family.audit.StreamFault;
-import dev.mallard.family.audit.TokenAccounts;
-import dev.mallard.family.audit.TokenAccounts.Escrow;
-import dev.mallard.family.audit.TokenAccounts.Supply;
-import dev.mallard.family.message.Lookup;
-import dev.mallard.family.model.StreamEnds;
-import dev.mallard.family.model.StreamEnds.Certified;
+import dev.mallard.family.model.audit.AuditReport;
+import dev.mallard.family.model.audit.OpenItem;
+import dev.mallard.family.model.audit.StreamFault;
+import dev.mallard.family.model.audit.TokenAccounts;
+import dev.mallard.family.model.audit.TokenAccounts.Escrow;
+import dev.mallard.family.model.audit.TokenAccounts.Supply;
+import dev.mallard.family.model.message.Lookup;
+import dev.mallard.family.model.stream.StreamEnds;
+import dev.mallard.family.model.stream.StreamEnds.Certified;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.mallard.node;
 
-import dev.mallard.guide.StakeCoverage;
+import dev.mallard.family.model.guide.StakeCoverage;
 import dev.mallard.status.CoverageStatus;
 import dev.mallard.status.NodeStatus.Identity;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.mallard.node;
 
-import dev.mallard.family.node.ReadLimit;
-import dev.mallard.guide.Governance;
+import dev.mallard.family.model.guide.Governance;
+import dev.mallard.limit.ReadLimit;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.GovernanceStatus;

@@ -5,7 +5,7 @@ import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.chain.spi.IncomingStream;
-import dev.mallard.guide.BridgeTraits;
+import dev.mallard.family.model.traits.BridgeTraits;
 import dev.mallard.net.connection.PeerStatus;
 import dev.mallard.node.health.ChainStatus;
 import dev.mallard.stake.BridgeAddress;

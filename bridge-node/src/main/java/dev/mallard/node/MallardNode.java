@@ -10,7 +10,7 @@ import dev.mallard.config.KeyLocation;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.family.ConfiguredChains;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.guide.BridgeGuide;
+import dev.mallard.family.model.guide.BridgeGuide;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.keys.SignatureScheme;
 import dev.mallard.keys.SignatureSchemes;

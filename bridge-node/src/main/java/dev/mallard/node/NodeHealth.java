@@ -2,7 +2,7 @@ package dev.mallard.node;
 
 import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.spi.Notation;
-import dev.mallard.guide.BridgeTraits;
+import dev.mallard.family.model.traits.BridgeTraits;
 import dev.mallard.net.connection.PeerStatus;
 import dev.mallard.node.health.ChainStatus;
 import dev.mallard.node.health.RemoteInboxCheck;

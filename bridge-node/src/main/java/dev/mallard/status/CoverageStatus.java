@@ -1,7 +1,7 @@
 package dev.mallard.status;
 
-import dev.mallard.guide.StakeCoverage;
-import dev.mallard.guide.StakeSource;
+import dev.mallard.family.model.guide.StakeCoverage;
+import dev.mallard.family.model.guide.StakeSource;
 import java.math.BigDecimal;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package dev.mallard.status;
 
-import dev.mallard.guide.Governance;
+import dev.mallard.family.model.guide.Governance;
 import dev.mallard.stake.RsmId;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.mallard.status;
 
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.chain.EndpointStatus;
-import dev.mallard.guide.BridgeTraits;
+import dev.mallard.family.model.traits.BridgeTraits;
 import dev.mallard.net.connection.PeerStatus;
 import dev.mallard.stake.Quorum;
 import dev.mallard.stake.Stake;

@@ -2,7 +2,7 @@ package dev.mallard.status;
 
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.chain.EndpointStatus;
-import dev.mallard.guide.BridgeTraits;
+import dev.mallard.family.model.traits.BridgeTraits;
 import dev.mallard.replica.destination.DestinationStatus;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.MessageIndex;

@@ -2,7 +2,7 @@ package dev.mallard.api;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.guide.MessageDetails;
+import dev.mallard.family.model.guide.MessageDetails;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.math.BigInteger;

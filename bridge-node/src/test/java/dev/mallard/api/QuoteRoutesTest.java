@@ -9,7 +9,7 @@ import dev.mallard.api.http.ApiLimits;
 import dev.mallard.bridge.guide.ChainGuide;
 import dev.mallard.chain.Outcome;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.guide.QuoteRequest;
+import dev.mallard.family.model.guide.QuoteRequest;
 import dev.mallard.store.index.MessageStage;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -3,7 +3,7 @@ package dev.mallard.api;
 import dev.mallard.api.http.ApiLimits;
 import dev.mallard.api.http.WebUi;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.guide.BridgeGuide;
+import dev.mallard.family.model.guide.BridgeGuide;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

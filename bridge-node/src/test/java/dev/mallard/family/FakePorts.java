@@ -1,6 +1,6 @@
 package dev.mallard.family;
 
-import dev.mallard.family.model.Capabilities;
+import dev.mallard.family.model.traits.Capabilities;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.api.FakeNodeView;
-import dev.mallard.guide.Governance.Kind;
+import dev.mallard.family.model.guide.Governance.Kind;
 import dev.mallard.net.connection.PeerTraffic;
 import dev.mallard.store.kv.StoreMetrics;
 import java.io.File;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.api.FakeNodeView;
-import dev.mallard.guide.StakeCoverage;
-import dev.mallard.guide.StakeSource;
+import dev.mallard.family.model.guide.StakeCoverage;
+import dev.mallard.family.model.guide.StakeSource;
 import dev.mallard.status.CoverageStatus;
 import java.util.HashSet;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.mallard.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.guide.StakeCoverage;
-import dev.mallard.guide.StakeSource;
+import dev.mallard.family.model.guide.StakeCoverage;
+import dev.mallard.family.model.guide.StakeSource;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.family.node.ReadLimit;
-import dev.mallard.guide.FeeReport;
+import dev.mallard.family.model.guide.FeeReport;
+import dev.mallard.limit.ReadLimit;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.HealthCode;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.family.node.ReadLimit;
-import dev.mallard.guide.Governance;
-import dev.mallard.guide.Governance.Kind;
-import dev.mallard.guide.Governance.Notice;
+import dev.mallard.family.model.guide.Governance;
+import dev.mallard.family.model.guide.Governance.Kind;
+import dev.mallard.family.model.guide.Governance.Notice;
+import dev.mallard.limit.ReadLimit;
 import dev.mallard.stake.RsmId;
 import dev.mallard.status.GovernanceStatus;
 import dev.mallard.status.HealthCode;

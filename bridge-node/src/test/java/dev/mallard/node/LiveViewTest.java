@@ -13,7 +13,7 @@ import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigFolder;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.guide.BridgeTraits;
+import dev.mallard.family.model.traits.BridgeTraits;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.node.health.ChainStatusTest;

@@ -11,7 +11,7 @@ import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.tx.Group;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.algorand.internal.tx.TransactionParams;
-import dev.mallard.family.chain.UnrecognizedNodeException;
+import dev.mallard.family.UnrecognizedNodeException;
 import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.net.URI;

@@ -4,7 +4,7 @@ import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.chain.algorand.AlgorandProvider;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.family.model.AccountAddress;
+import dev.mallard.family.model.account.AccountAddress;
 import java.io.IOException;
 import java.math.BigInteger;
 

@@ -7,7 +7,7 @@ import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.family.chain.Currency;
-import dev.mallard.guide.OldContracts;
+import dev.mallard.family.model.guide.OldContracts;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.mallard.algorand.client;
 
 import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.family.chain.Change;
-import dev.mallard.family.chain.Plan;
-import dev.mallard.family.chain.Step;
+import dev.mallard.family.model.Change;
+import dev.mallard.family.model.Plan;
+import dev.mallard.family.model.Step;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.mallard.algorand.client;
 
 import dev.mallard.chain.algorand.internal.algod.BlockHistory;
-import dev.mallard.family.model.FamilyTexts;
-import dev.mallard.family.model.FamilyTexts.Feature;
-import dev.mallard.guide.Remedies;
+import dev.mallard.family.model.traits.FamilyTexts;
+import dev.mallard.family.model.traits.FamilyTexts.Feature;
+import dev.mallard.family.model.traits.Remedies;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.mallard.algorand.connect;
 
-import dev.mallard.family.connect.GasCosts;
-import dev.mallard.family.connect.MessagePrice;
-import dev.mallard.family.price.PriceRules;
+import dev.mallard.bridge.connect.MessagePrice;
+import dev.mallard.family.model.price.GasCosts;
+import dev.mallard.family.model.price.PriceRules;
 import java.math.BigInteger;
 
 /** Converts between Algorand's fees and the gas in which messages are priced ([AVM-4]). */

@@ -3,8 +3,8 @@ package dev.mallard.algorand.connect;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
-import dev.mallard.family.chain.Plan;
-import dev.mallard.family.chain.Step;
+import dev.mallard.family.model.Plan;
+import dev.mallard.family.model.Step;
 import java.util.List;
 
 /** Builds the steps by which an administrator connects an Algorand network. */

@@ -2,8 +2,8 @@ package dev.mallard.algorand.connect;
 
 import dev.mallard.algorand.deploy.DeploySettings;
 import dev.mallard.chain.algorand.internal.app.Deployer;
-import dev.mallard.family.deploy.DefaultRules;
-import dev.mallard.family.deploy.RuleText;
+import dev.mallard.family.model.deploy.DefaultRules;
+import dev.mallard.family.model.deploy.RuleText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

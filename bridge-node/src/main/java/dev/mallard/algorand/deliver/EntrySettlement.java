@@ -15,7 +15,7 @@ import dev.mallard.chain.algorand.internal.app.SourceBox;
 import dev.mallard.chain.algorand.internal.plan.Plan;
 import dev.mallard.chain.algorand.internal.send.Executions;
 import dev.mallard.chain.algorand.internal.send.GroupSender;
-import dev.mallard.family.deliver.SelfDelivery;
+import dev.mallard.family.model.deliver.SelfDelivery;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.algorand.internal.tx.TransactionParams;
-import dev.mallard.family.chain.Step;
+import dev.mallard.family.model.Step;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

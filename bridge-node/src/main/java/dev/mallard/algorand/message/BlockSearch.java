@@ -1,7 +1,7 @@
 package dev.mallard.algorand.message;
 
 import dev.mallard.chain.algorand.internal.algod.Block;
-import dev.mallard.family.message.Lookup;
+import dev.mallard.family.model.message.Lookup;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.time.Duration;

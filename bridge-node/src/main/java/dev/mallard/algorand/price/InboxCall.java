@@ -10,7 +10,7 @@ import dev.mallard.chain.algorand.internal.app.EntryHeader;
 import dev.mallard.chain.algorand.internal.app.EventDecoder;
 import dev.mallard.chain.algorand.internal.app.InboxClient;
 import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.family.price.DeliveryTotals;
+import dev.mallard.family.model.price.DeliveryTotals;
 import java.util.List;
 import java.util.Set;
 

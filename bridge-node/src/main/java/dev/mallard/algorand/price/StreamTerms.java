@@ -1,15 +1,15 @@
 package dev.mallard.algorand.price;
 
 import dev.mallard.algorand.connect.AlgorandPrices;
+import dev.mallard.bridge.price.RangeNotice;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
-import dev.mallard.family.model.PriceTerms;
-import dev.mallard.family.price.FeeShare;
-import dev.mallard.family.price.Price;
-import dev.mallard.family.price.PriceBounds;
-import dev.mallard.family.price.PriceRange;
-import dev.mallard.family.price.PriceSchedule;
-import dev.mallard.family.price.RangeNotice;
-import dev.mallard.guide.Governance.Notice;
+import dev.mallard.family.model.guide.Governance.Notice;
+import dev.mallard.family.model.price.FeeShare;
+import dev.mallard.family.model.price.Price;
+import dev.mallard.family.model.price.PriceBounds;
+import dev.mallard.family.model.price.PriceRange;
+import dev.mallard.family.model.price.PriceSchedule;
+import dev.mallard.family.model.price.PriceTerms;
 import dev.mallard.stake.RsmId;
 import java.time.Instant;
 import java.util.List;

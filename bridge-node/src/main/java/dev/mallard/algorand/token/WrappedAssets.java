@@ -2,10 +2,10 @@ package dev.mallard.algorand.token;
 
 import dev.mallard.chain.algorand.internal.token.TokenBox;
 import dev.mallard.chain.algorand.internal.token.TokenClient;
-import dev.mallard.family.model.TokenRules;
-import dev.mallard.family.model.TokenSupply;
-import dev.mallard.family.register.Wrapping;
-import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.family.model.token.TokenMetadata;
+import dev.mallard.family.model.token.TokenRules;
+import dev.mallard.family.model.token.TokenSupply;
+import dev.mallard.family.model.token.Wrapping;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;

@@ -10,7 +10,7 @@ import dev.mallard.api.json.MessageJson;
 import dev.mallard.api.query.IndexReads;
 import dev.mallard.chain.MessageId;
 import dev.mallard.config.input.Eip55;
-import dev.mallard.guide.BridgeGuide;
+import dev.mallard.family.model.guide.BridgeGuide;
 import dev.mallard.status.NodeView;
 import dev.mallard.store.index.MessageRecord;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.mallard.api.json;
 
-import dev.mallard.guide.StakeCoverage;
+import dev.mallard.family.model.guide.StakeCoverage;
 import dev.mallard.status.CoverageStatus;
 import java.math.BigDecimal;
 import java.util.Optional;

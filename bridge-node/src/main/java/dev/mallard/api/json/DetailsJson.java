@@ -1,8 +1,8 @@
 package dev.mallard.api.json;
 
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.guide.BridgeGuide;
-import dev.mallard.guide.MessageDetails;
+import dev.mallard.family.model.guide.BridgeGuide;
+import dev.mallard.family.model.guide.MessageDetails;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.math.BigInteger;

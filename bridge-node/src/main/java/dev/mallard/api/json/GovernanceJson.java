@@ -1,6 +1,6 @@
 package dev.mallard.api.json;
 
-import dev.mallard.guide.Governance;
+import dev.mallard.family.model.guide.Governance;
 import dev.mallard.stake.RsmId;
 import dev.mallard.status.GovernanceStatus;
 import java.time.Instant;

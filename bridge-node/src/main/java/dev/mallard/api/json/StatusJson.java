@@ -3,7 +3,7 @@ package dev.mallard.api.json;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.Funds;
-import dev.mallard.guide.ChainTraits;
+import dev.mallard.family.model.traits.ChainTraits;
 import dev.mallard.stake.RsmId;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.status.NodeView;

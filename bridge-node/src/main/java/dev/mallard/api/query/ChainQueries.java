@@ -5,7 +5,7 @@ import dev.mallard.api.http.Client;
 import dev.mallard.api.http.Exchange;
 import dev.mallard.api.http.InternalErrorLog;
 import dev.mallard.api.http.Problem;
-import dev.mallard.guide.BridgeGuide;
+import dev.mallard.family.model.guide.BridgeGuide;
 import dev.mallard.limit.TokenBucket;
 import dev.mallard.limit.TokenBuckets;
 import dev.mallard.stake.RsmId;

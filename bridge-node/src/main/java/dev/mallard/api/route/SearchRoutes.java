@@ -6,7 +6,7 @@ import dev.mallard.api.http.Parameters;
 import dev.mallard.api.json.MessageJson;
 import dev.mallard.api.query.IndexReads;
 import dev.mallard.config.input.Eip55;
-import dev.mallard.guide.BridgeGuide;
+import dev.mallard.family.model.guide.BridgeGuide;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.status.MessageState;

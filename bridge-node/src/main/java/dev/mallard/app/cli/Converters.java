@@ -6,7 +6,7 @@ import dev.mallard.config.input.PrivateKeys;
 import dev.mallard.config.input.Urls;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainListing;
-import dev.mallard.family.model.AccountAddress;
+import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.keys.AlgorandMnemonic;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigDecimal;

@@ -2,7 +2,7 @@ package dev.mallard.bridge.guide;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.family.Deployment;
-import dev.mallard.guide.Quote;
+import dev.mallard.family.model.guide.Quote;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.time.Duration;

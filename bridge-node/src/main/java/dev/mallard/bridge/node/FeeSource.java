@@ -1,8 +1,8 @@
 package dev.mallard.bridge.node;
 
 import dev.mallard.family.Deployment;
-import dev.mallard.family.price.DeliveryTotals;
-import dev.mallard.guide.FeeReport;
+import dev.mallard.family.model.guide.FeeReport;
+import dev.mallard.family.model.price.DeliveryTotals;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;

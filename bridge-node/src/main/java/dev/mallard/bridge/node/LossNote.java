@@ -1,11 +1,11 @@
 package dev.mallard.bridge.node;
 
+import dev.mallard.bridge.price.Coverage;
 import dev.mallard.family.chain.Currency;
-import dev.mallard.family.price.Coverage;
-import dev.mallard.family.price.DeliveryTotals;
-import dev.mallard.family.price.FeeShare;
-import dev.mallard.family.price.PriceRange;
-import dev.mallard.guide.FeeReport;
+import dev.mallard.family.model.guide.FeeReport;
+import dev.mallard.family.model.price.DeliveryTotals;
+import dev.mallard.family.model.price.FeeShare;
+import dev.mallard.family.model.price.PriceRange;
 import dev.mallard.stake.StreamId;
 import java.math.BigDecimal;
 import java.math.BigInteger;

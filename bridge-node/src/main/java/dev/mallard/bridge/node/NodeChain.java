@@ -1,13 +1,13 @@
 package dev.mallard.bridge.node;
 
 import dev.mallard.config.NodeConfig;
+import dev.mallard.family.Access;
 import dev.mallard.family.Chains;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
+import dev.mallard.family.MismatchException;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.model.Access;
-import dev.mallard.family.model.MismatchException;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.net.URI;

@@ -1,8 +1,8 @@
 package dev.mallard.bridge.node;
 
+import dev.mallard.family.Access;
 import dev.mallard.family.Deployment;
-import dev.mallard.family.model.Access;
-import dev.mallard.family.node.ReadLimit;
+import dev.mallard.limit.ReadLimit;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.List;

@@ -1,4 +1,4 @@
-/** Opens the deployments that a node's configuration names. */
+/** Opens and reads the deployments that a node's configuration names. */
 @NullMarked
 package dev.mallard.bridge.node;
 

@@ -1,6 +1,6 @@
 package dev.mallard.bridge.send;
 
-import dev.mallard.family.chain.Plan;
+import dev.mallard.family.model.Plan;
 import java.io.IOException;
 import java.util.Map;
 

@@ -3,7 +3,7 @@ package dev.mallard.evm.account;
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.http.HttpStatusException;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.family.chain.UnrecognizedNodeException;
+import dev.mallard.family.UnrecognizedNodeException;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package dev.mallard.evm.admin;
 
+import dev.mallard.bridge.register.PermanentEffects;
+import dev.mallard.bridge.register.TokenSetup;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Erc20Metadata;
-import dev.mallard.family.register.PermanentEffects;
-import dev.mallard.family.register.TokenSetup;
-import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.family.model.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import java.util.ArrayList;

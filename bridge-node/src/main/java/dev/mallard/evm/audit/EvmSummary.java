@@ -11,7 +11,7 @@ import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.stake.CoverageReader;
 import dev.mallard.evm.stake.StakeModule;
 import dev.mallard.evm.stake.StakeTrust;
-import dev.mallard.family.audit.AuditReport;
+import dev.mallard.family.model.audit.AuditReport;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

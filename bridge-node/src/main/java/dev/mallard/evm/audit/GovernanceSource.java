@@ -2,8 +2,8 @@ package dev.mallard.evm.audit;
 
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.price.PriceNotices;
-import dev.mallard.family.token.TokenMetadata;
-import dev.mallard.guide.Governance;
+import dev.mallard.family.model.guide.Governance;
+import dev.mallard.family.model.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.mallard.evm.audit;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.evm.client.NativeToken;
-import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.family.model.token.TokenMetadata;
 import dev.mallard.limit.BoundedMap;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;

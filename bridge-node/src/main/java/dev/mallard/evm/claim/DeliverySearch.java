@@ -5,7 +5,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.recovery.DeliveryCalldata;
-import dev.mallard.family.claim.LoggedEntry;
+import dev.mallard.family.model.claim.LoggedEntry;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;

@@ -12,7 +12,7 @@ import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.family.chain.Currency;
-import dev.mallard.family.chain.Step;
+import dev.mallard.family.model.Step;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;

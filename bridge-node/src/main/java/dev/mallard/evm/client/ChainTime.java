@@ -1,6 +1,6 @@
 package dev.mallard.evm.client;
 
-import dev.mallard.family.chain.Step;
+import dev.mallard.family.model.Step;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;

@@ -5,7 +5,7 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.SentSearch.Sent;
-import dev.mallard.family.chain.Step;
+import dev.mallard.family.model.Step;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -1,7 +1,7 @@
 package dev.mallard.evm.client;
 
 import dev.mallard.contracts.BridgedToken;
-import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.family.model.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;

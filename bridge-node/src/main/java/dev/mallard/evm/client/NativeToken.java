@@ -4,7 +4,7 @@ import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.chain.Currency;
-import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.family.model.token.TokenMetadata;
 import java.util.Map;
 import java.util.OptionalInt;
 

@@ -10,7 +10,7 @@ import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.family.claim.LoggedEntry;
+import dev.mallard.family.model.claim.LoggedEntry;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;

@@ -7,9 +7,9 @@ import static dev.mallard.chain.evm.ContractsFeature.SHARED_NOTICE;
 import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.family.model.ReplacementNotice;
-import dev.mallard.family.quote.SetTrust;
-import dev.mallard.guide.OldContracts;
+import dev.mallard.family.model.guide.OldContracts;
+import dev.mallard.family.model.trust.ReplacementNotice;
+import dev.mallard.family.model.trust.SetTrust;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;

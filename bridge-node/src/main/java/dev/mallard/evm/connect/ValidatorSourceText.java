@@ -7,7 +7,7 @@ import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.stake.CoverageReader;
 import dev.mallard.evm.stake.StakeModule;
 import dev.mallard.evm.stake.StakeTrust;
-import dev.mallard.guide.StakeCoverage;
+import dev.mallard.family.model.guide.StakeCoverage;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package dev.mallard.evm.deploy;
 
 import static dev.mallard.evm.client.ContractViews.callView;
 
+import dev.mallard.bridge.connect.MessagePrice;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.DeliveryBudget;
 import dev.mallard.chain.evm.BundleLimitsReader;
@@ -12,8 +13,7 @@ import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.family.Deployment;
-import dev.mallard.family.connect.MessagePrice;
-import dev.mallard.family.connect.SourceLimits;
+import dev.mallard.family.model.connect.SourceLimits;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -1,7 +1,7 @@
 package dev.mallard.evm.deploy;
 
-import dev.mallard.family.deploy.DefaultRules;
-import dev.mallard.family.deploy.RuleText;
+import dev.mallard.family.model.deploy.DefaultRules;
+import dev.mallard.family.model.deploy.RuleText;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,15 +2,15 @@ package dev.mallard.evm.gateway;
 
 import static dev.mallard.evm.client.ContractViews.callAddressView;
 
+import dev.mallard.bridge.connect.Comparison;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.OpenedChain;
 import dev.mallard.evm.client.WritableChain;
-import dev.mallard.family.chain.Plan;
-import dev.mallard.family.connect.Comparison;
-import dev.mallard.family.connect.Finding;
-import dev.mallard.family.connect.Severity;
-import dev.mallard.family.model.GatewayLinks;
+import dev.mallard.family.model.Finding;
+import dev.mallard.family.model.Plan;
+import dev.mallard.family.model.Severity;
+import dev.mallard.family.model.connect.GatewayLinks;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
-import dev.mallard.family.message.ClaimState;
+import dev.mallard.family.model.message.ClaimState;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.math.BigInteger;

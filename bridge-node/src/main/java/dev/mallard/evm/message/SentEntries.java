@@ -1,7 +1,7 @@
 package dev.mallard.evm.message;
 
 import dev.mallard.chain.PayloadHash;
-import dev.mallard.family.audit.TokenAccounts;
+import dev.mallard.family.model.audit.TokenAccounts;
 import dev.mallard.stake.Hash32;
 import org.apache.tuweni.bytes.Bytes;
 

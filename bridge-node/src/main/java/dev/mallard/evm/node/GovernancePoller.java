@@ -5,7 +5,7 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.audit.GovernanceSource;
 import dev.mallard.evm.client.PinnedChain;
-import dev.mallard.guide.Governance;
+import dev.mallard.family.model.guide.Governance;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;

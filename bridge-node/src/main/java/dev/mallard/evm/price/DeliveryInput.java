@@ -1,7 +1,7 @@
 package dev.mallard.evm.price;
 
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.family.price.DeliveryTotals;
+import dev.mallard.family.model.price.DeliveryTotals;
 import java.io.IOException;
 import java.math.BigInteger;
 import org.apache.tuweni.bytes.Bytes;

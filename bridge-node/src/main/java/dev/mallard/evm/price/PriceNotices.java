@@ -1,12 +1,12 @@
 package dev.mallard.evm.price;
 
+import dev.mallard.bridge.price.RangeNotice;
 import dev.mallard.evm.client.PinnedChain;
-import dev.mallard.family.price.Price;
-import dev.mallard.family.price.PriceBounds;
-import dev.mallard.family.price.PriceRange;
-import dev.mallard.family.price.RangeNotice;
-import dev.mallard.guide.Governance.Kind;
-import dev.mallard.guide.Governance.Notice;
+import dev.mallard.family.model.guide.Governance.Kind;
+import dev.mallard.family.model.guide.Governance.Notice;
+import dev.mallard.family.model.price.Price;
+import dev.mallard.family.model.price.PriceBounds;
+import dev.mallard.family.model.price.PriceRange;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;

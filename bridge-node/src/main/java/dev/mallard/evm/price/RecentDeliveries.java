@@ -7,7 +7,7 @@ import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.PinnedChain;
-import dev.mallard.family.price.DeliveryTotals;
+import dev.mallard.family.model.price.DeliveryTotals;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -7,7 +7,7 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.recovery.AcceptedHistory.AcceptedEntry;
 import dev.mallard.evm.transfer.DelayedPayouts;
-import dev.mallard.family.claim.Payout;
+import dev.mallard.family.model.claim.Payout;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.math.BigInteger;

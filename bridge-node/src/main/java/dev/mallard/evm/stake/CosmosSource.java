@@ -4,7 +4,7 @@ import dev.mallard.contracts.CosmosStaking;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.Creation;
-import dev.mallard.guide.StakeSource;
+import dev.mallard.family.model.guide.StakeSource;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;

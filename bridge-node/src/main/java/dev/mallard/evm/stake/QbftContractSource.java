@@ -4,7 +4,7 @@ import dev.mallard.chain.evm.QbftHeader;
 import dev.mallard.contracts.QbftContractStake;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Creation;
-import dev.mallard.guide.StakeSource;
+import dev.mallard.family.model.guide.StakeSource;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.time.Duration;

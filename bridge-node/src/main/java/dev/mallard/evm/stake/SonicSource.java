@@ -3,7 +3,7 @@ package dev.mallard.evm.stake;
 import dev.mallard.contracts.SonicStake;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Creation;
-import dev.mallard.guide.StakeSource;
+import dev.mallard.family.model.guide.StakeSource;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;

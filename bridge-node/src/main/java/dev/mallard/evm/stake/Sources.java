@@ -2,7 +2,7 @@ package dev.mallard.evm.stake;
 
 import dev.mallard.chain.evm.QbftHeader;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.guide.StakeSource;
+import dev.mallard.family.model.guide.StakeSource;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

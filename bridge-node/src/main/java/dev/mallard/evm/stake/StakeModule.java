@@ -13,7 +13,7 @@ import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ContractBuild;
 import dev.mallard.evm.client.Wallet;
-import dev.mallard.family.chain.Step;
+import dev.mallard.family.model.Step;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;

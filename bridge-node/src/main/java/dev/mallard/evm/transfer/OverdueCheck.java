@@ -6,7 +6,7 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.PinnedChain;
-import dev.mallard.guide.Quote;
+import dev.mallard.family.model.guide.Quote;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;

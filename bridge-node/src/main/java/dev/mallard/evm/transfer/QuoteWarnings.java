@@ -2,8 +2,8 @@ package dev.mallard.evm.transfer;
 
 import dev.mallard.evm.client.IoFuture;
 import dev.mallard.evm.client.RefusedException;
-import dev.mallard.guide.Quote.Warning;
-import dev.mallard.guide.StreamWarning;
+import dev.mallard.family.model.guide.Quote.Warning;
+import dev.mallard.family.model.guide.StreamWarning;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;

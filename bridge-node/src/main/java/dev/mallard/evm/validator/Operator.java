@@ -3,7 +3,7 @@ package dev.mallard.evm.validator;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.stake.StakeModule;
-import dev.mallard.family.chain.Step;
+import dev.mallard.family.model.Step;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -1,4 +1,4 @@
-/** The values that all chain families share: chain files, amounts and transaction plans. */
+/** Chain files, and amounts of the native token. */
 @NullMarked
 package dev.mallard.family.chain;
 

@@ -1,4 +1,4 @@
-/** The values that the ports of all chain families return. */
+/** Plans and findings. The sub-packages have the other values that ports return. */
 @NullMarked
 package dev.mallard.family.model;
 

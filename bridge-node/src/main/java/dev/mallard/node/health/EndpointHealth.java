@@ -1,7 +1,7 @@
 package dev.mallard.node.health;
 
 import dev.mallard.chain.EndpointStatus;
-import dev.mallard.guide.ChainTraits;
+import dev.mallard.family.model.traits.ChainTraits;
 import dev.mallard.status.HealthCode;
 import dev.mallard.status.NodeStatus.Health;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.mallard.node.health;
 
-import dev.mallard.guide.ChainTraits;
+import dev.mallard.family.model.traits.ChainTraits;
 import dev.mallard.replica.CheckpointSync;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.HealthCode;

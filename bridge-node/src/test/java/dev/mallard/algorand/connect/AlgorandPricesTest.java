@@ -3,7 +3,7 @@ package dev.mallard.algorand.connect;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.config.input.Amounts;
-import dev.mallard.family.connect.GasCosts;
+import dev.mallard.family.model.price.GasCosts;
 import java.math.BigInteger;
 import org.junit.jupiter.api.Test;
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.algorand.internal.algod.Block;
-import dev.mallard.family.message.Lookup;
+import dev.mallard.family.model.message.Lookup;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.time.Duration;

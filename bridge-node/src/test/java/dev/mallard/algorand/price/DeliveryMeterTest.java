@@ -1,13 +1,13 @@
 package dev.mallard.algorand.price;
 
-import static dev.mallard.family.price.DeliveryTotals.NONE;
+import static dev.mallard.family.model.price.DeliveryTotals.NONE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.algorand.internal.app.AppEvent;
 import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.family.price.DeliveryTotals;
+import dev.mallard.family.model.price.DeliveryTotals;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;

@@ -13,7 +13,7 @@ import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.TestKey;
 import dev.mallard.family.chain.ChainListing;
-import dev.mallard.family.chain.Plan;
+import dev.mallard.family.model.Plan;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

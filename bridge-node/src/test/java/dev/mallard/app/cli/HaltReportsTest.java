@@ -8,7 +8,7 @@ import dev.mallard.api.FakeGuide;
 import dev.mallard.api.FakeNodeView;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.family.audit.StreamFault;
+import dev.mallard.family.model.audit.StreamFault;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Inbox;
-import dev.mallard.family.price.DeliveryTotals;
+import dev.mallard.family.model.price.DeliveryTotals;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;

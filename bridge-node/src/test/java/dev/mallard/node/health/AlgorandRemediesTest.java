@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.algorand.AlgorandFamily;
 import dev.mallard.chain.Funds;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
-import dev.mallard.guide.ChainTraits;
+import dev.mallard.family.model.traits.ChainTraits;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.status.NodeStatus.Health;

@@ -8,7 +8,7 @@ import dev.mallard.bundle.Blocks;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHeads;
-import dev.mallard.guide.ChainTraits;
+import dev.mallard.family.model.traits.ChainTraits;
 import dev.mallard.stake.BridgeAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.bundle.Blocks;
 import dev.mallard.c3b.base.FlowLimits;
 import dev.mallard.chain.Funds;
-import dev.mallard.guide.ChainTraits;
+import dev.mallard.family.model.traits.ChainTraits;
 import dev.mallard.replica.destination.DestinationStatus;
 import dev.mallard.replica.source.SourceStatus;
 import dev.mallard.stake.BridgeAddress;

@@ -2,6 +2,7 @@ package dev.mallard.testnet.localnet;
 
 import static dev.mallard.evm.client.ContractViews.callView;
 
+import dev.mallard.bridge.connect.Stages;
 import dev.mallard.contracts.RevertingReceiver;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.evm.admin.CouncilClient;
@@ -20,8 +21,7 @@ import dev.mallard.evm.port.EvmPlanner;
 import dev.mallard.evm.stake.Source;
 import dev.mallard.evm.validator.Operator;
 import dev.mallard.evm.validator.Registration;
-import dev.mallard.family.chain.Plan;
-import dev.mallard.family.connect.Stages;
+import dev.mallard.family.model.Plan;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.Parallel;

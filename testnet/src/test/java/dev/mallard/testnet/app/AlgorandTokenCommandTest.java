@@ -20,7 +20,7 @@ import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.client.NodeApi;
 import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.evm.client.Wallet;
-import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.family.model.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

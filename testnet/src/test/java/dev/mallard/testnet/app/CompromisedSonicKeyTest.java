@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.mallard.contracts.SonicStake;
 import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.evm.stake.StakeModule;
-import dev.mallard.guide.StakeSource;
+import dev.mallard.family.model.guide.StakeSource;
 import dev.mallard.testnet.app.BareDeployment.Home;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import java.io.IOException;

@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.connect.Comparison;
 import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.port.EvmDeployment;
-import dev.mallard.family.connect.Comparison;
-import dev.mallard.family.connect.Finding;
-import dev.mallard.family.connect.Severity;
+import dev.mallard.family.model.Finding;
+import dev.mallard.family.model.Severity;
 import dev.mallard.provider.Ledgers;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.connect.Comparison;
 import dev.mallard.evm.port.EvmDeployment;
-import dev.mallard.family.connect.Comparison;
-import dev.mallard.family.connect.Severity;
+import dev.mallard.family.model.Severity;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

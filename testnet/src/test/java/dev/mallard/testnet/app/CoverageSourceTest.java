@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.guide.StakeCoverage;
-import dev.mallard.guide.StakeSource;
+import dev.mallard.family.model.guide.StakeCoverage;
+import dev.mallard.family.model.guide.StakeSource;
 import dev.mallard.stake.RsmId;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

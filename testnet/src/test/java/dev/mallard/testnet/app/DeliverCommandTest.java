@@ -23,7 +23,7 @@ import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.message.EvmDelivery;
-import dev.mallard.family.deliver.SelfDelivery;
+import dev.mallard.family.model.deliver.SelfDelivery;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.app.HolderChains.Result;
 import dev.mallard.testnet.localnet.process.FreePorts;

@@ -11,11 +11,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.mallard.bridge.guide.TransferQuote;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.family.Access;
 import dev.mallard.family.Chains;
-import dev.mallard.family.model.Access;
-import dev.mallard.family.model.AccountAddress;
-import dev.mallard.guide.Quote;
-import dev.mallard.guide.TransferRequest;
+import dev.mallard.family.model.account.AccountAddress;
+import dev.mallard.family.model.guide.Quote;
+import dev.mallard.family.model.guide.TransferRequest;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -12,7 +12,7 @@ import dev.mallard.config.ConfigResult;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.validator.Registration;
 import dev.mallard.family.Families;
-import dev.mallard.family.chain.Plan;
+import dev.mallard.family.model.Plan;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.node.MallardNode;

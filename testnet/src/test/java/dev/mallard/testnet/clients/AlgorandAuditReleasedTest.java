@@ -13,7 +13,7 @@ import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Wallet;
-import dev.mallard.family.audit.AuditReport.InFlight;
+import dev.mallard.family.model.audit.AuditReport.InFlight;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import java.io.IOException;

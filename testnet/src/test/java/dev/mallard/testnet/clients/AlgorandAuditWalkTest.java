@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.token.Origin;
-import dev.mallard.family.audit.AuditReport;
-import dev.mallard.family.audit.AuditReport.InFlight;
+import dev.mallard.family.model.audit.AuditReport;
+import dev.mallard.family.model.audit.AuditReport.InFlight;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;

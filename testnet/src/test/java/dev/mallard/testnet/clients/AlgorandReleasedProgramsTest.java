@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.algorand.port.AlgorandDeployment;
+import dev.mallard.bridge.audit.Audit;
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.evm.port.EvmDeployment;
-import dev.mallard.family.audit.Audit;
-import dev.mallard.family.audit.AuditReport;
+import dev.mallard.family.model.audit.AuditReport;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import dev.mallard.testnet.upgrade.ReleasedProgram;
 import java.io.IOException;

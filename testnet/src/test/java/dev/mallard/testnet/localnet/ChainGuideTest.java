@@ -16,15 +16,15 @@ import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.evm.transfer.TokenSender;
+import dev.mallard.family.Access;
 import dev.mallard.family.Chains;
-import dev.mallard.family.model.Access;
-import dev.mallard.family.model.AccountAddress;
-import dev.mallard.family.transfer.SentTransfer;
-import dev.mallard.guide.BridgeDirectory.Token;
-import dev.mallard.guide.MessageDetails;
-import dev.mallard.guide.Quote;
-import dev.mallard.guide.QuoteRequest;
-import dev.mallard.guide.TransferRequest;
+import dev.mallard.family.model.account.AccountAddress;
+import dev.mallard.family.model.guide.BridgeDirectory.Token;
+import dev.mallard.family.model.guide.MessageDetails;
+import dev.mallard.family.model.guide.Quote;
+import dev.mallard.family.model.guide.QuoteRequest;
+import dev.mallard.family.model.guide.TransferRequest;
+import dev.mallard.family.model.transfer.SentTransfer;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -140,7 +140,7 @@ final class ChainGuideTest {
         Duration.ofMinutes(1),
         EXPENSIVE_POLL_INTERVAL,
         () -> service.deployment().isComplete());
-    dev.mallard.guide.BridgeDirectory deployment = service.deployment();
+    dev.mallard.family.model.guide.BridgeDirectory deployment = service.deployment();
     assertEquals(
         List.of("C81", "T81", "C82", "T82"),
         deployment.tokens().stream().map(Token::symbol).toList());
@@ -242,7 +242,7 @@ final class ChainGuideTest {
     try (ChainGuide service = ChainGuide.open(List.of(source, unreachable))) {
       assertThrows(
           IOException.class, () -> service.quote(message(Optional.empty(), Optional.empty())));
-      dev.mallard.guide.BridgeDirectory deployment = service.deployment();
+      dev.mallard.family.model.guide.BridgeDirectory deployment = service.deployment();
       assertFalse(deployment.isComplete());
       assertEquals(2, deployment.chains().size());
       assertEquals(

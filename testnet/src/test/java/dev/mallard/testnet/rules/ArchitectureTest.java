@@ -354,7 +354,6 @@ final class ArchitectureTest {
             "dev.mallard.config..",
             "dev.mallard.api..",
             "dev.mallard.client..",
-            "dev.mallard.guide..",
             "dev.mallard.metrics..",
             "dev.mallard.status..")
         .should()
@@ -376,6 +375,7 @@ final class ArchitectureTest {
         .that()
         .resideInAnyPackage(
             "dev.mallard.family..",
+            "dev.mallard.bridge..",
             "dev.mallard.setup..",
             "dev.mallard.app.cli.audit",
             "dev.mallard.app.cli.check",

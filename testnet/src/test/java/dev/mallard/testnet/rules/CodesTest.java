@@ -2,7 +2,7 @@ package dev.mallard.testnet.rules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.family.connect.Finding;
+import dev.mallard.family.model.Finding;
 import dev.mallard.status.HealthCode;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package dev.mallard.app.cli.admin;
 
 import dev.mallard.app.cli.TransactionOptions;
-import dev.mallard.family.chain.Plan;
-import dev.mallard.family.connect.Dialog;
-import dev.mallard.family.connect.Refusal;
+import dev.mallard.bridge.connect.Dialog;
+import dev.mallard.family.model.Plan;
+import dev.mallard.family.model.Refusal;
 import java.io.IOException;
 import java.util.List;
 

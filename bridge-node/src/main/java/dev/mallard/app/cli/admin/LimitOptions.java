@@ -2,10 +2,10 @@ package dev.mallard.app.cli.admin;
 
 import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.app.cli.TokenChoice;
+import dev.mallard.bridge.register.BridgedAsset;
+import dev.mallard.bridge.register.LimitChoice;
+import dev.mallard.bridge.register.LimitChoices;
 import dev.mallard.config.input.Amounts;
-import dev.mallard.family.register.BridgedAsset;
-import dev.mallard.family.register.LimitChoice;
-import dev.mallard.family.register.LimitChoices;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import java.time.Duration;

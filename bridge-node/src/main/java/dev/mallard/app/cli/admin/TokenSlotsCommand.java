@@ -6,7 +6,7 @@ import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.family.TokenPlanner;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.chain.Change;
+import dev.mallard.family.model.Change;
 import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.mallard.app.cli.audit;
 
 import dev.mallard.api.json.GovernanceJson;
-import dev.mallard.family.audit.AuditReport;
-import dev.mallard.family.audit.Exposure;
-import dev.mallard.family.audit.StreamProgress;
-import dev.mallard.guide.EscrowCover;
+import dev.mallard.bridge.audit.Exposure;
+import dev.mallard.family.model.audit.AuditReport;
+import dev.mallard.family.model.audit.StreamProgress;
+import dev.mallard.family.model.guide.EscrowCover;
 import dev.mallard.stake.RsmId;
 import java.math.BigDecimal;
 import java.math.BigInteger;

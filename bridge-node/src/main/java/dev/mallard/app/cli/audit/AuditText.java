@@ -2,14 +2,14 @@ package dev.mallard.app.cli.audit;
 
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
 
+import dev.mallard.bridge.register.TokenSetup;
 import dev.mallard.config.input.Amounts;
-import dev.mallard.family.audit.AuditReport;
-import dev.mallard.family.audit.AuditReport.InFlight;
-import dev.mallard.family.audit.AuditReport.Token;
-import dev.mallard.family.audit.StreamProgress;
-import dev.mallard.family.register.TokenSetup;
-import dev.mallard.family.token.RateLimit;
-import dev.mallard.guide.Governance;
+import dev.mallard.family.model.audit.AuditReport;
+import dev.mallard.family.model.audit.AuditReport.InFlight;
+import dev.mallard.family.model.audit.AuditReport.Token;
+import dev.mallard.family.model.audit.StreamProgress;
+import dev.mallard.family.model.guide.Governance;
+import dev.mallard.family.model.token.RateLimit;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.TextTable;

@@ -1,8 +1,8 @@
 package dev.mallard.app.cli.check;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.mallard.family.connect.Finding;
-import dev.mallard.family.connect.Finding.Code;
+import dev.mallard.family.model.Finding;
+import dev.mallard.family.model.Finding.Code;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.mallard.app.cli.check;
 
-import dev.mallard.family.connect.Finding.Code;
+import dev.mallard.family.model.Finding.Code;
 import dev.mallard.net.PeerProbe;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

@@ -1,14 +1,14 @@
 package dev.mallard.app.cli.check;
 
+import dev.mallard.bridge.connect.Comparison;
 import dev.mallard.bridge.node.NodeChain;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.family.Chains;
 import dev.mallard.family.Deployment;
+import dev.mallard.family.MismatchException;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.connect.Comparison;
-import dev.mallard.family.connect.Finding;
-import dev.mallard.family.connect.Finding.Code;
-import dev.mallard.family.model.MismatchException;
+import dev.mallard.family.model.Finding;
+import dev.mallard.family.model.Finding.Code;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.LinkedHashSet;

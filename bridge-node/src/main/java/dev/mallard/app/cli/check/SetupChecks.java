@@ -1,5 +1,6 @@
 package dev.mallard.app.cli.check;
 
+import dev.mallard.bridge.connect.Comparison;
 import dev.mallard.bridge.node.NodeChain;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.input.Amounts;
@@ -7,8 +8,7 @@ import dev.mallard.family.Chains;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.connect.Comparison;
-import dev.mallard.family.connect.Finding.Code;
+import dev.mallard.family.model.Finding.Code;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.mallard.app.cli.check;
 import dev.mallard.api.json.Json;
 import dev.mallard.chain.FailureKind;
 import dev.mallard.client.OlderNodes;
-import dev.mallard.family.connect.Finding.Code;
+import dev.mallard.family.model.Finding.Code;
 import dev.mallard.stake.RsmId;
 import dev.mallard.status.HealthCode;
 import dev.mallard.status.NodeStatus.Health;

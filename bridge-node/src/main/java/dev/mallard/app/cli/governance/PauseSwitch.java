@@ -1,8 +1,8 @@
 package dev.mallard.app.cli.governance;
 
 import dev.mallard.family.Deployment;
-import dev.mallard.family.model.Pause;
-import dev.mallard.family.pause.Part;
+import dev.mallard.family.model.pause.Part;
+import dev.mallard.family.model.pause.Pause;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;

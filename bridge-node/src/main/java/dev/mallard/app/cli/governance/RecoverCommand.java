@@ -16,7 +16,7 @@ import dev.mallard.evm.recovery.Divergence;
 import dev.mallard.evm.recovery.FalseCertificates;
 import dev.mallard.evm.recovery.Rewind;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.chain.Plan;
+import dev.mallard.family.model.Plan;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

@@ -10,7 +10,7 @@ import dev.mallard.family.FamilyDetection;
 import dev.mallard.family.Network;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Currency;
-import dev.mallard.family.model.NetworkId;
+import dev.mallard.family.model.account.NetworkId;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -10,7 +10,7 @@ import dev.mallard.client.NodeApi;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.InboxPlanner;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.deliver.SelfDelivery;
+import dev.mallard.family.model.deliver.SelfDelivery;
 import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.util.List;

@@ -17,7 +17,7 @@ import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.transfer.BridgeSuccession;
 import dev.mallard.evm.transfer.Migration;
 import dev.mallard.evm.transfer.MigratorContract;
-import dev.mallard.guide.Quote;
+import dev.mallard.family.model.guide.Quote;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package dev.mallard.app.cli.holder;
 
 import dev.mallard.app.cli.HaltReports;
+import dev.mallard.bridge.audit.StreamCheck;
 import dev.mallard.bridge.guide.OverdueSearch;
 import dev.mallard.chain.Printable;
 import dev.mallard.family.Chains;
-import dev.mallard.family.audit.StreamCheck;
-import dev.mallard.family.audit.StreamFault;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.guide.Quote.Warning;
+import dev.mallard.family.model.audit.StreamFault;
+import dev.mallard.family.model.guide.Quote.Warning;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.io.InterruptedIOException;

@@ -2,13 +2,13 @@ package dev.mallard.app.cli.holder;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.mallard.bridge.message.MessageTrace;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.client.MessageLifecycle;
-import dev.mallard.family.message.Arrival;
-import dev.mallard.family.message.ChainLocation;
-import dev.mallard.family.message.MessageTrace;
+import dev.mallard.family.model.message.Arrival;
+import dev.mallard.family.model.message.ChainLocation;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.time.Instant;

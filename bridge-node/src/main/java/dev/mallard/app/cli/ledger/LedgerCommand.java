@@ -2,6 +2,7 @@ package dev.mallard.app.cli.ledger;
 
 import dev.mallard.app.cli.ChainSource;
 import dev.mallard.app.cli.CommandGroup;
+import dev.mallard.bridge.connect.Comparison;
 import dev.mallard.chain.etcd.EtcdLedger;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.share.Rules;
@@ -15,7 +16,6 @@ import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.deploy.DeploymentCheck;
-import dev.mallard.family.connect.Comparison;
 import dev.mallard.provider.Ledgers;
 import dev.mallard.setup.LedgerFile;
 import dev.mallard.stake.BridgeAddress;

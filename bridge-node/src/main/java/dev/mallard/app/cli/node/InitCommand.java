@@ -6,7 +6,7 @@ import dev.mallard.chain.http.TokenUrl;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.model.FamilyTexts;
+import dev.mallard.family.model.traits.FamilyTexts;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.SignatureSchemes;

@@ -10,7 +10,7 @@ import dev.mallard.app.cli.NodeOptions;
 import dev.mallard.client.Diagnosis;
 import dev.mallard.client.NodeApi;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.model.InboxStream;
+import dev.mallard.family.model.stream.InboxStream;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.TextTable;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package dev.mallard.app.cli.validator;
 
 import dev.mallard.family.chain.Currency;
-import dev.mallard.family.validator.BondPlan;
-import dev.mallard.family.validator.EpochOutlook;
-import dev.mallard.family.validator.EpochOutlook.Member;
-import dev.mallard.family.validator.StakeLimits;
+import dev.mallard.family.model.validator.BondPlan;
+import dev.mallard.family.model.validator.EpochOutlook;
+import dev.mallard.family.model.validator.EpochOutlook.Member;
+import dev.mallard.family.model.validator.StakeLimits;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;

@@ -21,7 +21,7 @@ import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.RegistryPlanner;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.validator.Membership;
+import dev.mallard.family.model.validator.Membership;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.BridgeSigner;

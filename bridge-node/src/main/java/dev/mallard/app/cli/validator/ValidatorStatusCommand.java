@@ -12,7 +12,7 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.family.ConfiguredChains;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.validator.EpochOutlook;
+import dev.mallard.family.model.validator.EpochOutlook;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package dev.mallard.app.cli.validator;
 
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Currency;
-import dev.mallard.family.validator.EpochOutlook;
-import dev.mallard.family.validator.EpochOutlook.Member;
-import dev.mallard.family.validator.Membership;
+import dev.mallard.family.model.validator.EpochOutlook;
+import dev.mallard.family.model.validator.EpochOutlook.Member;
+import dev.mallard.family.model.validator.Membership;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.text.Percent;
 import dev.mallard.text.TextTable;

@@ -3,6 +3,7 @@ package dev.mallard.testnet.localnet.chain;
 import static dev.mallard.fixture.Waiter.waitIgnoringExceptions;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.mallard.bridge.connect.Stages;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.FinalityProof;
 import dev.mallard.chain.KeccakAccumulator;
@@ -28,8 +29,7 @@ import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.evm.port.EvmPlanner;
 import dev.mallard.evm.validator.Registration;
-import dev.mallard.family.chain.Plan;
-import dev.mallard.family.connect.Stages;
+import dev.mallard.family.model.Plan;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.setup.NodeFolder;

@@ -1,0 +1,137 @@
+package dev.mallard.bridge.audit;
+
+import dev.mallard.bridge.connect.Comparison;
+import dev.mallard.family.Deployment;
+import dev.mallard.family.Snapshot;
+import dev.mallard.family.model.Finding;
+import dev.mallard.family.model.audit.AuditReport;
+import dev.mallard.family.model.connect.Administrator;
+import dev.mallard.family.model.guide.EscrowCover;
+import dev.mallard.family.model.guide.Governance.Kind;
+import dev.mallard.family.model.guide.StakeCoverage;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Audits the connection between two chains. It sends no transaction, and trusts both RPC endpoints.
+ */
+public final class Audit {
+  private static final int ATTEMPTS_MAX = 3;
+
+  private final Findings findings = new Findings();
+  private final Optional<BigDecimal> coinValue;
+
+  private Audit(Optional<BigDecimal> coinValue) {
+    this.coinValue = coinValue;
+  }
+
+  /**
+   * Runs the audit, and repeats it if a reorg interrupts it, for at most {@link #ATTEMPTS_MAX}
+   * attempts.
+   *
+   * @param coinValue the value of one native token of the first chain in native tokens of the
+   *     second, if the user gave it
+   * @throws IOException if a chain cannot be read, a chain file does not match its chain, or every
+   *     attempt is interrupted
+   */
+  public static AuditReport run(Deployment first, Deployment second, Optional<BigDecimal> coinValue)
+      throws IOException {
+    Comparison.requireNoError(first.check());
+    Comparison.requireNoError(second.check());
+    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+      Optional<AuditReport> report = new Audit(coinValue).attempt(first, second);
+      if (report.isPresent()) {
+        return report.get();
+      }
+    }
+    throw new IOException("a reorg interrupted each of " + ATTEMPTS_MAX + " attempts");
+  }
+
+  private static Snapshot prepare(Deployment chain, Deployment remote) throws IOException {
+    Snapshot start = chain.pin(remote.id());
+    start.prepare();
+    return start;
+  }
+
+  /** Runs the audit once; returns empty if a reorg has replaced a block that was read. */
+  private Optional<AuditReport> attempt(Deployment a, Deployment b) throws IOException {
+    ConsistentCut cut = ConsistentCut.of(prepare(a, b), prepare(b, a));
+    List<AuditReport.Chain> chains = List.of(cut.first().summary(), cut.second().summary());
+    for (AuditReport.Chain chain : chains) {
+      StakeCoverage coverage = chain.validatorSource().coverage();
+      if (coverage.isBelowTwoThirds()) {
+        findings
+            .warnings()
+            .add(chain.label() + ": " + coverage.describe() + ", less than two thirds");
+      }
+      if (chain.freeSlots().equals(Optional.of(0L))) {
+        findings
+            .warnings()
+            .add(
+                chain.label()
+                    + " has no free slot for a delayed payout, so transfers above a rate limit are refunded: see `mallard token slots`");
+      }
+    }
+    checkAdministrator(a, b);
+    checkAdministrator(b, a);
+    Solvency solvency = Solvency.read(cut);
+    List<EscrowCover> covers = readCovers(cut, solvency.tokens());
+    solvency.check(findings);
+    Exposure.missingLimits(solvency.tokens())
+        .forEach(missing -> findings.warnings().add(missing.warning(cut)));
+    Exposure.warning(covers.getFirst(), a.label(), chains.getLast())
+        .ifPresent(findings.warnings()::add);
+    Exposure.warning(covers.getLast(), b.label(), chains.getFirst())
+        .ifPresent(findings.warnings()::add);
+    Comparison.compareBindings(a, b).forEach(this::addFinding);
+    if (chains.stream().anyMatch(chain -> !chain.governance().of(Kind.WEAKNESS).isEmpty())) {
+      findings
+          .warnings()
+          .add(
+              "deployed contracts cannot be upgraded: holders avoid these weaknesses by moving to a"
+                  + " successor bridge, between EVM chains with `mallard migrate`; for Algorand, see"
+                  + " \"Move to a successor\" in docs/ALGORAND.md");
+    }
+    if (!cut.first().isCanonical() || !cut.second().isCanonical()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new AuditReport(
+            chains,
+            solvency.streams(),
+            solvency.tokens(),
+            covers,
+            findings.mismatches(),
+            findings.unverified(),
+            findings.warnings()));
+  }
+
+  private List<EscrowCover> readCovers(ConsistentCut cut, List<AuditReport.Token> tokens)
+      throws IOException {
+    Optional<BigDecimal> inverse =
+        coinValue.map(rate -> BigDecimal.ONE.divide(rate, MathContext.DECIMAL128));
+    return List.of(
+        Exposure.cover(cut.first().deployment(), cut.second().deployment(), tokens, coinValue),
+        Exposure.cover(cut.second().deployment(), cut.first().deployment(), tokens, inverse));
+  }
+
+  private void checkAdministrator(Deployment chain, Deployment remote) throws IOException {
+    Administrator administrator = chain.administrator();
+    String remedy = administrator.remedy().map(clause -> "; " + clause).orElse("");
+    administrator
+        .escrowRisk(chain.id(), remote.id())
+        .ifPresent(risk -> findings.warnings().add(risk + remedy));
+  }
+
+  private void addFinding(Finding finding) {
+    String text = finding.part() + ": " + finding.detail();
+    switch (finding.severity()) {
+      case OK -> {}
+      case WARNING, INCOMPLETE -> findings.warnings().add(text);
+      case ERROR -> findings.mismatches().add(text + "; " + finding.remedy());
+    }
+  }
+}

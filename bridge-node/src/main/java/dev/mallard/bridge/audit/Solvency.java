@@ -1,0 +1,76 @@
+package dev.mallard.bridge.audit;
+
+import dev.mallard.family.Snapshot;
+import dev.mallard.family.model.audit.AuditReport;
+import dev.mallard.family.model.audit.StreamFault;
+import dev.mallard.family.model.audit.StreamProgress;
+import dev.mallard.family.model.message.Lookup;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The streams and the tokens of a connection at a {@link ConsistentCut}, and what is wrong with
+ * them.
+ */
+record Solvency(
+    ConsistentCut cut,
+    List<StreamProgress> streams,
+    List<AuditReport.Token> tokens,
+    Findings tokenFindings) {
+  /** Reads all that is needed of the state at the two blocks. */
+  static Solvency read(ConsistentCut cut) throws IOException {
+    Obligations obligations = Obligations.read(cut);
+    Findings findings = new Findings();
+    List<AuditReport.Token> tokens = new ArrayList<>();
+    tokens.addAll(new TokenAudit(cut.first(), cut.second(), obligations, findings).run());
+    tokens.addAll(new TokenAudit(cut.second(), cut.first(), obligations, findings).run());
+    // Without a forgery, no deficit can hide an unread amount: it would show as an excess.
+    if (obligations.isHistoryGenuine()
+        && tokens.stream().allMatch(token -> token.difference().signum() == 0)) {
+      obligations
+          .gaps()
+          .forEach(gap -> findings.warnings().add("no amount is unaccounted for, but " + gap));
+    } else {
+      findings.unverified().addAll(obligations.gaps());
+    }
+    return new Solvency(cut, obligations.streams(), tokens, findings);
+  }
+
+  /**
+   * Looks for reorgs, and adds all findings. The search may take longer than a node keeps a block's
+   * state, so it must follow every read of that state.
+   */
+  void check(Findings findings) {
+    checkStream(streams.getFirst(), cut.first(), cut.second(), findings);
+    checkStream(streams.getLast(), cut.second(), cut.first(), findings);
+    findings.addAll(tokenFindings);
+  }
+
+  private static void checkStream(
+      StreamProgress stream, Snapshot source, Snapshot destination, Findings findings) {
+    String from = source.deployment().label();
+    String to = destination.deployment().label();
+    if (!stream.isCompared()) {
+      findings
+          .unverified()
+          .add(
+              "the entries that "
+                  + to
+                  + " executed could not be compared with those that "
+                  + from
+                  + " sent");
+    } else if (!stream.isGenuine()) {
+      findings.mismatches().add(StreamFault.ofEntries(stream, from, to).text());
+    } else {
+      String unchecked = "the block hashes of " + from + " were not checked for a reorg: ";
+      try {
+        Lookup<StreamFault> reorg = source.findReorg(destination);
+        reorg.found().ifPresent(fault -> findings.mismatches().add(fault.text()));
+        reorg.obstacle().ifPresent(why -> findings.warnings().add(unchecked + why));
+      } catch (IOException unread) {
+        findings.warnings().add(unchecked + unread.getMessage());
+      }
+    }
+  }
+}

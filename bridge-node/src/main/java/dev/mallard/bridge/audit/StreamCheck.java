@@ -1,0 +1,36 @@
+package dev.mallard.bridge.audit;
+
+import dev.mallard.family.Deployment;
+import dev.mallard.family.Snapshot;
+import dev.mallard.family.model.audit.StreamFault;
+import dev.mallard.family.model.audit.StreamProgress;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * Runs the part of an {@link Audit} that checks one stream, without scanning the tokens' history.
+ */
+public final class StreamCheck {
+  private StreamCheck() {}
+
+  /**
+   * Checks that the source chain still has the entries that the destination has executed, in the
+   * blocks that validators certified. Returns the fault, or empty if there is none. The block is
+   * not checked if the destination cannot find its last certificate quickly.
+   *
+   * @throws IOException if a chain cannot be read
+   */
+  public static Optional<StreamFault> run(Deployment source, Deployment destination)
+      throws IOException {
+    Snapshot executing = destination.pin(source.id());
+    Snapshot sending = ConsistentCut.catchUp(source, executing);
+    SentLog log = new SentLog(sending, executing.streams(), (_, _) -> {});
+    StreamProgress progress = log.compare();
+    if (!progress.isCompared()) {
+      throw new IOException(log.gap().orElseThrow());
+    }
+    return progress.isGenuine()
+        ? sending.findReorg(executing).found()
+        : Optional.of(StreamFault.ofEntries(progress, source.label(), destination.label()));
+  }
+}

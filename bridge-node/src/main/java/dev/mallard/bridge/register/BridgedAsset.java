@@ -1,0 +1,80 @@
+package dev.mallard.bridge.register;
+
+import dev.mallard.family.Planner;
+import dev.mallard.family.model.Change;
+import dev.mallard.family.model.token.LocalToken;
+import dev.mallard.family.model.token.TokenId;
+import dev.mallard.family.model.token.TokenMetadata;
+import dev.mallard.family.model.token.TokenSupply;
+import dev.mallard.family.model.token.Wrapping;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * A token on its origin chain, with the metadata from which its wrapped tokens get theirs.
+ *
+ * @param metadata the metadata, in which no field is missing
+ * @param supply the supply when planning began, so that all steps assume the same decimals
+ */
+public record BridgedAsset(
+    Planner origin, OriginToken token, TokenMetadata metadata, TokenSupply supply) {
+  static BridgedAsset read(Planner origin, OriginToken token, TokenMetadata metadata)
+      throws IOException {
+    return new BridgedAsset(
+        origin,
+        token,
+        metadata,
+        token.id().isNative()
+            ? TokenSupply.UNKNOWN
+            : origin
+                .deployment()
+                .tokenBridge()
+                .supply(token.address())
+                .orElse(TokenSupply.UNKNOWN));
+  }
+
+  public TokenId id() {
+    return token.id();
+  }
+
+  public BridgeAddress address() {
+    return token.address();
+  }
+
+  public String symbol() {
+    return metadata.symbol();
+  }
+
+  public int decimals() {
+    return metadata.decimals().orElseThrow();
+  }
+
+  /** Returns the form of the wrapped token on a chain. An existing one keeps its unit. */
+  Wrapping formOn(Planner destination) throws IOException {
+    Optional<LocalToken> existing = destination.deployment().tokenBridge().find(id());
+    if (existing.isEmpty()) {
+      return destination.tokenBridge().wrapping(metadata, supply);
+    }
+    int dropped = existing.get().droppedDecimals();
+    return new Wrapping(
+        destination.deployment().tokenBridge().rules().shorten(metadata.dropDecimals(dropped)),
+        dropped,
+        Optional.empty());
+  }
+
+  Change registerWrapped(Planner destination) throws IOException {
+    Wrapping form = formOn(destination);
+    return destination
+        .tokenBridge()
+        .registerWrapped(id(), form, token.describeWrapping(form.describe(metadata)));
+  }
+
+  Change allowDeposits(RsmId remote) throws IOException {
+    return origin
+        .tokenBridge()
+        .allowDeposits(
+            address(), remote, "permanently allow deposits of " + token.label() + ", " + symbol());
+  }
+}

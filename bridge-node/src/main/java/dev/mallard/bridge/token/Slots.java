@@ -1,0 +1,26 @@
+package dev.mallard.bridge.token;
+
+import dev.mallard.family.Deployment;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * How many more transfers from one chain another can delay. It rejects further ones, which are
+ * refunded.
+ */
+public record Slots(RsmId from, RsmId to, long free) {
+  /** Returns the directions between a catalog's chains that have such a bound. */
+  public static List<Slots> read(TokenCatalog catalog) throws IOException {
+    List<Slots> slots = new ArrayList<>();
+    for (Deployment to : catalog.chains()) {
+      for (Deployment from : catalog.chains()) {
+        to.tokenBridge()
+            .freeSlots(from.id())
+            .ifPresent(free -> slots.add(new Slots(from.id(), to.id(), free)));
+      }
+    }
+    return slots;
+  }
+}

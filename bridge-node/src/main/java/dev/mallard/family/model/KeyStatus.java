@@ -1,9 +1,0 @@
-package dev.mallard.family.model;
-
-/**
- * The standing of a bridge key in its own chain's registry.
- *
- * @param isRegistered whether it has a bond
- * @param isActive whether it is in the current validator set
- */
-public record KeyStatus(boolean isRegistered, boolean isActive, boolean isSlashed) {}
