@@ -1,4 +1,4 @@
-/** Implements the family interface for token transfers on Algorand. */
+/** Sends and finds token transfers on Algorand. */
 @NullMarked
 package dev.mallard.algorand.transfer;
 
