@@ -60,6 +60,9 @@ record AccumulatorProof(Claimant claimant, EntryLog outgoing, MessageId id) {
     if (boundary.isPresent()) {
       return boundary.getAsLong();
     }
+    if (isRecorded(before)) {
+      return before;
+    }
     claimant.execute(outbox().noteAcc(claimant.signer(), destination()));
     return firstRecorded(before, count(), 1)
         .orElseThrow(() ->

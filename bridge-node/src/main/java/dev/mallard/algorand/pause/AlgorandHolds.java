@@ -2,6 +2,7 @@ package dev.mallard.algorand.pause;
 
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.bridge.send.Runner;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.token.TokenClient;
@@ -39,6 +40,8 @@ public final class AlgorandHolds {
     TokenClient bridge = chain.tokens().client();
 
     chain.requireAdmin(wallet.address(), bridge.id(), "hold_payouts(" + remote + ")");
+    Plan plan = wallet.plan(chain.id().toString(), List.of());
+    String label = "hold " + remote;
     Step step =
         new Step(
             "hold payouts from chain "
@@ -46,10 +49,18 @@ public final class AlgorandHolds {
                 + ", and refuse deposits to it, "
                 + length(chain, remote),
             HOLD_MICROALGOS,
-            () -> false,
-            () ->
-                wallet.execute(chain.apps(), List.of(bridge.holdPayouts(wallet.signer(), remote))));
-    return wallet.plan(chain.id().toString(), List.of(step));
+            () -> Runner.executed(plan.payer(), label).isPresent() && isHeld(chain, remote),
+            Runner.labelled(
+                label,
+                () ->
+                    wallet.execute(
+                        chain.apps(), List.of(bridge.holdPayouts(wallet.signer(), remote)))));
+    return plan.with(List.of(step));
+  }
+
+  private static boolean isHeld(AlgorandChain chain, RsmId remote) throws IOException {
+    long end = chain.reader().stream(remote).map(box -> box.value().holdEnd()).orElse(0L);
+    return chain.time().getEpochSecond() < end;
   }
 
   private static String length(AlgorandChain chain, RsmId remote) {

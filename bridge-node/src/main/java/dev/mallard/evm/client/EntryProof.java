@@ -80,6 +80,9 @@ public final class EntryProof {
         return at;
       }
     }
+    if (isRecorded(before)) {
+      return before;
+    }
     deployment.transaction(registry, registry.noteAcc(destination)).execute();
     long after = count();
     for (long at = before; at <= after; at++) {

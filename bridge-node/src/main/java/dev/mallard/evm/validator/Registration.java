@@ -5,6 +5,7 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isNonZero;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
+import dev.mallard.bridge.send.Runner;
 import dev.mallard.chain.evm.KeyProof;
 import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.contracts.StakeRegistry;
@@ -311,12 +312,16 @@ public final class Registration {
     } else if (!hasStakingModule() && !isListed()) {
       throw new IOException(key.toHex() + " has left: first rejoin with `mallard validator join`");
     }
+    Wallet nextWallet = Wallet.open(chain, next);
+    String label = "heartbeat";
     Step heartbeat =
         new Step(
             "send a heartbeat for " + successor,
             50_000,
-            after::isRegistered,
-            () -> Wallet.open(chain, next).send(registry, BigInteger.ZERO, registry.awake()));
+            () ->
+                after.isRegistered()
+                    || (Runner.executed(nextWallet, label).isPresent() && after.isAwake()),
+            Runner.labelled(label, nextWallet.transaction(registry, registry.awake())));
     byte[] proof = proof(next);
     Step replace =
         new Step(
@@ -336,6 +341,11 @@ public final class Registration {
       return plan(BigInteger.ZERO, List.of(heartbeat, rejoin, replace));
     }
     return plan(BigInteger.ZERO, List.of(heartbeat, replace));
+  }
+
+  private boolean isAwake() throws IOException {
+    BigInteger since = ChainTime.newest(chain).subtract(callView(registry.AWAKE_SECONDS()));
+    return ContractState.nodeOf(registry, key.toHex()).awakeAt().compareTo(since) > 0;
   }
 
   /**

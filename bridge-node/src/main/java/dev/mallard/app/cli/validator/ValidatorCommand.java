@@ -8,6 +8,7 @@ import dev.mallard.app.cli.Terminal;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.app.cli.check.NodeDependencies;
 import dev.mallard.bridge.node.NodeChain;
+import dev.mallard.bridge.send.Runner;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.family.ConfiguredChains;
 import dev.mallard.family.Deployment;
@@ -180,13 +181,14 @@ public final class ValidatorCommand extends CommandGroup {
                 "account " + account + " of the new key has no funds for gas: add --fund 1");
           }
           context.requireUnused(next.address(), isUnused);
-          return List.of(
+          Plan funding =
               context
                   .planner()
                   .fund(
                       context.membership().withKey(next.address()),
-                      context.toUnits("--fund", fund)),
-              replacement);
+                      context.toUnits("--fund", fund));
+          // The heartbeat spends some of the funds, which a repeat must not top up.
+          return List.of(Runner.once(funding, List.of("fund " + account)), replacement);
         },
         "From the next epoch on " + account + " validates in its place. Start that key's node now.",
         "If it has a different endpoint: mallard validator join --config NEW/node.toml",

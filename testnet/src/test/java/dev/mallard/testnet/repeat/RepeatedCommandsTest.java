@@ -1,0 +1,161 @@
+package dev.mallard.testnet.repeat;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.app.Mallard;
+import dev.mallard.app.SendingCommand;
+import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.testnet.app.EvmStory;
+import dev.mallard.testnet.clients.AlgorandStory;
+import dev.mallard.testnet.repeat.Interrupter.Point;
+import dev.mallard.testnet.repeat.Interrupter.Result;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
+/**
+ * Kills every sending command at each of its transactions, and repeats it. The chains must include
+ * the same transactions as in a clean run. A new sending command fails this test until it is part
+ * of each family's {@link Story}.
+ */
+final class RepeatedCommandsTest {
+  private static final long SEED = Long.getLong("repeat.seed", 1);
+  private static final int SAMPLED_ONE_IN = 8;
+  private static final int KILLS_MAX = 50;
+  private static final List<Point> POINTS =
+      List.of(Point.BEFORE_SENDING, Point.WHILE_PENDING, Point.AFTER_INCLUSION);
+  private static final String ONLY_ALGORAND = "token (slots|opt-in)";
+  private static final String ONLY_EVM =
+      "gateway .*|recover .*|council (propose|approve)|migrate|validator rotate-key";
+
+  /** These refuse work that is already done, also if their interrupted run has done it. */
+  private static final String REFUSING =
+      "connect|release|retry|council (call|approve)|gateway (withdraw|pay|retry)";
+
+  private final Map<String, CommandSpec> sending = new TreeMap<>();
+  @TempDir private Path temp;
+
+  private record Effect(String command, List<String> transactions) {}
+
+  @BeforeEach
+  void findSendingCommands() {
+    collect(Mallard.commandLine());
+  }
+
+  private void collect(CommandLine command) {
+    CommandSpec spec = command.getCommandSpec();
+    if (SendingCommand.sends(spec)) {
+      sending.put(spec.qualifiedName().substring("mallard ".length()), spec);
+    }
+    command.getSubcommands().values().forEach(this::collect);
+  }
+
+  @Test
+  @Tag("system")
+  void aSampleOnEvmChains() throws Exception {
+    Random random = new Random(SEED);
+    replay(
+        EvmStory::tell,
+        clean(EvmStory::tell, ONLY_ALGORAND),
+        () ->
+            random.nextInt(SAMPLED_ONE_IN) == 0
+                ? POINTS.get(random.nextInt(POINTS.size()))
+                : Point.NEVER);
+  }
+
+  @TestFactory
+  @Tag("system")
+  @Tag("daily")
+  Stream<DynamicTest> everyTransactionOnEvmChains() throws Exception {
+    return atEveryPoint(EvmStory::tell, ONLY_ALGORAND);
+  }
+
+  @TestFactory
+  @Tag("clients")
+  Stream<DynamicTest> everyTransactionOnAlgorand() throws Exception {
+    return atEveryPoint(AlgorandStory::tell, ONLY_EVM);
+  }
+
+  private Stream<DynamicTest> atEveryPoint(Story story, String excluded) throws Exception {
+    List<Effect> clean = clean(story, excluded);
+    return POINTS.stream()
+        .map(point ->
+            DynamicTest.dynamicTest(point.name(), () -> replay(story, clean, () -> point)));
+  }
+
+  private List<Effect> clean(Story story, String excluded) throws Exception {
+    List<Effect> effects = tell(story, () -> Point.NEVER);
+    Set<String> missing = new TreeSet<>(sending.keySet());
+    missing.removeIf(command -> command.matches(excluded));
+    effects.forEach(effect -> missing.remove(effect.command()));
+    assertEquals(Set.of(), missing, "these commands send transactions: add them to the story");
+    return effects;
+  }
+
+  private void replay(Story story, List<Effect> clean, Supplier<Point> points) throws Exception {
+    List<Effect> effects = tell(story, points);
+    assertAll(
+        "seed " + SEED,
+        IntStream.range(0, clean.size())
+            .mapToObj(i -> () -> assertEquals(clean.get(i), effects.get(i))));
+  }
+
+  private List<Effect> tell(Story story, Supplier<Point> points) throws Exception {
+    Path folder = Files.createTempDirectory(temp, "story");
+    List<Effect> effects = new ArrayList<>();
+    try (Interrupter interrupter = new Interrupter(folder)) {
+      story.tell(
+          folder,
+          interrupter,
+          line -> effects.add(complete(interrupter, line, "payment-" + effects.size(), points)));
+    }
+    return effects;
+  }
+
+  private Effect complete(Interrupter interrupter, String line, String key, Supplier<Point> points)
+      throws Exception {
+    String command =
+        sending.keySet().stream()
+            .filter(name -> line.startsWith(name + " "))
+            .findFirst()
+            .orElseThrow();
+    boolean isPayment = sending.get(command).findOption(TransactionOptions.Payment.KEY) != null;
+    String keyed = isPayment ? line + " " + TransactionOptions.Payment.KEY + " " + key : line;
+    List<String> _ = interrupter.newTransactions();
+    int kills = 0;
+    Result result = interrupter.run(keyed, points);
+    while (result.isKilled()) {
+      assertTrue(++kills < KILLS_MAX, line + " sends a new transaction each time");
+      result = interrupter.run(keyed, points);
+    }
+    String context = line + ", after " + kills + " kills:\n" + result.out() + result.err();
+    Effect effect = new Effect(command, interrupter.newTransactions());
+    assertTrue(result.code() == 0 || (kills > 0 && command.matches(REFUSING)), context);
+    assertFalse(effect.transactions().isEmpty(), context);
+    if (isPayment) {
+      interrupter.run(keyed, points).expect(0);
+      assertEquals(List.of(), interrupter.newTransactions(), "a key outlives " + line);
+    }
+    return effect;
+  }
+}
