@@ -1,0 +1,38 @@
+package dev.mallard.testnet.app;
+
+import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+
+/** Runs the conformance kit on deployments that share one algod. */
+@Tag("clients")
+final class AlgorandConformanceTest extends FamilyConformance {
+  private @Nullable DevAlgod algod;
+
+  @Override
+  Path deploy(Path folder, long id, int account) throws IOException {
+    if (algod == null) {
+      algod = AlgorandSetupChain.startAlgod(folder.resolve("algod"));
+    }
+    AlgorandSetupChain apps = new AlgorandSetupChain(algod, folder, id, account);
+    // The fixture has no TokenBridge, which the command adds.
+    TestCli.run(
+        "deploy",
+        "--rpc=" + apps.chain.file().rpc(),
+        "--chain-id=" + id,
+        "--out=" + apps.path,
+        "--key=" + apps.key,
+        "--yes");
+    return apps.path;
+  }
+
+  @AfterAll
+  void stop() {
+    if (algod != null) {
+      algod.close();
+    }
+  }
+}

@@ -1,0 +1,573 @@
+package dev.mallard.testnet.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.mallard.bundle.BundlePage;
+import dev.mallard.bundle.BundleSource;
+import dev.mallard.bundle.EntriesCodec;
+import dev.mallard.c3b.stream.Attestation;
+import dev.mallard.c3b.stream.BundleHeader;
+import dev.mallard.c3b.stream.Certificate;
+import dev.mallard.c3b.stream.CertifiedBundle;
+import dev.mallard.certify.Attestations;
+import dev.mallard.chain.AttestationText;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.Outcome;
+import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.family.Access;
+import dev.mallard.family.Chains;
+import dev.mallard.family.Deployment;
+import dev.mallard.family.Families;
+import dev.mallard.family.Family;
+import dev.mallard.family.History;
+import dev.mallard.family.MismatchException;
+import dev.mallard.family.Network;
+import dev.mallard.family.Planner;
+import dev.mallard.family.RegistryPort;
+import dev.mallard.family.Snapshot;
+import dev.mallard.family.TokenBridgePort;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.model.Change;
+import dev.mallard.family.model.Plan;
+import dev.mallard.family.model.Severity;
+import dev.mallard.family.model.account.AccountAddress;
+import dev.mallard.family.model.account.AccountBalance;
+import dev.mallard.family.model.claim.LoggedEntry;
+import dev.mallard.family.model.claim.Payout;
+import dev.mallard.family.model.connect.Candidates;
+import dev.mallard.family.model.connect.FirstSet;
+import dev.mallard.family.model.deliver.SelfDelivery;
+import dev.mallard.family.model.guide.TransferRequest;
+import dev.mallard.family.model.message.Arrival;
+import dev.mallard.family.model.message.Lookup;
+import dev.mallard.family.model.pause.NotGuardianException;
+import dev.mallard.family.model.pause.Part;
+import dev.mallard.family.model.stream.InboxStream;
+import dev.mallard.family.model.stream.Opening;
+import dev.mallard.family.model.stream.StreamPosition;
+import dev.mallard.family.model.token.LocalToken;
+import dev.mallard.family.model.token.Rate;
+import dev.mallard.family.model.token.TokenId;
+import dev.mallard.family.model.token.TokenMetadata;
+import dev.mallard.family.model.token.TokenSupply;
+import dev.mallard.family.model.token.Wrapping;
+import dev.mallard.family.model.transfer.Inbound;
+import dev.mallard.family.model.transfer.Outbound;
+import dev.mallard.family.model.transfer.PayoutStatus;
+import dev.mallard.family.model.transfer.SentTransfer;
+import dev.mallard.family.model.transfer.TransferPlan;
+import dev.mallard.family.model.validator.Membership;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StreamId;
+import dev.mallard.stake.Validator;
+import dev.mallard.stake.registry.Endpoint;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Checks the contracts of the interfaces in {@code dev.mallard.family}. A subclass only deploys.
+ *
+ * <p>The tests follow the life of one bridge, so each needs the earlier ones. All reads use the
+ * deployments that were opened at the start, which shows that ports cache no state.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+abstract class FamilyConformance {
+  private static final RsmId UNKNOWN = new RsmId(999);
+  private static final BridgeAddress NATIVE = BridgeAddress.ZERO;
+  private static final BigInteger PRICE = BigInteger.TEN.pow(11);
+  private static final BridgeKey VALIDATOR = key(5);
+
+  private final Chains chains = new Chains(Access.COMMAND);
+  private Path folder;
+  private Family family;
+  private BigInteger coin;
+  private Side a;
+  private Side b;
+  private MessageId transfer;
+
+  private record Side(Deployment chain, BridgeKey key) {
+    RsmId id() {
+      return chain.id();
+    }
+
+    Planner admin() throws IOException {
+      return chain.as(key);
+    }
+  }
+
+  @FunctionalInterface
+  private interface Planning {
+    Plan plan(Planner admin) throws IOException;
+  }
+
+  /**
+   * Deploys all contracts, without validators, on a chain whose blocks are final at once. Test
+   * accounts 0 and 1 must have funds there once both have deployed a chain.
+   *
+   * @param account the test account that becomes the administrator and the guardian
+   * @return the chain file
+   */
+  abstract Path deploy(Path folder, long id, int account) throws IOException;
+
+  @BeforeAll
+  void open(@TempDir Path temp) throws IOException {
+    folder = temp;
+    a = newSide(5_001, 0);
+    b = newSide(5_002, 1);
+    family = a.chain.family();
+    coin = BigInteger.TEN.pow(family.currency().decimals());
+  }
+
+  @AfterAll
+  void close() {
+    chains.close();
+  }
+
+  @Test
+  @Order(1)
+  void aChainFileSurvivesARoundTrip() throws IOException {
+    Path copy = folder.resolve("copy.toml");
+    a.chain.file().write(copy);
+
+    assertEquals(a.chain.file(), Families.read(copy));
+    assertSame(a.chain, chains.open(Families.read(copy)));
+  }
+
+  @Test
+  @Order(2)
+  void addressesSurviveARoundTrip() throws IOException {
+    AccountAddress account = family.requireAccountOf(a.key);
+
+    assertEquals(family.name(), account.family());
+    assertEquals(account, Families.parseAccount(account.text()));
+    assertEquals(account, family.parseAccount(a.admin().account()));
+    assertEquals(family.capabilities().accountBytes(), account.bytes().size());
+    String cut = account.text().substring(0, 30);
+    assertThrows(IllegalArgumentException.class, () -> family.parseAccount(cut));
+  }
+
+  @Test
+  @Order(3)
+  void aFileOfAnotherChainIsAMismatch() throws IOException {
+    Path path = folder.resolve("wrong.toml");
+    ChainDescriptor file = a.chain.file();
+    file.write(path, file.toToml().replace("id = " + a.id(), "id = " + UNKNOWN));
+    ChainDescriptor wrong = Families.read(path);
+
+    assertThrows(MismatchException.class, () -> chains.open(wrong));
+  }
+
+  @Test
+  @Order(4)
+  void onlyACommandNeedsAReachableChainToOpenIt() throws IOException {
+    HttpServer down =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    AtomicInteger requests = new AtomicInteger();
+    down.createContext(
+        "/",
+        exchange -> {
+          requests.incrementAndGet();
+          exchange.sendResponseHeaders(500, -1);
+          exchange.close();
+        });
+    down.start();
+    ChainDescriptor file =
+        a.chain.file().withRpc(URI.create("http://127.0.0.1:" + down.getAddress().getPort()));
+    try (Deployment lazy = family.open(file, Access.THIRD_PARTIES)) {
+      assertEquals(0, requests.get());
+      assertThrows(IOException.class, lazy::time);
+      IOException failure = assertThrows(IOException.class, () -> chains.open(file));
+      assertFalse(failure instanceof MismatchException, failure::toString);
+    } finally {
+      down.stop(0);
+    }
+  }
+
+  @Test
+  @Order(5)
+  void anUnknownRemoteReadsAsEmpty() throws IOException {
+    assertEquals(StreamPosition.START, a.chain.outbox().stream(UNKNOWN));
+    assertEquals(Optional.empty(), a.chain.outbox().opening(UNKNOWN));
+    assertEquals(Optional.empty(), a.chain.outbox().priceTerms(UNKNOWN));
+    assertEquals(InboxStream.NONE, a.chain.inbox().stream(UNKNOWN));
+    assertEquals(Optional.empty(), a.chain.inbox().trustedSet(UNKNOWN));
+    TokenBridgePort bridge = a.chain.tokenBridge();
+    assertEquals(Optional.empty(), bridge.peer(UNKNOWN));
+    assertEquals(Optional.empty(), bridge.find(new TokenId(UNKNOWN, NATIVE)));
+    assertEquals(Optional.empty(), bridge.limit(NATIVE, UNKNOWN));
+    assertEquals(BigInteger.ZERO, bridge.escrow(NATIVE, UNKNOWN));
+    TransferRequest request = TransferRequest.of(a.id(), UNKNOWN, NATIVE, coin);
+    assertEquals(
+        Optional.empty(), bridge.quoteSending(request, family.capabilities().accountBytes()));
+  }
+
+  @Test
+  @Order(6)
+  void theFirstEpochHasTheValidatorThatJoined() throws IOException {
+    RegistryPort registry = a.chain.registry();
+    assertEquals(BigInteger.ZERO, registry.epoch());
+    assertEquals(Optional.empty(), registry.validatorSet(BigInteger.ONE));
+    assertThrows(IOException.class, registry::finalSet);
+    assertFalse(registry.status(VALIDATOR.address()).isRegistered());
+
+    beginEpoch(a);
+    beginEpoch(b);
+
+    assertEquals(BigInteger.ONE, registry.epoch());
+    assertTrue(registry.status(VALIDATOR.address()).isActive());
+    assertEquals(VALIDATOR.address(), registry.finalSet().keyOf(0));
+    assertEquals(registry.finalSet(), firstSet(a).table());
+    assertEquals(1, a.chain.check().stream().filter(one -> one.severity() == Severity.OK).count());
+  }
+
+  @Test
+  @Order(7)
+  void anotherAccountCannotConfigureTheChain() throws IOException {
+    Planner other = a.chain.as(b.key);
+
+    assertTrue(a.admin().isAdmin());
+    assertFalse(other.isAdmin());
+    assertThrows(IOException.class, () -> other.outbox().open(b.chain, PRICE).execute());
+    assertEquals(Optional.empty(), a.chain.outbox().opening(b.id()));
+  }
+
+  @Test
+  @Order(8)
+  void connectingRecordsTheRemoteContractsAndValidators() throws IOException {
+    for (Side local : List.of(a, b)) {
+      Side remote = local.equals(a) ? b : a;
+      BridgeAddress peer = remote.chain.tokenBridge().address();
+      register(local, remote, firstSet(remote));
+      local.admin().outbox().setFirstPrice(remote.chain, PRICE).remaining().execute();
+      apply(local, admin -> admin.tokenBridge().bindPeer(remote.id(), peer, "bind"));
+
+      Opening opening = local.chain.outbox().opening(remote.id()).orElseThrow();
+      assertEquals(remote.chain.file().outbox(), opening.remoteOutbox());
+      assertEquals(remote.chain.file().inbox(), opening.remoteInbox());
+      assertEquals(List.of(number(remote)), local.chain.outbox().destinations());
+      assertTrue(local.chain.outbox().priceTerms(remote.id()).isPresent());
+      assertTrue(
+          local
+              .chain
+              .inbox()
+              .trustedSet(remote.id())
+              .orElseThrow()
+              .matches(firstSet(remote).table()));
+      assertFalse(local.chain.inbox().trust(remote.id()).isExpired());
+      assertEquals(Optional.of(peer), local.chain.tokenBridge().peer(remote.id()));
+    }
+  }
+
+  @Test
+  @Order(9)
+  void aRegisteredTokenHasAFormOnBothChains() throws IOException {
+    TokenId token = new TokenId(a.id(), NATIVE);
+    TokenMetadata metadata =
+        new TokenMetadata("Coin", "COIN", OptionalInt.of(family.currency().decimals()));
+    Wrapping form = b.admin().tokenBridge().wrapping(metadata, TokenSupply.UNKNOWN);
+    Change refused = b.chain.as(a.key).tokenBridge().registerWrapped(token, form, "wrap");
+    assertFalse(refused.hasRole());
+    assertEquals(Change.State.OPEN, refused.status().state());
+
+    apply(b, admin -> admin.tokenBridge().registerWrapped(token, form, "wrap").plan());
+    apply(a, admin -> admin.tokenBridge().allowDeposits(NATIVE, b.id(), "allow").plan());
+
+    assertEquals(Change.State.DONE, refused.status().state());
+    assertEquals(form.metadata(), wrapped().metadata());
+    assertEquals(token, b.chain.tokenBridge().originOf(wrapped().address()));
+    assertTrue(a.chain.tokenBridge().isRegistered(NATIVE, b.id()));
+    assertEquals(List.of(NATIVE), b.chain.tokenBridge().originals());
+  }
+
+  @Test
+  @Order(10)
+  void aLimitIsReadAsItWasSet() throws IOException {
+    TokenBridgePort bridge = b.chain.tokenBridge();
+    Rate rate = new Rate(coin, BigInteger.ONE);
+    assertFalse(bridge.wasLimitSet(wrapped().id(), a.id()));
+
+    for (Rate next : List.of(rate, Rate.NONE, rate)) {
+      apply(b, admin -> admin.tokenBridge().setLimit(wrapped(), a.id(), next, "limit").plan());
+
+      assertTrue(next.matches(bridge.limit(wrapped().address(), a.id())));
+      assertTrue(bridge.wasLimitSet(wrapped().id(), a.id()));
+    }
+  }
+
+  @Test
+  @Order(11)
+  void aQuotedTransferIsEscrowedAndFoundAgain() throws IOException {
+    b.admin().tokenBridge().optIn(wrapped().address()).remaining().execute();
+
+    SentTransfer sent = send();
+    transfer = sent.id();
+
+    History history = a.chain.history();
+    LoggedEntry entry = history.sent(transfer);
+    assertEquals(coin, a.chain.tokenBridge().escrow(NATIVE, b.id()));
+    assertEquals(
+        new StreamPosition(BigInteger.valueOf(transfer.index()), entry.acc()),
+        a.chain.outbox().stream(b.id()));
+    assertEquals(transfer, a.chain.tokenBridge().transferIn(entry).orElseThrow().id());
+    assertEquals(Optional.of(List.of(sent)), history.transfers(sent.transaction()).found());
+    assertEquals(
+        sent.transaction(),
+        history.departure(transfer, Optional.empty()).found().orElseThrow().transaction());
+    MessageId unsent = new MessageId(transfer.stream(), transfer.index() + 1);
+    assertInstanceOf(Lookup.NotYet.class, history.departure(unsent, Optional.empty()));
+    assertInstanceOf(Lookup.NotYet.class, b.chain.history().arrival(transfer, Optional.empty()));
+  }
+
+  @Test
+  @Order(12)
+  void aDeliveryPaysTheRecipient() throws IOException {
+    assertEquals(PayoutStatus.State.PAID, deliver(transfer));
+
+    assertEquals(a.chain.outbox().stream(b.id()), b.chain.inbox().stream(a.id()).accepted());
+    assertEquals(
+        coin, b.chain.tokenBridge().supply(wrapped().address()).orElseThrow().circulating());
+    assertEquals(List.of(), b.chain.tokenBridge().payouts());
+  }
+
+  @Test
+  @Order(13)
+  void aPayoutAboveTheLimitWaits() throws IOException {
+    Optional<Change> slots = b.admin().tokenBridge().provideSlots(a.id(), 1);
+    if (slots.isPresent()) {
+      slots.get().plan().remaining().execute();
+    }
+    MessageId delayed = send().id();
+
+    assertEquals(PayoutStatus.State.DELAYED, deliver(delayed));
+
+    Payout payout = b.chain.tokenBridge().payoutsOf(delayed).getFirst();
+    assertEquals(List.of(payout), b.chain.tokenBridge().payouts());
+    assertEquals(coin, payout.amount());
+    assertTrue(b.admin().tokenBridge().releaseObstacle(payout, Optional.empty()).isPresent());
+  }
+
+  @Test
+  @Order(14)
+  void aSnapshotStaysAtItsBlock() throws IOException {
+    StreamPosition sent = a.chain.outbox().stream(b.id());
+    BigInteger escrow = a.chain.tokenBridge().escrow(NATIVE, b.id());
+    Snapshot pinned = a.chain.pin(b.id()).advance();
+
+    MessageId later = send().id();
+
+    assertEquals(sent, pinned.streams().sent());
+    assertEquals(escrow, pinned.escrow(NATIVE).amount());
+    assertTrue(pinned.isCanonical());
+    Snapshot advanced = pinned.advance();
+    assertEquals(later.index(), advanced.streams().sent().last());
+    assertEquals(escrow.add(coin), advanced.escrow(NATIVE).amount());
+  }
+
+  @Test
+  @Order(15)
+  void onlyTheGuardianPauses() throws IOException {
+    Part part = Part.TOKEN_BRIDGE;
+    assertThrows(
+        NotGuardianException.class, () -> a.chain.as(b.key).setPaused(part, number(b), true));
+
+    for (boolean pauses : List.of(true, false)) {
+      apply(a, admin -> admin.setPaused(part, number(b), pauses));
+
+      assertEquals(pauses, a.chain.pause(part, number(b)).isPaused());
+      assertEquals(pauses, quote(request()).isPaused());
+    }
+  }
+
+  /** The audit can report a forged set only if the port returns it. */
+  @Test
+  @Order(16)
+  void aForeignValidatorSetIsReadAndNotRejected() throws IOException {
+    Side third = newSide(5_003, 0);
+    beginEpoch(third);
+    StakeTable genuine = firstSet(a).table();
+    List<Validator> others = List.of(new Validator(0, key(4).address(), genuine.total()));
+    StakeTable foreign = new StakeTable(a.id(), genuine.epoch(), others, genuine.faultModel());
+
+    register(third, a, new NamedTable(foreign, firstSet(a).endSeconds()));
+
+    assertTrue(third.chain.inbox().trustedSet(a.id()).orElseThrow().matches(foreign));
+    assertTrue(
+        third
+            .chain
+            .pin(a.id())
+            .deployment()
+            .inbox()
+            .trustedSet(a.id())
+            .orElseThrow()
+            .matches(foreign));
+  }
+
+  /** Runs a plan, and checks that planning sends nothing, and that a repeat has nothing to do. */
+  private void apply(Side side, Planning planning) throws IOException {
+    Plan plan = planWithoutSending(side, planning);
+    assertNotEquals(List.of(), plan.descriptions());
+    plan.execute();
+    assertEquals(List.of(), planning.plan(side.admin()).remaining().descriptions());
+  }
+
+  private Plan planWithoutSending(Side side, Planning planning) throws IOException {
+    try (Network network = family.network(side.chain.file())) {
+      AccountBalance before = network.balance(side.key);
+      Plan plan = planning.plan(side.admin()).remaining();
+      assertTrue(plan.estimate().cost().signum() > 0);
+      assertEquals(before, network.balance(side.key));
+      return plan;
+    }
+  }
+
+  private Side newSide(long id, int account) throws IOException {
+    return new Side(chains.open(Families.read(deploy(folder, id, account))), key(account));
+  }
+
+  private void beginEpoch(Side side) throws IOException {
+    Membership member = side.admin().registry().membership(VALIDATOR.address(), Optional.empty());
+    Endpoint endpoint = new Endpoint("127.0.0.1", side.chain.file().rpc().getPort());
+    apply(
+        side,
+        admin -> admin.registry().join(member, VALIDATOR, endpoint, coin.multiply(BigInteger.TEN)));
+    Candidates candidates = side.chain.registry().candidates(Set.of(), Set.of());
+    apply(side, admin -> admin.registry().beginFirstEpoch(candidates));
+  }
+
+  private void register(Side local, Side remote, NamedTable set) throws IOException {
+    apply(local, admin -> admin.outbox().open(remote.chain, PRICE));
+    apply(local, admin -> admin.inbox().register(remote.chain, new FirstSet(set, BigInteger.ZERO)));
+  }
+
+  private LocalToken wrapped() throws IOException {
+    return b.chain.tokenBridge().find(new TokenId(a.id(), NATIVE)).orElseThrow();
+  }
+
+  private TransferRequest request() throws IOException {
+    return TransferRequest.of(a.id(), b.id(), NATIVE, coin)
+        .withSender(family.requireAccountOf(a.key))
+        .withRecipient(family.requireAccountOf(b.key));
+  }
+
+  private Outbound quote(TransferRequest request) throws IOException {
+    return a.chain
+        .tokenBridge()
+        .quoteSending(request, family.capabilities().accountBytes())
+        .orElseThrow();
+  }
+
+  /** Quotes and sends one native token from the first administrator to the second. */
+  private SentTransfer send() throws IOException {
+    TransferRequest request = request();
+    Outbound outbound = quote(request);
+    Inbound inbound = b.chain.tokenBridge().quoteArrival(request, outbound).orElseThrow();
+    assertEquals(List.of(), outbound.cost().warnings());
+    assertEquals(wrapped().address(), inbound.token());
+    assertEquals(coin, inbound.received());
+    TransferPlan plan =
+        a.chain
+            .tokenBridge()
+            .planTransfer(request, b.chain.file(), outbound.cost().price().orElseThrow());
+    List<SentTransfer> sent = new ArrayList<>();
+    planWithoutSending(a, admin -> admin.tokenBridge().transfer(plan, _ -> {}, sent::add))
+        .execute();
+    assertEquals(1, sent.size());
+    return sent.getFirst();
+  }
+
+  private PayoutStatus.State deliver(MessageId id) throws IOException {
+    assertFalse(b.chain.inbox().isSettledUpTo(id));
+    SelfDelivery delivery = new SelfDelivery(id, List.of(new Certifier(a.chain, b.chain.file())));
+    planWithoutSending(b, admin -> admin.inbox().deliver(delivery)).execute();
+    assertTrue(b.chain.inbox().isSettledUpTo(id));
+    Arrival arrival = b.chain.history().arrival(id, Optional.empty()).found().orElseThrow();
+    assertEquals(Outcome.EXECUTED, arrival.outcome());
+    return b.chain.history().payout(id, arrival.mark()).state();
+  }
+
+  private static NamedTable firstSet(Side side) throws IOException {
+    return side.chain.registry().validatorSet(BigInteger.ONE).orElseThrow();
+  }
+
+  private static BigInteger number(Side side) {
+    return BigInteger.valueOf(side.id().value());
+  }
+
+  private static BridgeKey key(int account) {
+    return BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(account));
+  }
+
+  /** Stands in for the only validator's node: certifies each entry in the history as one bundle. */
+  private record Certifier(Deployment source, ChainDescriptor destination) implements BundleSource {
+    @Override
+    public String url() {
+      return "the test's validator";
+    }
+
+    @Override
+    public BundlePage bundles(StreamId stream, long from) throws IOException {
+      List<CertifiedBundle> bundles = new ArrayList<>();
+      Hash32 before = Hash32.ZERO;
+      long last = source.outbox().stream(destination.id()).last();
+      for (long index = 1; index <= last; index++) {
+        LoggedEntry entry = source.history().sent(new MessageId(stream, index));
+        if (index >= from) {
+          bundles.add(certify(entry, before));
+        }
+        before = entry.acc();
+      }
+      return new BundlePage(bundles, BundlePage.Next.UNCERTIFIED);
+    }
+
+    private CertifiedBundle certify(LoggedEntry sent, Hash32 before) {
+      long index = sent.index();
+      BundleHeader header =
+          new BundleHeader(
+              sent.stream(), index, Epoch.FIRST, 1, Hash32.ZERO, index, index, before, sent.acc());
+      Attestation attestation = Attestations.of(header);
+      byte[] text =
+          new AttestationText(
+                  destination.id(), destination.inbox(), Optional.of(source.file().outbox()))
+              .of(sent.stream(), Epoch.FIRST, index, index, sent.acc(), attestation.header());
+      return new CertifiedBundle(
+          header,
+          EntriesCodec.encode(List.of(sent.entry())),
+          new Certificate(
+              attestation, BitSet.valueOf(new long[] {1}), List.of(VALIDATOR.sign(text))));
+    }
+  }
+}
