@@ -210,7 +210,8 @@ public final class AlgorandSnapshot implements Snapshot {
             new StakeCoverage(StakeSource.BONDS, Optional.empty()), Optional.empty()),
         tokens().peer().map(PeerBox::freeSlots),
         AlgorandChain.ALGO.label(),
-        deployment.label());
+        deployment.label(),
+        chain.file().title());
   }
 
   /** The Outbox names both roles for all applications. */

@@ -51,7 +51,7 @@ public record MessageRetry(ClaimChains chains, MessageId id) {
   /** Explains an empty {@link #plan}. */
   public String describeNoRetry() {
     return keepsNoMessages()
-        ? (chains.file(id.stream().source()).name() + " keeps no response to " + id)
+        ? (chains.file(id.stream().source()).title() + " keeps no response to " + id)
             + (": there is nothing to retry. For its outcome:  mallard message " + id)
         : "Message " + id + " was executed: there is nothing to retry.";
   }

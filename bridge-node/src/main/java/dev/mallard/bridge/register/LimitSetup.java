@@ -77,9 +77,9 @@ public final class LimitSetup {
       return isReturn() ? asset.allowDeposits(from.id()) : asset.registerWrapped(to);
     }
 
-    Change set(Rate rate, String description) throws IOException {
+    Change set(Change registration, Rate rate, String description) throws IOException {
       return to.tokenBridge()
-          .setFirstLimit(asset.id(), from.id(), form, registration(), rate, description);
+          .setFirstLimit(asset.id(), from.id(), form, registration, rate, description);
     }
 
     boolean canStore(Rate rate) {
@@ -178,13 +178,20 @@ public final class LimitSetup {
 
   private void add(Direction direction, LimitChoice choice) throws IOException {
 
-    boolean isRegistered = direction.registration().call().isDone();
+    Change registration = direction.registration();
     Optional<Rate> chosen = direction.chosen(choice);
-    if (isRegistered && isAlreadyDecided(direction, chosen)) {
+    if (chosen.isPresent()) {
+      // The change is planned first: it notices every call that the check below is too early to
+      // see.
+      Change change =
+          direction.set(registration, chosen.get(), direction.describe(chosen.get(), choice));
+      if (!registration.call().isDone() || !isAlreadyDecided(direction, chosen)) {
+        changes.add(change);
+      }
       return;
     }
-    if (chosen.isPresent()) {
-      changes.add(direction.set(chosen.get(), direction.describe(chosen.get(), choice)));
+    boolean isRegistered = registration.call().isDone();
+    if (isRegistered && isAlreadyDecided(direction, chosen)) {
       return;
     }
     DefaultLimit proposed = DefaultLimit.read(direction.asset());
@@ -196,7 +203,10 @@ public final class LimitSetup {
               ? proposed.basis()
               : "the default, moved into this chain's range";
       Change change =
-          direction.set(rate, direction.describe(rate, choice) + " (" + basis + "; see --limit)");
+          direction.set(
+              registration,
+              rate,
+              direction.describe(rate, choice) + " (" + basis + "; see --limit)");
       if (change.status().proposal().isPresent()) {
         changes.add(change);
         return;

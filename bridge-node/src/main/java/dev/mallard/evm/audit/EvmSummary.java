@@ -50,7 +50,8 @@ final class EvmSummary {
         validatorSource(pinned),
         Optional.empty(),
         pinned.currency().label(),
-        pinned.file().label());
+        pinned.file().label(),
+        pinned.file().title());
   }
 
   private static AuditReport.ValidatorSource validatorSource(PinnedChain pinned)

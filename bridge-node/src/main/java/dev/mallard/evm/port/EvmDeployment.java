@@ -80,6 +80,11 @@ public final class EvmDeployment implements OpenedChain {
     return (EvmDeployment) chains.open(file);
   }
 
+  /** Like {@link #in}, for a caller that reports a wrong chain id as a finding. */
+  public static EvmDeployment uncheckedIn(Chains chains, ChainFile file) throws IOException {
+    return (EvmDeployment) chains.openUnchecked(file);
+  }
+
   @Override
   public DeployedChain chain() {
     return chain;

@@ -119,6 +119,18 @@ final class DeliverCommandTest extends HolderTestBase {
   }
 
   @Test
+  void sendsNothingIfTheDestinationsRpcServesAnotherChain() throws Exception {
+    String id = v2.transfer("--amount 1");
+    chains.b.rpc.order("anvil_setChainId", 73);
+    try {
+      v2.deliver(id).expect(1, "serves chain 73");
+    } finally {
+      chains.b.rpc.order("anvil_setChainId", 72);
+    }
+    assertEquals(BigInteger.ZERO, chains.b.nonce(HOLDER));
+  }
+
+  @Test
   void aLostRaceIsNoError() throws Exception {
     String id = v2.transfer("--amount 1");
     ChainClient chain = chains.b.client;

@@ -121,6 +121,19 @@ final class GatewayCommandsTest {
   }
 
   @Test
+  void anRpcOfAnotherChainIsReportedAsABrokenLink() throws Exception {
+    deploy(2);
+    Files.writeString(b.path, b.file().withRpc(a.file().rpc()).toToml());
+
+    String output = TestCli.runFailing(onBoth("status", "--json"));
+
+    assertContains(output, "\"links\"");
+    JsonObject report = new JsonObject(output);
+    assertEquals("broken", report.getJsonArray("links").getJsonObject(0).getString("state"));
+    assertEquals(a.admin().address(), gatewayIn(report, 0).getString("admin"));
+  }
+
+  @Test
   void bothGatewayBuildsOfRelease030AreVerified() throws Exception {
     resetChains();
     a.deploy(2);

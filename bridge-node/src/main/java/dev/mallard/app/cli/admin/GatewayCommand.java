@@ -167,10 +167,11 @@ public final class GatewayCommand extends CommandGroup {
     List<ChainFile> files =
         List.of(ChainFile.read(paths.getFirst()), ChainFile.read(paths.getLast()));
     BridgeKey key = options.open();
-    List<WritableChain> ends = List.of(open(files.getFirst(), key), open(files.getLast(), key));
+    EvmDeployment one = EvmDeployment.in(openChains(), files.getFirst());
+    EvmDeployment other = EvmDeployment.in(openChains(), files.getLast());
+    List<WritableChain> ends = List.of(one.as(key).chain(), other.as(key).chain());
 
-    GatewayLink link =
-        GatewayLink.check(new EvmDeployment(ends.getFirst()), new EvmDeployment(ends.getLast()));
+    GatewayLink link = GatewayLink.check(one, other);
     if (link.state() != GatewayLink.State.LINKED && link.planLinks(ends).isEmpty()) {
       throw new IOException(link.detail());
     }
@@ -181,7 +182,7 @@ public final class GatewayCommand extends CommandGroup {
     if (!result.isDone()) {
       return result.exitCode();
     }
-    link = GatewayLink.check(new EvmDeployment(ends.getFirst()), new EvmDeployment(ends.getLast()));
+    link = GatewayLink.check(one, other);
     println(link.describe());
     if (isSealed && link.state() != GatewayLink.State.LINKED) {
       throw new IOException(

@@ -98,15 +98,14 @@ final class GatewayStatusCommand extends BaseCommand {
     require(
         account == null || app != null,
         "--account needs --app: each application has its own credit");
-    List<DeployedChain> chains = new ArrayList<>();
+    List<EvmDeployment> chains = new ArrayList<>();
     for (ChainFile file : bridge.chains()) {
-      chains.add(EvmDeployment.in(openChains(), file).chain());
+      chains.add(EvmDeployment.uncheckedIn(openChains(), file));
     }
     List<Link> links = new ArrayList<>();
     for (int i = 0; i < chains.size(); i++) {
-      for (DeployedChain other : chains.subList(i + 1, chains.size())) {
-        GatewayLink link =
-            GatewayLink.check(new EvmDeployment(chains.get(i)), new EvmDeployment(other));
+      for (EvmDeployment other : chains.subList(i + 1, chains.size())) {
+        GatewayLink link = GatewayLink.check(chains.get(i), other);
         RsmId first = chains.get(i).file().id();
         RsmId second = other.file().id();
         String state = link.state().name().toLowerCase(Locale.ROOT);
@@ -116,10 +115,10 @@ final class GatewayStatusCommand extends BaseCommand {
       }
     }
     List<Gateway> gateways = new ArrayList<>();
-    for (DeployedChain chain : chains) {
-      Optional<GatewayContract> gateway = GatewayContract.find(chain);
+    for (EvmDeployment side : chains) {
+      Optional<GatewayContract> gateway = GatewayContract.find(side.chain());
       if (gateway.isPresent()) {
-        gateways.add(report(gateway.get(), chain));
+        gateways.add(report(gateway.get(), side.chain()));
       }
     }
     boolean isLinked = links.stream().allMatch(link -> link.state() == GatewayLink.State.LINKED);

@@ -49,8 +49,7 @@ final class AuditText {
   private void chain(AuditReport.Chain chain) {
     String version = chain.governance().version();
     lines.add(
-        Character.toUpperCase(chain.label().charAt(0))
-            + chain.label().substring(1)
+        chain.title()
             + " at block "
             + chain.block()
             + " ("

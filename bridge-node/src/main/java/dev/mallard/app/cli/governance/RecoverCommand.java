@@ -9,7 +9,6 @@ import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.evm.admin.RecoveryStatus;
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.recovery.Divergence;
@@ -45,7 +44,7 @@ public final class RecoverCommand extends CommandGroup {
    */
   @FunctionalInterface
   private interface StreamAction {
-    boolean run(DeployedChain source, DeployedChain destination) throws IOException;
+    boolean run(EvmDeployment source, EvmDeployment destination) throws IOException;
   }
 
   /** The options that select the streams to process. */
@@ -60,17 +59,17 @@ public final class RecoverCommand extends CommandGroup {
     @Mixin private BridgeOptions bridge = new BridgeOptions();
 
     private int forEach(StreamAction action) throws IOException {
-      List<DeployedChain> chains = new ArrayList<>();
+      List<EvmDeployment> chains = new ArrayList<>();
       for (ChainFile file : bridge.chains(from, null)) {
-        chains.add(EvmDeployment.in(bridge.openChains(), file).chain());
+        chains.add(EvmDeployment.in(bridge.openChains(), file));
       }
       Long only = from;
       boolean hasStream = false;
       boolean isSuccess = true;
-      for (DeployedChain source : chains) {
-        for (DeployedChain destination : chains) {
+      for (EvmDeployment source : chains) {
+        for (EvmDeployment destination : chains) {
           if ((only == null || source.file().id().value() == only)
-              && destination.receivesFrom(source)) {
+              && destination.chain().receivesFrom(source.chain())) {
             hasStream = true;
             isSuccess &= action.run(source, destination);
           }
@@ -102,8 +101,7 @@ public final class RecoverCommand extends CommandGroup {
     List<RecoveryStatus.Report> rows = new ArrayList<>();
     int code =
         streams.forEach((source, destination) -> {
-          RecoveryStatus status =
-              new RecoveryStatus(new EvmDeployment(source), new EvmDeployment(destination));
+          RecoveryStatus status = new RecoveryStatus(source, destination);
           if (json.isChosen()) {
             rows.add(status.report());
           } else {
@@ -129,8 +127,10 @@ public final class RecoverCommand extends CommandGroup {
   int report(@Mixin Streams streams, @Mixin TransactionOptions options) throws IOException {
     BridgeKey key = options.open();
     return streams.forEach((source, destination) -> {
-      Wallet wallet = wallet(source, key);
-      Plan plan = FalseCertificates.read(Divergence.read(source, destination)).planReport(wallet);
+      Wallet wallet = source.as(key).chain().wallet();
+      Plan plan =
+          FalseCertificates.read(Divergence.read(source.chain(), destination.chain()))
+              .planReport(wallet);
       return execute(plan, options, name(source, destination) + ": no signer to slash");
     });
   }
@@ -145,13 +145,14 @@ public final class RecoverCommand extends CommandGroup {
   int unwind(@Mixin Streams streams, @Mixin TransactionOptions options) throws IOException {
     BridgeKey key = options.open();
     return streams.forEach((source, destination) -> {
-      Wallet wallet = wallet(destination, key);
-      Plan plan = Rewind.planCompletion(Divergence.read(source, destination), wallet);
+      Wallet wallet = destination.as(key).chain().wallet();
+      Plan plan =
+          Rewind.planCompletion(Divergence.read(source.chain(), destination.chain()), wallet);
       return execute(plan, options, name(source, destination) + ": nothing to unwind");
     });
   }
 
-  private static String name(DeployedChain source, DeployedChain destination) {
+  private static String name(EvmDeployment source, EvmDeployment destination) {
     return source.file().title() + " to " + destination.file().label();
   }
 
@@ -162,9 +163,5 @@ public final class RecoverCommand extends CommandGroup {
       return true;
     }
     return options.execute(plan) != TransactionOptions.Result.REFUSED;
-  }
-
-  private Wallet wallet(DeployedChain chain, BridgeKey key) throws IOException {
-    return EvmDeployment.in(openChains(), chain.file()).as(key).chain().wallet();
   }
 }

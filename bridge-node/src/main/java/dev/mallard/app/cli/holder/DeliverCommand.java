@@ -46,7 +46,7 @@ public final class DeliverCommand extends BaseCommand {
     ChainDescriptor destination = bridge.descriptor(id.stream().destination());
     List<NodeApi> nodes = nodeOptions.nodes(bridge.folder());
     AccountKey payer = options.openAccount(bridge.testUserKeystore());
-    Deployment chain = openChains().openUnchecked(destination);
+    Deployment chain = openChains().open(destination);
     var _ = chain.family().requireAccountOf(payer);
     InboxPlanner planner = chain.as(payer).inbox();
     SelfDelivery delivery = new SelfDelivery(id, nodes);

@@ -98,7 +98,8 @@ public record AuditReport(
       ValidatorSource validatorSource,
       Optional<Long> freeSlots,
       String nativeUnit,
-      String label) {
+      String label,
+      String title) {
     public Chain {
       roles = List.copyOf(roles);
     }

@@ -167,6 +167,7 @@ final class JsonReportsTest {
             Optional.of("owner")),
         Optional.empty(),
         "ETH",
-        "chain 1");
+        "chain 1",
+        "Chain 1");
   }
 }
