@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class Chains implements AutoCloseable {
   private final Access access;
   private final Map<ChainDescriptor, Slot> slots = new ConcurrentHashMap<>();
+  private volatile boolean isClosed;
 
   public Chains(Access access) {
     this.access = access;
@@ -30,22 +31,28 @@ public final class Chains implements AutoCloseable {
 
   /** Like {@link #open}, for a caller that reports a wrong chain id as a finding. */
   public Deployment openUnchecked(ChainDescriptor file) throws IOException {
-    return slots.computeIfAbsent(file, _ -> new Slot()).open(file, access);
+    return slots.computeIfAbsent(file, _ -> new Slot()).open(file);
   }
 
   @Override
   public void close() {
+    isClosed = true;
     slots.values().forEach(Slot::close);
   }
 
-  private static final class Slot {
+  private final class Slot {
     private volatile @Nullable Deployment opened;
 
-    synchronized Deployment open(ChainDescriptor file, Access access) throws IOException {
+    synchronized Deployment open(ChainDescriptor file) throws IOException {
       Deployment known = opened;
-      if (known == null) {
+      if (known == null && !isClosed) {
         known = Families.of(file).open(file, access);
         opened = known;
+      }
+      // A close during the opening has not seen the deployment.
+      if (known == null || isClosed) {
+        close();
+        throw new IOException("the connection to " + file.label() + " is closed");
       }
       return known;
     }

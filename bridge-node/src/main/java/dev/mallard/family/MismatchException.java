@@ -29,4 +29,20 @@ public sealed class MismatchException extends IOException {
       return served;
     }
   }
+
+  /** The contracts have a major version that this release does not support. */
+  public static final class TooNew extends MismatchException {
+    private static final long serialVersionUID = 1L;
+
+    private final long chain;
+
+    public TooNew(long chain, String problem) {
+      super("chain " + chain + ": " + problem);
+      this.chain = chain;
+    }
+
+    public long chain() {
+      return chain;
+    }
+  }
 }

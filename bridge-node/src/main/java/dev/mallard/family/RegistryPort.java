@@ -56,9 +56,6 @@ public interface RegistryPort {
   /** Returns the minimum bond. */
   BigInteger bondMin() throws IOException;
 
-  /** Returns whether the chain's own staking gives a registered key less than the minimum stake. */
-  boolean hasLostStake(BridgeAddress key) throws IOException;
-
   /** Reads the balance from which a key's node pays for its transactions. */
   KeyBalance balance(BridgeAddress key) throws IOException;
 

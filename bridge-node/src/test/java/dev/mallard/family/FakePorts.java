@@ -52,6 +52,7 @@ public final class FakePorts {
     for (Object fake : fakes) {
       for (Method own : METHODS.computeIfAbsent(fake.getClass(), Class::getMethods)) {
         if (own.getName().equals(method.getName())
+            && method.getReturnType().isAssignableFrom(own.getReturnType())
             && Arrays.equals(own.getParameterTypes(), method.getParameterTypes())) {
           try {
             own.setAccessible(true);

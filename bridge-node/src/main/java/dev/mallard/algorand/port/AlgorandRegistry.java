@@ -103,7 +103,7 @@ record AlgorandRegistry(AlgorandDeployment deployment) implements RegistryPort {
     return new KeyStatus(
         bond.isPresent(),
         validatorSet(epoch()).filter(set -> set.table().indexOf(key).isPresent()).isPresent(),
-        bond.filter(Bond::isSlashed).isPresent());
+        /* hasLostStake= */ false); // Only bonds count on Algorand.
   }
 
   @Override
@@ -120,11 +120,6 @@ record AlgorandRegistry(AlgorandDeployment deployment) implements RegistryPort {
   @Override
   public BigInteger bondMin() throws IOException {
     return AlgorandMembership.bondMin(deployment.chain());
-  }
-
-  @Override
-  public boolean hasLostStake(BridgeAddress key) {
-    return false; // Only bonds count on Algorand.
   }
 
   @Override

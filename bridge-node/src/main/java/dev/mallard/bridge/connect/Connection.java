@@ -267,7 +267,10 @@ public final class Connection {
     }
   }
 
-  /** After an attempt, returns what it waits for, or empty if it is time for the next attempt. */
+  /**
+   * After {@link #advance}, returns what the run waits for, or empty if it is time for the next
+   * run.
+   */
   Optional<String> awaited() throws IOException {
     return Awaited.next(administered.getFirst());
   }

@@ -6,8 +6,6 @@ import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.Finding;
 import dev.mallard.family.model.Severity;
 import dev.mallard.family.model.trust.TrustedSet;
-import dev.mallard.stake.StakeTable;
-import dev.mallard.stake.Validator;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Optional;
@@ -40,8 +38,9 @@ public record ReplacementCheck(Deployment local, Deployment remote, Consumer<Str
             < Math.max(local.time().getEpochSecond(), remote.time().getEpochSecond())) {
       throw new IOException(name + " has expired" + later);
     }
-    StakeTable table = set.get().table();
-    if (slashedStake(table).compareTo(table.faultModel().r().units()) > 0) {
+    TrustedSet next =
+        TrustedSet.of(epoch, BigInteger.valueOf(set.get().endSeconds()), set.get().table());
+    if (remote.registry().slashed(next).compareTo(next.r()) > 0) {
       throw new IOException(
           "a third or more of "
               + name
@@ -63,16 +62,6 @@ public record ReplacementCheck(Deployment local, Deployment remote, Consumer<Str
           (one.label() + " is not connected to the deployment in the file of chain ")
               + (other.id() + ": check both chain files"));
     }
-  }
-
-  private BigInteger slashedStake(StakeTable table) throws IOException {
-    BigInteger slashed = BigInteger.ZERO;
-    for (Validator validator : table.validators()) {
-      if (remote.registry().status(validator.key()).isSlashed()) {
-        slashed = slashed.add(validator.stake().units());
-      }
-    }
-    return slashed;
   }
 
   private void requireGenuineStream() throws IOException {

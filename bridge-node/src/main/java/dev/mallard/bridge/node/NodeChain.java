@@ -132,23 +132,28 @@ public final class NodeChain {
   }
 
   /**
-   * Opens the deployment for a check, which reports a wrong chain id as a finding.
+   * Opens the deployment for a check. If it has a {@link #file}, the check reports a wrong chain id
+   * as a finding.
    *
-   * @throws MismatchException if the first remote endpoint that responds has another deployment; a
-   *     node's own endpoints have separate checks
+   * @throws MismatchException if the contracts are too new, if a remote endpoint has another
+   *     deployment, or if one serves another chain and none works; a node's own endpoints have
+   *     separate checks
    */
   public Deployment openUnchecked(Chains chains) throws IOException {
     IOException failure = noEndpoint();
     for (URI endpoint : endpoints) {
       try {
         return chains.openUnchecked(describe(endpoint, Access.COMMAND));
+      } catch (MismatchException.WrongChain wrong) {
+        failure = wrong;
       } catch (MismatchException wrong) {
-        if (remote.isPresent()) {
+        if (remote.isPresent() || wrong instanceof MismatchException.TooNew) {
           throw wrong;
         }
         failure = new IOException(wrong.getMessage(), wrong);
       } catch (IOException failed) {
-        failure = failed;
+        // An outage, which is only a warning, must not hide a configuration error.
+        failure = failure instanceof MismatchException ? failure : failed;
       }
     }
     throw failure;

@@ -79,7 +79,7 @@ public final class AdminCalls {
 
   /**
    * Returns a call's ABI-encoded data, after filling in the arguments that come from the remote
-   * chain and verifying the call against the files.
+   * chain and verifying the call against both chains.
    *
    * @param arguments the user's arguments, which {@link CouncilCall#check} has accepted
    * @throws IOException if the deployed contracts version rejects the call, or a check fails

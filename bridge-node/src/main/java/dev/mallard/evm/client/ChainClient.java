@@ -11,6 +11,7 @@ import dev.mallard.chain.evm.TransactionClient;
 import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.family.MismatchException;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.model.Step;
 import dev.mallard.stake.BridgeAddress;
@@ -117,7 +118,7 @@ public final class ChainClient implements AutoCloseable {
     try {
       Optional<String> newer = chain.node.contractsVersion(outbox).problem();
       if (newer.isPresent()) {
-        throw new IOException("chain " + chain.chainId + ": " + newer.get());
+        throw new MismatchException.TooNew(chain.chainId, newer.get());
       }
       return chain;
     } catch (IOException unusable) {

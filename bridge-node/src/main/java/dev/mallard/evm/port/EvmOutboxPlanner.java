@@ -70,9 +70,6 @@ record EvmOutboxPlanner(WritableChain chain) implements OutboxPlanner {
     return new FeeAccount(chain, validatorChain, key).planClaim(chain.wallet(), epochs);
   }
 
-  /**
-   * A change is simulated at the newest block, which on an idle chain may be too old to allow it.
-   */
   @Override
   public PriceCall changePrice(
       ChainDescriptor destination, PriceTerms terms, PriceSchedule.Step step) throws IOException {
@@ -93,6 +90,7 @@ record EvmOutboxPlanner(WritableChain chain) implements OutboxPlanner {
             description,
             step.movesRange() ? RANGE_MOVE_GAS : PRICE_STEP_GAS,
             () -> later.newest().map(PriceHistory::priceIn).equals(Optional.of(step.price())));
+    // A change is simulated at the newest block, which on an idle chain may be too old to allow it.
     Step block =
         ChainTime.planBlockAt(
             chain.wallet(), BigInteger.valueOf(step.notBefore().getEpochSecond()));

@@ -3,8 +3,8 @@ package dev.mallard.evm.port;
 import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isNonZero;
-import static dev.mallard.evm.client.ContractViews.isSame;
 
+import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.admin.FirstEpoch;
@@ -32,8 +32,6 @@ import java.util.Set;
 
 /** Reads the StakeRegistry of an EVM chain. */
 record EvmRegistry(DeployedChain chain, PolledChain polled) implements RegistryPort {
-  /** The owner that version 1 registries report for a slashed key. */
-  private static final String TOMBSTONE = "0x" + "f".repeat(40);
 
   @Override
   public BigInteger epoch() throws IOException {
@@ -58,16 +56,13 @@ record EvmRegistry(DeployedChain chain, PolledChain polled) implements RegistryP
   @Override
   public BigInteger slashed(TrustedSet set) throws IOException {
     StakeRegistry registry = chain.registry();
-    boolean hasViews = chain.version().has(STAKE_LIMITS);
-    if (hasViews && set.epoch().equals(callView(registry.epoch()))) {
+    ContractsVersion version = chain.version();
+    if (version.has(STAKE_LIMITS) && set.epoch().equals(callView(registry.epoch()))) {
       return callView(registry.slashed());
     }
     BigInteger slashed = BigInteger.ZERO;
     for (TrustedSet.Member member : set.members()) {
-      String key = member.key().toHex();
-      if (hasViews
-          ? callView(registry.isSlashed(key))
-          : isSame(callView(registry.ownerOf(key)), TOMBSTONE)) {
+      if (FalseCertificates.isSlashed(registry, version, member.key())) {
         slashed = slashed.add(member.stake());
       }
     }
@@ -84,7 +79,7 @@ record EvmRegistry(DeployedChain chain, PolledChain polled) implements RegistryP
     return new KeyStatus(
         isNonZero(callView(chain.registry().ownerOf(key.toHex()))),
         callView(chain.registry().isActive(key.toHex())),
-        FalseCertificates.isSlashed(chain.registry(), chain.version(), key));
+        LostStake.affects(chain.chain(), chain.file().registry(), key));
   }
 
   @Override
@@ -101,11 +96,6 @@ record EvmRegistry(DeployedChain chain, PolledChain polled) implements RegistryP
   @Override
   public BigInteger bondMin() throws IOException {
     return callView(chain.registry().bondMin());
-  }
-
-  @Override
-  public boolean hasLostStake(BridgeAddress key) throws IOException {
-    return LostStake.affects(chain.chain(), chain.file().registry(), key);
   }
 
   @Override

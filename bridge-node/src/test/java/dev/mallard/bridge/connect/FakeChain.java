@@ -205,7 +205,7 @@ public final class FakeChain {
 
   public KeyStatus status(BridgeAddress key) {
     return new KeyStatus(
-        bonds.containsKey(key), epoch > 0 && bonds.containsKey(key), /* isSlashed= */ false);
+        bonds.containsKey(key), epoch > 0 && bonds.containsKey(key), /* hasLostStake= */ false);
   }
 
   public Plan beginFirstEpoch(Candidates reviewed) {

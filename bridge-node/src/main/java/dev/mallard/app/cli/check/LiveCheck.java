@@ -279,7 +279,8 @@ final class LiveCheck {
   private boolean hasLostStake(BridgeAddress key, List<ChainDescriptor> files) {
     Optional<NodeChain> local = NodeChain.local(config.chain(), files);
     try {
-      return local.isPresent() && local.get().openUnchecked(chains).registry().hasLostStake(key);
+      return local.isPresent()
+          && local.get().openUnchecked(chains).registry().status(key).hasLostStake();
     } catch (IOException unreadable) {
       return false; // The checks of the endpoints report a failing one.
     }

@@ -43,10 +43,17 @@ final class RemoteChecks {
     for (NodeConfig.Remote remote : config.remotes()) {
       try {
         compare(remote);
+      } catch (MismatchException.TooNew newer) {
+        rows.add(
+            CheckRow.fail(
+                Code.CONTRACTS_VERSION,
+                "contracts of chain " + newer.chain(),
+                newer,
+                "upgrade Mallard"));
       } catch (MismatchException wrong) {
         rows.add(
             CheckRow.fail(
-                Code.DEPLOYMENT,
+                wrong instanceof MismatchException.WrongChain ? Code.RPC_CHAIN_ID : Code.DEPLOYMENT,
                 "contracts of chain " + remote.id(),
                 wrong,
                 "correct its [[remote]] or its chain file"));

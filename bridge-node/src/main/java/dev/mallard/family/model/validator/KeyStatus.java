@@ -5,5 +5,6 @@ package dev.mallard.family.model.validator;
  *
  * @param isRegistered whether it has a bond
  * @param isActive whether it is in the current validator set
+ * @param hasLostStake whether the chain's own staking gives it less than the minimum stake
  */
-public record KeyStatus(boolean isRegistered, boolean isActive, boolean isSlashed) {}
+public record KeyStatus(boolean isRegistered, boolean isActive, boolean hasLostStake) {}

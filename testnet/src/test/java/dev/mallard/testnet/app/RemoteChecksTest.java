@@ -1,0 +1,94 @@
+package dev.mallard.testnet.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.mallard.fixture.StubHttpServer;
+import dev.mallard.testnet.localnet.node.ValidatorKeys;
+import dev.mallard.testnet.localnet.process.FreePorts;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Tests how {@code check --live} opens a remote chain that has no chain file. */
+@Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class RemoteChecksTest {
+  @AutoClose private SetupChain local;
+  @AutoClose private SetupChain remote;
+  private Path config;
+  private String text;
+
+  @BeforeAll
+  void start(@TempDir Path temp) throws Exception {
+    local = new SetupChain(temp, 31433, 0);
+    remote = new SetupChain(temp, 31434, 1);
+    local.deploy(2);
+    remote.deploy(2);
+    Path home = Files.createDirectory(temp.resolve("node"));
+    ValidatorKeys.generate(new SecureRandom()).save(home, new SecureRandom());
+    List<Integer> ports = FreePorts.pick(2);
+    TestCli.run(
+        "init",
+        "--chain=" + local.path,
+        "--remote=" + remote.path,
+        "--endpoint=127.0.0.1:" + ports.getFirst(),
+        "--api-port=" + ports.getLast(),
+        "--dir=" + home);
+    config = home.resolve("node.toml");
+    text = Files.readString(config).replaceAll("(?m)^chain-files.*$", "");
+  }
+
+  @Test
+  void anEndpointOfAnotherChainIsPassedOver() throws IOException {
+    assertEquals(List.of("deployment ok"), check(local.rpcUrl(), remote.rpcUrl()));
+  }
+
+  @Test
+  void aWrongChainIsReportedIfNoEndpointWorks() throws IOException {
+    assertEquals(List.of("rpc-chain-id failure"), check(local.rpcUrl()));
+    try (StubHttpServer broken = StubHttpServer.responding(_ -> "{}")) {
+      assertEquals(
+          List.of("rpc-chain-id failure"), check(local.rpcUrl(), URI.create(broken.url())));
+    }
+  }
+
+  @Test
+  void contractsThatAreTooNewFail() throws IOException {
+    String outbox = remote.file().outbox().toHex();
+    String code = remote.client.code(outbox);
+    // This code has the selector of VERSION(), and returns (9, 3) to every call.
+    remote.rpc.order("anvil_setCode", outbox, "0x63ffa1ad74" + "60095f52600360205260405ff3");
+    try {
+      assertEquals(List.of("contracts-version failure"), check(remote.rpcUrl()));
+    } finally {
+      remote.rpc.order("anvil_setCode", outbox, code);
+    }
+  }
+
+  /** Returns the code and result of each row about the remote contracts, except warnings. */
+  private List<String> check(URI... endpoints) throws IOException {
+    String urls = Stream.of(endpoints).map(URI::toString).collect(Collectors.joining("\", \""));
+    Files.writeString(config, text.replace(remote.rpcUrl().toString(), urls));
+    String output = TestCli.output("check", "--live", "--json", "--config=" + config);
+    return JsonMapper.shared()
+        .readTree(output.substring(output.indexOf('{')))
+        .path("checks")
+        .valueStream()
+        .filter(row -> row.path("name").asString().equals("contracts of chain 31434"))
+        .map(row -> row.path("code").asString() + " " + row.path("result").asString())
+        .filter(row -> !row.endsWith("warning"))
+        .toList();
+  }
+}
