@@ -102,9 +102,10 @@ export function nameOf(deployment: Deployment, id: number): string {
   return chainOf(deployment, id)?.name ?? `Chain ${id}`;
 }
 
-/** Replaces "chain 31337" in a node's text by that chain's name, where it is known. */
+/** Replaces "chain 31337" or "Name (chain 31337)" in a node's text by that chain's name, where it is known. */
 export function withChainNames(deployment: Deployment, text: string): string {
-  return text.replace(/\bchain (\d+)\b/gi, (words, id: string) => chainOf(deployment, Number(id))?.name ?? words);
+  const bare = deployment.chains.reduce((rest, { id, name }) => rest.replaceAll(`${name} (chain ${id})`, `chain ${id}`), text);
+  return bare.replace(/\bchain (\d+)\b/gi, (words, id: string) => chainOf(deployment, Number(id))?.name ?? words);
 }
 
 /** Returns a chain's native token. It has no symbol until the node has described that chain. */

@@ -43,6 +43,7 @@ import dev.mallard.app.cli.validator.ValidatorCommand;
 import dev.mallard.chain.Printable;
 import dev.mallard.config.input.PrivateKeys;
 import dev.mallard.config.input.Urls;
+import dev.mallard.family.chain.ChainNames;
 import dev.mallard.keys.AlgorandMnemonic;
 import dev.mallard.keys.SignerUnavailableException;
 import dev.mallard.node.MallardNode;
@@ -133,7 +134,8 @@ public final class Mallard extends CommandGroup {
     EnumValues.register(mallard);
     return mallard
         .registerConverter(Path.class, new UserPath())
-        .setExecutionStrategy(parsed -> execute(parsed, extraCommands))
+        .setExecutionStrategy(
+            parsed -> ChainNames.newScope().call(() -> execute(parsed, extraCommands)))
         .setParameterExceptionHandler(Mallard::onUsageError)
         .setExecutionExceptionHandler(Mallard::onFailure);
   }

@@ -1,5 +1,8 @@
 package dev.mallard.client;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.family.chain.ChainNames.chainTitle;
+
 import dev.mallard.api.json.EndpointJson;
 import dev.mallard.api.json.Json;
 import dev.mallard.api.json.OverdueJson;
@@ -129,8 +132,8 @@ public final class Diagnosis {
                 + " stopped."
             : String.format(
                 Locale.ROOT,
-                "It validates chain %d in epoch %d, with %s of the stake.",
-                node.rsm(),
+                "It validates %s in epoch %d, with %s of the stake.",
+                chainLabel(node.rsm()),
                 node.epoch(),
                 share(node));
     addLine(
@@ -159,8 +162,8 @@ public final class Diagnosis {
       addLine(
           String.format(
               Locale.ROOT,
-              "Chain %d is at block %d, %s old; the finalized block is %d.",
-              chain.id(),
+              "%s is at block %d, %s old; the finalized block is %d.",
+              chainTitle(chain.id()),
               latest.number(),
               formatDuration(latest.ageSeconds()),
               chain.finalized().map(StatusJson.Head::number).orElse(0L)));
@@ -186,7 +189,9 @@ public final class Diagnosis {
       StreamJson stream, Optional<OverdueJson> overdue, boolean isChainRead) {
     boolean isOutgoing = stream.side().equals("source");
     String direction =
-        isOutgoing ? "To chain " + stream.destination() : "From chain " + stream.source();
+        isOutgoing
+            ? "To " + chainLabel(stream.destination())
+            : "From " + chainLabel(stream.source());
     long oldest = overdue.map(OverdueJson::waitedSeconds).or(stream::oldestSeconds).orElse(0L);
     String cause = overdue.map(OverdueJson::summary).orElse(stream.waitsOn());
     // A node learns of incoming messages only from the source's nodes, which may be down.
@@ -226,8 +231,8 @@ public final class Diagnosis {
     for (PeersJson.Side side : peers.sides()) {
       if (!side.isEnough().orElse(true)) {
         addLine(
-            "Too few validators of chain ",
-            side.rsm(),
+            "Too few validators of ",
+            chainLabel(side.rsm()),
             " are connected to certify its messages, which wait until the validators are back.");
       }
     }

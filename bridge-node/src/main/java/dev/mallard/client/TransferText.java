@@ -1,5 +1,7 @@
 package dev.mallard.client;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.chain.Printable;
 import dev.mallard.family.model.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
@@ -49,8 +51,8 @@ public final class TransferText {
     String name =
         token.has("asset") ? "asset " + token.path("asset").asString("") : "token " + address;
     return (address.equals(BridgeAddress.ZERO.toHex()) ? "the native token" : Printable.of(name))
-        + " of chain "
-        + token.path("homeChain").asLong(0);
+        + " of "
+        + chainLabel(token.path("homeChain").asLong(0));
   }
 
   private static String account(JsonNode transfer, String role) {

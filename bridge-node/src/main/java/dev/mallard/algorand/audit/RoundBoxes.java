@@ -1,5 +1,7 @@
 package dev.mallard.algorand.audit;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.BoxScan;
@@ -33,7 +35,11 @@ record RoundBoxes(AlgorandChain chain, long round) {
       } catch (AlgodException.Rejected dropped) {
         if (attempt == ATTEMPTS_MAX) {
           throw new IOException(
-              ("could not read one round of chain " + chain + " in " + ATTEMPTS_MAX + " attempts (")
+              ("could not read one round of "
+                      + chainLabel(chain)
+                      + " in "
+                      + ATTEMPTS_MAX
+                      + " attempts (")
                   + (dropped.getMessage() + "): use a faster algod, or raise its MaxAcctLookback"),
               dropped);
         }

@@ -1,5 +1,7 @@
 package dev.mallard.algorand.claim;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
@@ -86,8 +88,8 @@ public record AlgorandPayouts(Claimant claimant) {
                 new IOException(
                     "no payout is waiting for "
                         + name
-                        + " on chain "
-                        + chain
+                        + " on "
+                        + chainLabel(chain)
                         + ": see `mallard release --list`"));
     TokenClient bridge = claimant.tokens().client();
     String signature = "cancel(" + boxName(payout).toHex() + ")";

@@ -1,5 +1,7 @@
 package dev.mallard.algorand.claim;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.chain.MessageId;
@@ -57,8 +59,8 @@ public record Claimant(AlgorandChain chain, TokenReader tokens, Optional<Algoran
 
   StreamBox stream(RsmId remote) throws IOException {
     return chain.reader().stream(remote)
-        .orElseThrow(
-            () -> new IOException(chain.file().label() + " is not connected to chain " + remote))
+        .orElseThrow(() ->
+            new IOException(chain.file().label() + " is not connected to " + chainLabel(remote)))
         .value();
   }
 
@@ -76,7 +78,7 @@ public record Claimant(AlgorandChain chain, TokenReader tokens, Optional<Algoran
     if (chain.time().isAfter(end)
         && chain.reader().globals().generation().filter(Generation.V0_3_0::equals).isEmpty()) {
       return Optional.of(
-          ("the validator set of chain " + remote + " expired at " + end)
+          ("the validator set of " + chainLabel(remote) + " expired at " + end)
               + "; repeat the command once the administrator has replaced it");
     }
     return pause(remote);

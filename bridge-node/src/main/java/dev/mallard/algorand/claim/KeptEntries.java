@@ -1,5 +1,7 @@
 package dev.mallard.algorand.claim;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.Trial;
 import dev.mallard.algorand.message.EventSearch;
@@ -192,8 +194,8 @@ public final class KeptEntries {
     gaps.add(
         "not all entries that "
             + chain.file().label()
-            + " keeps from chain "
-            + remote
+            + " keeps from "
+            + chainLabel(remote)
             + " were checked: "
             + why);
   }

@@ -1,5 +1,7 @@
 package dev.mallard.algorand.claim;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
@@ -183,7 +185,7 @@ public final class OpenClaims {
     }
     if (!acc.equals(stream.acc())) {
       throw new IOException(
-          "chain " + streams.remote() + " has accepted forged entries: run `mallard audit`");
+          chainLabel(streams.remote()) + " has accepted forged entries: run `mallard audit`");
     }
     LoggedEntry cancellation = Objects.requireNonNull(cancellations.remove(subject.hash()));
     Transaction call =

@@ -1,5 +1,7 @@
 package dev.mallard.algorand.claim;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.chain.algorand.internal.algod.Account;
 import dev.mallard.chain.algorand.internal.algod.Algod;
@@ -61,7 +63,9 @@ record ReleaseCheck(Claimant claimant, TransferBox payout) {
     if (payout.state() == TransferBox.State.UNFUNDED_REFUND
         && route.available().compareTo(payout.amount()) < 0) {
       return Optional.of(
-          "the escrow or reserve for chain " + payout.chain() + " is too low: run `mallard audit`");
+          "the escrow or reserve for "
+              + chainLabel(payout.chain())
+              + " is too low: run `mallard audit`");
     }
     Instant ready = Instant.ofEpochSecond(payout.readyAt());
     return route.capacity().signum() != 0 && claimant.chain().time().isBefore(ready)

@@ -61,7 +61,7 @@ public record AlgorandChain(AlgorandChainFile file, Algod algod) {
     Address admin = reader().globals().admin();
     if (!admin.equals(account)) {
       throw new IOException(
-          ("the administrator of chain " + id() + " is " + admin)
+          ("the administrator of " + file.label() + " is " + admin)
               + (": give its keystore with --key, or have it call application " + application)
               + (" with " + call));
     }
@@ -99,7 +99,7 @@ public record AlgorandChain(AlgorandChainFile file, Algod algod) {
     }
     if (!deployedApps().equals(Optional.of(apps()))) {
       throw new IOException(
-          ("the applications of chain " + id() + " are not one complete deployment")
+          ("the applications of " + file.label() + " are not one complete deployment")
               + " that this release serves: check their ids, that algod is in sync, and that no newer release deployed them");
     }
     RsmId deployed = reader().globals().settings().chain();

@@ -190,7 +190,7 @@ public record Admission(AlgorandChain chain) {
       read += page.names().size();
     }
     throw new IOException(
-        ("more than " + BONDS_MAX + " keys have registered on chain " + chain.id())
+        ("more than " + BONDS_MAX + " keys have registered on " + chain.file().label())
             + ", too many to review: name the validators with --admit");
   }
 

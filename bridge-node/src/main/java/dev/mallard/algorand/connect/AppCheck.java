@@ -17,6 +17,7 @@ public final class AppCheck {
   /** {@link AlgorandChain#connect} has already verified the network and the programs. */
   public static List<Finding> run(AlgorandChain chain) throws IOException {
     String part = "contracts of chain " + chain.id();
+    String title = "contracts of " + chain.file().label();
     if (chain.reader().registryState().isEmpty()) {
       return List.of(
           new Finding(
@@ -24,7 +25,8 @@ public final class AppCheck {
               Severity.ERROR,
               part,
               "the deployment is unfinished",
-              "repeat `mallard deploy`"));
+              "repeat `mallard deploy`",
+              title));
     }
     BridgeApps apps = chain.apps();
     BridgeReader.Globals globals = chain.reader().globals();
@@ -52,6 +54,6 @@ public final class AppCheck {
               shortened,
               "do not bridge assets of value"));
     }
-    return findings;
+    return findings.stream().map(finding -> finding.titled(title)).toList();
   }
 }

@@ -1,5 +1,7 @@
 package dev.mallard.algorand.connect;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.chain.algorand.internal.app.Deployer;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
@@ -138,10 +140,10 @@ public final class SourceRules {
       }
     }
     throw new IOException(
-        ("failing messages could delay a validator set update of chain " + source.chain())
+        ("failing messages could delay a validator set update of " + chainLabel(source.chain()))
             + (" by " + seconds + " s, but a set there may expire ")
             + (source.backlog().secondsToArrive()
                 + " s after its epoch: deploy again, with a longer")
-            + (" trusting period there, or fewer --window-rounds on chain " + local.chain()));
+            + (" trusting period there, or fewer --window-rounds on " + chainLabel(local.chain())));
   }
 }

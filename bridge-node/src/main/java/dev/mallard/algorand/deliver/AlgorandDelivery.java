@@ -1,5 +1,7 @@
 package dev.mallard.algorand.deliver;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.algorand.client.Trial;
@@ -83,7 +85,10 @@ public final class AlgorandDelivery {
     }
     String settle = "execute or give up the pending messages up to " + target;
     String deliver =
-        "deliver " + SelfDelivery.describeRange(start.count() + 1, count) + " from chain " + source;
+        "deliver "
+            + SelfDelivery.describeRange(start.count() + 1, count)
+            + " from "
+            + chainLabel(source);
     String description =
         count == start.count() ? settle : pending.isEmpty() ? deliver : settle + ", and " + deliver;
     return payer.plan(
@@ -216,12 +221,12 @@ public final class AlgorandDelivery {
     long now = chain.time().getEpochSecond();
     if (inbox.stoppedRound() != 0 && now < inbox.pausedUntil()) {
       throw new IOException(
-          name() + " is paused for chain " + source + ": try again when the pause has ended");
+          name() + " is paused for " + chainLabel(source) + ": try again when the pause has ended");
     }
     if (inbox.count() < target.index() && now > inbox.tableEnd()) {
       throw new IOException(
-          ("the validator set of chain "
-                  + source
+          ("the validator set of "
+                  + chainLabel(source)
                   + " expired at "
                   + Instant.ofEpochSecond(inbox.tableEnd()))
               + ": nothing can be delivered until the administrator replaces it");

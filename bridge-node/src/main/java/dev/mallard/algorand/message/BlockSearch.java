@@ -1,5 +1,7 @@
 package dev.mallard.algorand.message;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.chain.algorand.internal.algod.Block;
 import dev.mallard.family.model.message.Lookup;
 import dev.mallard.stake.RsmId;
@@ -82,7 +84,10 @@ record BlockSearch(RsmId chain, Blocks blocks, long first, long last, InstantSou
     for (int read = 0; below >= oldest || above <= last; read++) {
       if (read == BLOCKS_MAX || clock.instant().isAfter(deadline)) {
         return new Lookup.Unavailable<>(
-            ("the search of chain " + chain + " reached its limit after rounds " + (below + 1))
+            ("the search of "
+                    + chainLabel(chain)
+                    + " reached its limit after rounds "
+                    + (below + 1))
                 + (" to " + (above - 1))
                 + (oldest > first ? ", and earlier ones are pruned" : "")
                 + ": ask a bridge node, or an indexer");
@@ -100,13 +105,13 @@ record BlockSearch(RsmId chain, Blocks blocks, long first, long last, InstantSou
     }
     return new Lookup.Unavailable<>(
         oldest > first
-            ? "the algod of chain "
-                + chain
+            ? "the algod of "
+                + chainLabel(chain)
                 + " has pruned the blocks before round "
                 + oldest
                 + ": use an archival algod"
-            : "no block of chain "
-                + chain
+            : "no block of "
+                + chainLabel(chain)
                 + " since round "
                 + first
                 + " has it: check deployment-block");

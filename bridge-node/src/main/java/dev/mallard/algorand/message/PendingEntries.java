@@ -1,5 +1,7 @@
 package dev.mallard.algorand.message;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
@@ -78,7 +80,10 @@ public record PendingEntries(AlgorandChain chain, RsmId source) {
         .source(source)
         .orElseThrow(() ->
             new IOException(
-                "the Inbox of " + chain.file().label() + " is not connected to chain " + source))
+                "the Inbox of "
+                    + chain.file().label()
+                    + " is not connected to "
+                    + chainLabel(source)))
         .value();
   }
 }

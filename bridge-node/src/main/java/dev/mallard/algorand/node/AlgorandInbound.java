@@ -1,5 +1,8 @@
 package dev.mallard.algorand.node;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.family.chain.ChainNames.chainTitle;
+
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.chain.algorand.internal.algod.Account;
 import dev.mallard.chain.algorand.internal.algod.Asset;
@@ -92,7 +95,7 @@ record AlgorandInbound(AssetRoute route) {
     return Optional.of(
         new Warning(
             "limit-full",
-            ("Payouts are paused on chain " + transfer.to())
+            ("Payouts are paused on " + chainLabel(transfer.to()))
                 + ", which has no free slot for another delayed payout.",
             "Send later, or pay for more slots with `mallard token slots`.",
             true));
@@ -136,7 +139,7 @@ record AlgorandInbound(AssetRoute route) {
     if (recipient.isEmpty()) {
       return refused(
           Warning.RECIPIENT_INCOMPLETE,
-          "Chain " + transfer.to() + " cannot pay a 20-byte address or an application id.",
+          chainTitle(transfer.to()) + " cannot pay a 20-byte address or an application id.",
           "Name the recipient by its Algorand address of 58 characters.");
     }
     if (!canSpend(recipient.get())) {

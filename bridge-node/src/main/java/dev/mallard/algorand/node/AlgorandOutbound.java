@@ -1,5 +1,7 @@
 package dev.mallard.algorand.node;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.AlgorandProvider;
 import dev.mallard.chain.algorand.internal.algod.Holding;
@@ -81,7 +83,7 @@ record AlgorandOutbound(AssetRoute route) {
       warnings.add(
           new Warning(
               "sender-incomplete",
-              "The sender is no account on chain " + transfer.from() + ".",
+              "The sender is no account on " + chainLabel(transfer.from()) + ".",
               "Name it by its Algorand address of 58 characters.",
               true));
     }

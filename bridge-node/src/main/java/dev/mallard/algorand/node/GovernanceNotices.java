@@ -1,5 +1,7 @@
 package dev.mallard.algorand.node;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.price.StreamTerms;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
@@ -84,8 +86,8 @@ public final class GovernanceNotices {
                 Kind.PAUSE,
                 end,
                 (wording.hasTokens() ? "messages, transfers and payouts" : "messages")
-                    + " to and from chain "
-                    + remote
+                    + " to and from "
+                    + chainLabel(remote)
                     + " are paused until "
                     + end))
         .ifPresent(notices::add);
@@ -95,7 +97,10 @@ public final class GovernanceNotices {
             notice(
                 Kind.PAUSE,
                 end,
-                ("payouts from chain " + remote + " and deposits to it are paused until " + end)
+                ("payouts from "
+                        + chainLabel(remote)
+                        + " and deposits to it are paused until "
+                        + end)
                     + " by the administrator, who can prolong that"))
         .ifPresent(notices::add);
     notices.addAll(StreamTerms.notices(chain, remote, state.outgoing(), state.blockTime()));
@@ -125,7 +130,8 @@ public final class GovernanceNotices {
         access
             .connection(remote)
             .orElseThrow(() ->
-                new IOException("chain " + chain.id() + " is not connected to chain " + remote));
+                new IOException(
+                    chainLabel(chain.id()) + " is not connected to " + chainLabel(remote)));
     BridgeReader.Globals globals = chain.reader().globals();
     Duration period = Duration.ofSeconds(globals.settings().noticeSeconds());
 

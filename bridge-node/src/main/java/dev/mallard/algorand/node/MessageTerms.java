@@ -1,5 +1,7 @@
 package dev.mallard.algorand.node;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.AlgorandNotation;
@@ -150,7 +152,7 @@ public record MessageTerms(QuoteRequest.OfMessage message, ConnectionState state
   Warning backlog() {
     return new Warning(
         "backlog",
-        "Too many messages to chain " + message.to() + " are waiting for a receipt.",
+        "Too many messages to " + chainLabel(message.to()) + " are waiting for a receipt.",
         "Try again later.",
         true);
   }
@@ -168,7 +170,7 @@ public record MessageTerms(QuoteRequest.OfMessage message, ConnectionState state
   private Warning wrongRecipient(String code, String kind) {
     return new Warning(
         code,
-        "The recipient is " + kind + " on chain " + message.to() + ".",
+        "The recipient is " + kind + " on " + chainLabel(message.to()) + ".",
         "Use the id of an application with the method on_message; accounts cannot receive.",
         true);
   }

@@ -1,5 +1,7 @@
 package dev.mallard.algorand.pause;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.bridge.send.Runner;
@@ -35,7 +37,10 @@ public final class AlgorandHolds {
     }
     if (chain.tokens().peer(remote).isEmpty()) {
       throw new IOException(
-          "the TokenBridge of " + chain.file().label() + " is not connected to chain " + remote);
+          "the TokenBridge of "
+              + chain.file().label()
+              + " is not connected to "
+              + chainLabel(remote));
     }
     TokenClient bridge = chain.tokens().client();
 
@@ -44,8 +49,8 @@ public final class AlgorandHolds {
     String label = "hold " + remote;
     Step step =
         new Step(
-            "hold payouts from chain "
-                + remote
+            "hold payouts from "
+                + chainLabel(remote)
                 + ", and refuse deposits to it, "
                 + length(chain, remote),
             HOLD_MICROALGOS,

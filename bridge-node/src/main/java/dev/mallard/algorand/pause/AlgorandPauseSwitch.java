@@ -1,5 +1,7 @@
 package dev.mallard.algorand.pause;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.chain.algorand.internal.app.SourceBox;
@@ -77,14 +79,14 @@ public record AlgorandPauseSwitch(AlgorandChain chain, RsmId other) {
     long allowed = nextPauseAt(last.pausedAt(), last.pausedUntil());
     if (now() < allowed) {
       throw new IOException(
-          (chain.file().label() + " cannot be paused for chain " + other)
+          (chain.file().label() + " cannot be paused for " + chainLabel(other))
               + (" before " + Instant.ofEpochSecond(allowed) + ": the last pause is too recent"));
     }
     return List.of(
         step(
             wallet,
-            "pause all traffic with chain "
-                + other
+            "pause all traffic with "
+                + chainLabel(other)
                 + ": no transfer or message is sent, delivered or paid out",
             this::isTrafficPaused,
             chain.apps().inbox().pause(wallet.signer(), other)));
@@ -96,7 +98,7 @@ public record AlgorandPauseSwitch(AlgorandChain chain, RsmId other) {
       steps.add(
           step(
               wallet,
-              "resume all traffic with chain " + other,
+              "resume all traffic with " + chainLabel(other),
               () -> !isTrafficPaused(),
               chain.apps().inbox().resume(wallet.signer(), other)));
     }
@@ -104,7 +106,7 @@ public record AlgorandPauseSwitch(AlgorandChain chain, RsmId other) {
       steps.add(
           step(
               wallet,
-              "end the administrator's hold of payouts from chain " + other,
+              "end the administrator's hold of payouts from " + chainLabel(other),
               () -> !isHeld(),
               chain.tokens().client().endHold(wallet.signer(), other)));
     }
@@ -130,7 +132,7 @@ public record AlgorandPauseSwitch(AlgorandChain chain, RsmId other) {
     return chain
         .reader()
         .source(other)
-        .orElseThrow(() -> new IOException("it is not connected to chain " + other))
+        .orElseThrow(() -> new IOException("it is not connected to " + chainLabel(other)))
         .value();
   }
 

@@ -172,9 +172,7 @@ public final class AlgorandDeployment implements Deployment {
   public void requireUsable(Consumer<String> warnings) throws IOException {
     if (chain().algod().status().isCatchingUp()) {
       throw new IOException(
-          "chain "
-              + id()
-              + ": its algod is catching up; wait until it is in sync. Nothing was sent");
+          label() + ": its algod is catching up; wait until it is in sync. Nothing was sent");
     }
   }
 

@@ -69,14 +69,14 @@ record AlgorandOutbox(AlgorandDeployment deployment) implements OutboxPort {
   public void requireCanOpen() throws IOException {
     if (deployment.chain().reader().globals().destinations().size() >= DESTINATIONS_MAX) {
       throw new IOException(
-          ("chain " + deployment.id() + " is already connected to " + DESTINATIONS_MAX + " chains,")
+          (deployment.label() + " is already connected to " + DESTINATIONS_MAX + " chains,")
               + " the most that its Outbox allows: use another deployment");
     }
     Optional<NamedTable> current =
         deployment.registry().validatorSet(deployment.registry().epoch());
     if (current.isPresent() && current.get().endSeconds() <= deployment.time().getEpochSecond()) {
       throw new IOException(
-          ("the validator set of chain " + deployment.id() + " has expired:")
+          ("the validator set of " + deployment.label() + " has expired:")
               + " run its nodes until they begin a new epoch");
     }
   }

@@ -1,5 +1,7 @@
 package dev.mallard.algorand.port;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.algorand.account.AlgorandAccounts;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChange;
@@ -55,7 +57,7 @@ record AlgorandOutboxPlanner(AlgorandDeployment deployment, AlgorandWallet walle
             deployment.outbox().messageGas(remote, List.of()),
             AlgorandPrices.price(weiPerGas));
     String description =
-        ("open the stream to chain " + remote.id())
+        ("open the stream to " + chainLabel(remote.id()))
             + (" with its Inbox " + remote.family().notation().address(route.remoteInbox()))
             + (" and its Outbox " + remote.family().notation().address(route.remoteOutbox()))
             + (", permanently limit bundles to " + route.limits().gasMax() + " gas,")

@@ -54,7 +54,7 @@ public record AlgorandPlanner(AlgorandDeployment deployment, AlgorandWallet wall
 
   @Override
   public Plan handOver() throws IOException {
-    throw new IOException("chain " + deployment.id() + " has no council");
+    throw new IOException(deployment.label() + " has no council");
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.mallard.algorand.port;
 import static dev.mallard.algorand.token.Assets.assetOf;
 import static dev.mallard.algorand.token.Assets.origin;
 import static dev.mallard.algorand.token.WrappedAssets.FIRST_SLOTS;
+import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.algorand.claim.AlgorandPayouts;
 import dev.mallard.algorand.claim.Claimant;
@@ -94,7 +95,7 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
       throws IOException {
     return byAdmin(
         step(
-                description + ", towards chain " + remote,
+                description + ", towards " + chainLabel(remote),
                 () -> deployment.tokenBridge().isRegistered(token, remote),
                 client().registerHome(wallet.signer(), assetOf(token).orElseThrow(), remote))
             .permanent(PermanentEffects.DEPOSITS));
@@ -152,8 +153,8 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
     Step payment =
         step(
                 describeSlots(missing)
-                    + " from chain "
-                    + from
+                    + " from "
+                    + chainLabel(from)
                     + ", beside the "
                     + present.getAsLong()
                     + " that are free",

@@ -1,5 +1,7 @@
 package dev.mallard.algorand.replace;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.bridge.connect.ReplacementCheck;
@@ -33,7 +35,7 @@ public record AlgorandReplacement(Deployment local, AlgorandChain chain, Algoran
     OutboxClient outbox = chain.apps().outbox();
     chain.requireAdmin(wallet.address(), outbox.id(), "announce_replacement(" + remote + ")");
     return plan(
-        "announce the replacement of the validator set of chain " + remote,
+        "announce the replacement of the validator set of " + chainLabel(remote),
         NOTICE_MICROALGOS,
         outbox.announceReplacement(wallet.signer(), remote));
   }
@@ -48,7 +50,7 @@ public record AlgorandReplacement(Deployment local, AlgorandChain chain, Algoran
       chain.requireAdmin(wallet.address(), outbox.id(), "withdraw_replacement(" + remote + ")");
     }
     return plan(
-        "withdraw the announced replacement of the validator set of chain " + remote,
+        "withdraw the announced replacement of the validator set of " + chainLabel(remote),
         NOTICE_MICROALGOS,
         outbox.withdrawReplacement(wallet.signer(), remote));
   }
@@ -62,7 +64,7 @@ public record AlgorandReplacement(Deployment local, AlgorandChain chain, Algoran
     NamedTable set = new ReplacementCheck(local, source, warnings).verify(epoch);
     if (set.table().size() > StoredTable.VALIDATORS_MAX) {
       throw new IOException(
-          ("chain " + remote.id() + " has " + set.table().size() + " validators,")
+          (chainLabel(remote.id()) + " has " + set.table().size() + " validators,")
               + (" and Algorand can verify at most " + StoredTable.VALIDATORS_MAX));
     }
 
@@ -72,7 +74,7 @@ public record AlgorandReplacement(Deployment local, AlgorandChain chain, Algoran
         inbox.id(),
         "renew_table(" + remote.id() + ", " + set.toUpdate().toHexString() + ")");
     return plan(
-        "replace the validator set of chain " + remote.id() + " by that of epoch " + epoch,
+        "replace the validator set of " + chainLabel(remote.id()) + " by that of epoch " + epoch,
         RENEWAL_MICROALGOS,
         inbox.renewTable(wallet.signer(), remote.id(), set.toUpdate()));
   }

@@ -1,5 +1,7 @@
 package dev.mallard.algorand.replace;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
@@ -29,7 +31,8 @@ record Notice(
     StreamBox stream =
         reader.stream(remote)
             .orElseThrow(() ->
-                new IOException("chain " + local.id() + " is not connected to chain " + remote))
+                new IOException(
+                    chainLabel(local.id()) + " is not connected to " + chainLabel(remote)))
             .value();
     long announcedAt = capped(stream.announcedAt());
     long quietSince = Math.max(capped(stream.disturbedUntil()), capped(stream.payoutsResumeAt()));
@@ -67,7 +70,7 @@ record Notice(
   void requireAnnounced() throws IOException {
     if (!isAnnounced) {
       throw new IOException(
-          ("no replacement of the validator set of chain " + remote + " is announced: ")
+          ("no replacement of the validator set of " + chainLabel(remote) + " is announced: ")
               + (announcement() + " starts a notice"));
     }
   }
@@ -87,7 +90,7 @@ record Notice(
   private String period() {
     return ("the set can be replaced from " + Instant.ofEpochSecond(readyAt))
         + (" until " + Instant.ofEpochSecond(readyAt + REPLACEMENT_SECONDS))
-        + (", and the time on chain " + chain + " is " + Instant.ofEpochSecond(now));
+        + (", and the time on " + chainLabel(chain) + " is " + Instant.ofEpochSecond(now));
   }
 
   private String announcement() {

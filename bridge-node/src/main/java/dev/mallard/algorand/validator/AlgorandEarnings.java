@@ -1,6 +1,7 @@
 package dev.mallard.algorand.validator;
 
 import static dev.mallard.algorand.account.AlgorandAccounts.algo;
+import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandWallet;
@@ -44,7 +45,8 @@ public record AlgorandEarnings(AlgorandChain chain, RsmId validatorChain, Bridge
     SourceBox source =
         reader
             .source(validatorChain)
-            .orElseThrow(() -> new IOException("it is not connected to chain " + validatorChain))
+            .orElseThrow(
+                () -> new IOException("it is not connected to " + chainLabel(validatorChain)))
             .value();
     long shared = reader.stream(validatorChain).map(box -> box.value().shared()).orElse(0L);
     Bytes name = Bytes.concatenate(Bytes.of('p'), Bytes.ofUnsignedLong(validatorChain.value()));
@@ -83,7 +85,9 @@ public record AlgorandEarnings(AlgorandChain chain, RsmId validatorChain, Bridge
 
   private IOException setChanged() {
     return new IOException(
-        "it has just adopted another validator set of chain " + validatorChain + ": try again");
+        "it has just adopted another validator set of "
+            + chainLabel(validatorChain)
+            + ": try again");
   }
 
   /** Estimates the cost of claiming one epoch's fees, in the smallest unit. */

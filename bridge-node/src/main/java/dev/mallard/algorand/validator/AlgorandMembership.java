@@ -266,7 +266,7 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
   }
 
   private Bond requireBond() throws IOException {
-    String message = key.toHex() + " is not a validator of chain " + chain.id();
+    String message = key.toHex() + " is not a validator of " + chain.file().label();
     return bond()
         .orElseThrow(
             () -> new IOException(message + ": `mallard validator status` lists the validators"));

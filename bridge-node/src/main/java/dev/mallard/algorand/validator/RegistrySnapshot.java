@@ -1,5 +1,7 @@
 package dev.mallard.algorand.validator;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.chain.algorand.internal.algod.BoxNames;
 import dev.mallard.chain.algorand.internal.app.Bond;
@@ -67,7 +69,7 @@ public record RegistrySnapshot(
         return snapshot;
       }
     }
-    throw new IOException("the epoch of chain " + chain.id() + " keeps changing: try again");
+    throw new IOException("the epoch of " + chainLabel(chain.id()) + " keeps changing: try again");
   }
 
   static At<RegistryState> readState(AlgorandChain chain) throws IOException {
@@ -76,8 +78,8 @@ public record RegistrySnapshot(
         .registryState()
         .orElseThrow(() ->
             new IOException(
-                "the deployment on chain "
-                    + chain.id()
+                "the deployment on "
+                    + chainLabel(chain.id())
                     + " is unfinished: repeat `mallard deploy`"));
   }
 
@@ -171,7 +173,7 @@ public record RegistrySnapshot(
   }
 
   private String describeOmission() {
-    return ("chain " + chain + " has too many bonds to list, so keys that have left or were not")
+    return (chainLabel(chain) + " has too many bonds to list, so keys that have left or were not")
         + " admitted may be missing. --config shows a node's own bond.";
   }
 

@@ -119,8 +119,7 @@ public final class BridgeOptions extends CommandSupport implements ChainName.Dir
   }
 
   private static String unsupported(ChainDescriptor chain) {
-    return "chain "
-        + chain.id()
+    return chain.label()
         + " is of the family \""
         + chain.family()
         + "\", but this command supports only EVM chains";

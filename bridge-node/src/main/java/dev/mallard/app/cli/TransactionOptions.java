@@ -1,5 +1,7 @@
 package dev.mallard.app.cli;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.bridge.send.Runner;
 import dev.mallard.chain.Printable;
 import dev.mallard.family.Families;
@@ -247,7 +249,7 @@ public final class TransactionOptions extends CommandSupport {
             ? "network fees and any deposits (minimum balances)"
             : "network costs";
     String balance = currency.balance(estimate.balance());
-    out.println("On chain " + estimate.chain() + ", account " + estimate.payer() + " will");
+    out.println("On " + chainLabel(estimate.chain()) + ", account " + estimate.payer() + " will");
     plan.descriptions().forEach(step -> out.println("  - " + step));
     out.println(
         "  It pays "
@@ -260,7 +262,7 @@ public final class TransactionOptions extends CommandSupport {
         .forEach(effect -> out.println("  Permanent: " + Printable.of(effect) + "."));
     if (estimate.balance().compareTo(estimate.cost()) < 0) {
       throw new IOException(
-          ("account " + estimate.payer() + " on chain " + estimate.chain())
+          ("account " + estimate.payer() + " on " + chainLabel(estimate.chain()))
               + (" has " + balance + " and needs " + fees + " for " + costs)
               + (sends ? ", plus the " + sent + " that it sends" : "")
               + ": fund it with `mallard key send`");

@@ -127,7 +127,7 @@ public final class Audit {
   }
 
   private void addFinding(Finding finding) {
-    String text = finding.part() + ": " + finding.detail();
+    String text = finding.title() + ": " + finding.detail();
     switch (finding.severity()) {
       case OK -> {}
       case WARNING, INCOMPLETE -> findings.warnings().add(text);

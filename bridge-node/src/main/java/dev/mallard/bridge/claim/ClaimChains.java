@@ -1,5 +1,7 @@
 package dev.mallard.bridge.claim;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.chain.MessageId;
 import dev.mallard.family.Chains;
 import dev.mallard.family.Deployment;
@@ -79,8 +81,8 @@ public final class ClaimChains {
     TransferEntry transfer = findTransfer(id).orElseThrow(() -> noTransfer(id));
     if (transfer.recipient().isEmpty() && !payouts(id.stream().destination(), transfer).isEmpty()) {
       throw new IOException(
-          ("the recipient of " + id + " cannot be confirmed, so name its payout on chain ")
-              + (id.stream().destination() + " as `mallard release --list` does"));
+          ("the recipient of " + id + " cannot be confirmed, so name its payout on ")
+              + (chainLabel(id.stream().destination()) + " as `mallard release --list` does"));
     }
     return transfer;
   }

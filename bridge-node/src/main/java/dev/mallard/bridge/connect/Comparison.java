@@ -95,7 +95,7 @@ public final class Comparison {
   public static void requireNoError(List<Finding> findings) throws IOException {
     for (Finding finding : findings) {
       if (finding.severity() == Severity.ERROR) {
-        throw new Refusal(finding.part() + ": " + finding.detail() + "; " + finding.remedy());
+        throw new Refusal(finding.title() + ": " + finding.detail() + "; " + finding.remedy());
       }
     }
   }

@@ -1,5 +1,7 @@
 package dev.mallard.bridge.connect;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.config.input.Amounts;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.model.Refusal;
@@ -33,7 +35,7 @@ public record MessagePrice(BigDecimal weiPerGas, BigDecimal coinValue) {
   /** Returns the error for a price that the source's Outbox cannot store. */
   public static IOException tooHigh(RsmId destination, BigInteger weiPerGas, Currency currency) {
     return new Refusal(
-        ("a message to chain " + destination + " would cost ")
+        ("a message to " + chainLabel(destination) + " would cost ")
             + (exampleFee(weiPerGas, MESSAGE_GAS_MIN) + " " + currency.label())
             + ", more than the Outbox can charge: check --coin-value and --wei-per-gas");
   }

@@ -1,5 +1,7 @@
 package dev.mallard.bridge.connect;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.bridge.register.LimitSetup;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.family.chain.Currency;
@@ -145,8 +147,8 @@ final class Review {
     for (LimitSetup.Target limit : limits.skipped()) {
       if (limit.chain().equals(chain) && plannedLimits.contains(limit)) {
         throw new IOException(
-            "a planned rate limit is missing on chain "
-                + chain
+            "a planned rate limit is missing on "
+                + chainLabel(chain)
                 + ": see the warning above, and set it with `mallard token limit`");
       }
     }

@@ -1,5 +1,7 @@
 package dev.mallard.bridge.guide;
 
+import static dev.mallard.family.chain.ChainNames.chainTitle;
+
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
@@ -205,8 +207,8 @@ public final class TransferQuote {
         "limit",
         String.format(
             Locale.ROOT,
-            "Chain %s has a rate limit on this token%s: your transfer would wait there for %s%s.",
-            request.to(),
+            "%s has a rate limit on this token%s: your transfer would wait there for %s%s.",
+            chainTitle(request.to()),
             isFull ? ", and earlier transfers have exhausted it" : "",
             roundedUp(seconds),
             bucket.isExact() ? "" : " or longer"),

@@ -1,5 +1,8 @@
 package dev.mallard.bridge.guide;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.family.chain.ChainNames.chainTitle;
+
 import dev.mallard.family.model.guide.OldContracts;
 import dev.mallard.family.model.guide.Quote;
 import dev.mallard.family.model.trust.SetTrust;
@@ -74,7 +77,7 @@ public final class TrustWarnings {
   private static Quote.Warning oldContracts(RsmId chain, OldContracts old) {
     return new Quote.Warning(
         OLD_CONTRACTS,
-        ("Chain " + chain + " has version " + old.version())
+        (chainTitle(chain) + " has version " + old.version())
             + (" contracts: " + old.weaknesses().getFirst() + "."),
         "`mallard audit` lists all weaknesses. If the bridge has a successor, move there: between"
             + " EVM chains, with `mallard migrate`; for Algorand, see \"Move to a successor\" in"
@@ -84,7 +87,10 @@ public final class TrustWarnings {
 
   private static Quote.Warning expired(SetTrust set, boolean isOnSource, boolean isDeposit) {
     String expired =
-        ("The validator set of chain " + set.remote() + " expired on chain " + set.chain())
+        ("The validator set of "
+                + chainLabel(set.remote())
+                + " expired on "
+                + chainLabel(set.chain()))
             + (" at " + set.trustedUntil().orElseThrow());
     if (isOnSource && !isDeposit) {
       return new Quote.Warning(
@@ -108,21 +114,27 @@ public final class TrustWarnings {
   private static Quote.Warning unconfirmed(SetTrust set, boolean isDeposit) {
     return new Quote.Warning(
         EXPIRED,
-        ("The last validator set of chain " + set.chain() + " that chain " + set.remote())
+        ("The last validator set of "
+                + chainLabel(set.chain())
+                + " that "
+                + chainLabel(set.remote()))
             + (" has confirmed expired at " + set.ownSetExpiredAt().orElseThrow())
             + (isDeposit
                 ? ", so the bridge accepts no deposits."
                 : ", so delivery may have stopped."),
-        ("Wait until chain " + set.remote() + " has a later set, and its confirmation")
-            + (" has been delivered to chain " + set.chain() + "."),
+        ("Wait until " + chainLabel(set.remote()) + " has a later set, and its confirmation")
+            + (" has been delivered to " + chainLabel(set.chain()) + "."),
         isDeposit);
   }
 
   private static Quote.Warning lapsed(SetTrust set, boolean isFatal) {
     return new Quote.Warning(
         REPLACEMENT,
-        ("The announcement on chain " + set.chain() + " to replace the validator set of chain ")
-            + (set.remote() + " lapsed at " + set.notice().lapsesAt().orElseThrow() + "."),
+        ("The announcement on " + chainLabel(set.chain()) + " to replace the validator set of ")
+            + (chainLabel(set.remote())
+                + " lapsed at "
+                + set.notice().lapsesAt().orElseThrow()
+                + "."),
         "Deposits stay closed until it is withdrawn, which any account can do with `mallard council"
             + (" call Outbox.withdrawReplacement " + set.remote() + " --at " + set.chain() + "`."),
         isFatal);
@@ -136,8 +148,8 @@ public final class TrustWarnings {
   private static Quote.Warning remoteAnnouncement(SetTrust set, boolean isFatal) {
     return new Quote.Warning(
         REPLACEMENT,
-        ("The administrator of chain " + set.remote())
-            + (" has announced a replacement of the validator set of chain " + set.chain())
+        ("The administrator of " + chainLabel(set.remote()))
+            + (" has announced a replacement of the validator set of " + chainLabel(set.chain()))
             + ", so the bridge accepts no deposits.",
         "`mallard audit` shows whether the announcement still stands. If so, return your wrapped"
             + " tokens to their origin chain unless you trust that administrator.",
@@ -147,10 +159,10 @@ public final class TrustWarnings {
   private static Quote.Warning announced(SetTrust set, Instant readyAt, boolean isFatal) {
     return new Quote.Warning(
         REPLACEMENT,
-        "The administrator of chain "
-            + set.chain()
-            + " has announced a replacement of the validator set of chain "
-            + set.remote()
+        "The administrator of "
+            + chainLabel(set.chain())
+            + " has announced a replacement of the validator set of "
+            + chainLabel(set.remote())
             + ", possible from "
             + readyAt
             + (isFatal ? "; the bridge accepts no deposits meanwhile." : "."),

@@ -1,5 +1,7 @@
 package dev.mallard.bridge.price;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.config.input.Amounts;
 import dev.mallard.family.model.guide.Governance.Kind;
 import dev.mallard.family.model.guide.Governance.Notice;
@@ -31,7 +33,10 @@ public record RangeNotice(RsmId source, RsmId destination, PriceRange range, Ins
   private Notice notice(String event, String advice) {
     PriceRange.Interval wei = range.weiPerGas();
     String text =
-        ("the price range of messages from chain " + source + " to chain " + destination)
+        ("the price range of messages from "
+                + chainLabel(source)
+                + " to "
+                + chainLabel(destination))
             + (" "
                 + event
                 + ", and is now "

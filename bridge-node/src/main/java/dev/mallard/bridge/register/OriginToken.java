@@ -1,5 +1,7 @@
 package dev.mallard.bridge.register;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.bridge.token.TokenText;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.model.token.LocalToken;
@@ -44,8 +46,8 @@ public record OriginToken(Deployment chain, BridgeAddress address, TokenMetadata
     if (!home.equals(id())) {
       throw new IOException(
           label()
-              + " is a wrapped token, which can only return to chain "
-              + home.chain()
+              + " is a wrapped token, which can only return to "
+              + chainLabel(home.chain())
               + ": specify the original token on that chain, "
               + home.address().toHex());
     }

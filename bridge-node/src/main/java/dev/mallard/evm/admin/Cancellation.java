@@ -1,6 +1,7 @@
 package dev.mallard.evm.admin;
 
 import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.evm.admin.CouncilCall.Invocation;
 import dev.mallard.evm.client.ContractState;
@@ -68,7 +69,7 @@ record Cancellation(List<String> effects, boolean coversFuture, boolean isRead) 
         if (found <= LISTED_MAX) {
           BridgeAddress token = BridgeAddress.fromHex(payout.token());
           effects.add(
-              ("it cancels payout " + number + " from chain " + payout.chain() + ": ")
+              ("it cancels payout " + number + " from " + chainLabel(payout.chain()) + ": ")
                   + (Erc20Metadata.describe(chain, token, amount) + " to " + payout.recipient()));
         }
       }

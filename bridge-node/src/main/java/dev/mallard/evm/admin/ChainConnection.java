@@ -2,6 +2,7 @@ package dev.mallard.evm.admin;
 
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
 import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.connect.Comparison;
 import dev.mallard.bridge.connect.MessagePrice;
@@ -98,8 +99,8 @@ public final class ChainConnection {
     }
     return List.of(
         new Step(
-                ("open the stream to chain "
-                        + remoteId
+                ("open the stream to "
+                        + chainLabel(remoteId)
                         + " with its Inbox "
                         + notation.address(inbox))
                     + (outbox.equals(BridgeAddress.ZERO)
@@ -168,8 +169,8 @@ public final class ChainConnection {
   private Step planBundleLimits(BundleLimits limits) {
     BigInteger gas = BigInteger.valueOf(limits.gasMax());
     return new Step(
-        "limit bundles to chain "
-            + remoteId
+        "limit bundles to "
+            + chainLabel(remoteId)
             + " to "
             + gas
             + " gas, "
@@ -204,8 +205,8 @@ public final class ChainConnection {
       throw MessagePrice.tooHigh(remote.rsm(), weiPerGas, local.currency());
     }
     return new Step(
-        "set the price of messages to chain "
-            + remoteId
+        "set the price of messages to "
+            + chainLabel(remoteId)
             + ": "
             + (fee + " " + local.currency().label())
             + (" per message with a gas limit of "

@@ -116,8 +116,8 @@ public final class CouncilClient {
             new IOException(
                 "account "
                     + admin
-                    + " administers chain "
-                    + deployment.id()
+                    + " administers "
+                    + deployment.file().label()
                     + " alone: with its key, `mallard council call` makes a call, and"
                     + " `mallard connect --hand-over` transfers the role to the validators"));
   }

@@ -3,6 +3,7 @@ package dev.mallard.evm.admin;
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isSame;
+import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainClient;
@@ -91,7 +92,7 @@ public final class EvmPauseSwitch {
             ? planPause(wallet)
             : List.of(
                 new Step(
-                    "resume the " + part + " for chain " + remote,
+                    "resume the " + part + " for " + chainLabel(remote),
                     RESUME_GAS,
                     () -> !isPaused(),
                     wallet.transaction(guarded, setPausedCall(false)))));
@@ -126,7 +127,7 @@ public final class EvmPauseSwitch {
     ChainClient chain = deployment.chain();
     Step pause =
         new Step(
-            "pause the " + part + " for chain " + remote + ": " + part.effect(),
+            "pause the " + part + " for " + chainLabel(remote) + ": " + part.effect(),
             PAUSE_GAS,
             () -> {
               if (!isPaused()) {
@@ -150,8 +151,8 @@ public final class EvmPauseSwitch {
             + part
             + " of "
             + deployment.file().label()
-            + " cannot be paused for chain "
-            + remote
+            + " cannot be paused for "
+            + chainLabel(remote)
             + ": "
             + refusal.get());
   }

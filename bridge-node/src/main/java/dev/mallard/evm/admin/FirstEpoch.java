@@ -174,7 +174,7 @@ public final class FirstEpoch {
     BigInteger now = ChainTime.newest(deployment.chain());
     if (now.add(CLOSED_SECONDS_MIN).compareTo(closedUntil) > 0) {
       throw new Refusal(
-          ("registration on chain " + deployment.id() + " is open or about to reopen, so the")
+          ("registration on " + deployment.file().label() + " is open or about to reopen, so the")
               + " candidates could still change. Repeat this command after "
               + ChainTime.instant(closedUntil.add(callView(registry.CLOSED_SECONDS())).max(now))
               + ", when it can be closed again");

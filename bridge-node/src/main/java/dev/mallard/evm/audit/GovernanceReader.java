@@ -3,6 +3,7 @@ package dev.mallard.evm.audit;
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.chain.evm.ContractsFeature.OWN_SET_EXPIRY;
 import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.TokenBridge;
@@ -128,8 +129,8 @@ final class GovernanceReader {
           Optional.empty(),
           "the Inbox is being rewound to entry "
               + recovery.count()
-              + " of chain "
-              + remote
+              + " of "
+              + chainLabel(remote)
               + ", and accepts no delivery until that is done");
     }
   }
@@ -166,7 +167,7 @@ final class GovernanceReader {
             : Optional.empty();
     if (until.map(now::isBefore).orElse(true)) {
       String end = until.map(time -> " until " + time).orElse("");
-      add(Kind.PAUSE, remote, until, "the " + name + " is paused for chain " + remote + end);
+      add(Kind.PAUSE, remote, until, "the " + name + " is paused for " + chainLabel(remote) + end);
     }
   }
 

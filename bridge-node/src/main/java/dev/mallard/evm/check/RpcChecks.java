@@ -1,5 +1,7 @@
 package dev.mallard.evm.check;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.EvmNode;
@@ -61,7 +63,7 @@ public record RpcChecks(NodeConfig.Chain chain, EvmChain contracts) {
 
   private Finding chainId(String component, long found) {
     return found == chain.id().value()
-        ? Finding.ok(Code.RPC_CHAIN_ID, component, "reachable, chain " + found)
+        ? Finding.ok(Code.RPC_CHAIN_ID, component, "reachable, " + chainLabel(found))
         : Finding.error(
             Code.RPC_CHAIN_ID,
             component,

@@ -1,6 +1,7 @@
 package dev.mallard.evm.claim;
 
 import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
@@ -77,10 +78,10 @@ final class Claim {
 
   private String description() {
     if (isForRefund) {
-      return "ask chain " + remote + " to confirm the cancelled refund of " + sent.id();
+      return "ask " + chainLabel(remote) + " to confirm the cancelled refund of " + sent.id();
     }
     if (!sent.entry().has(OutboxEntry.SYSTEM) && sent.transfer(deployment.file()).isEmpty()) {
-      return "tell the sender of " + sent.id() + " that it failed on chain " + remote;
+      return "tell the sender of " + sent.id() + " that it failed on " + chainLabel(remote);
     }
     return sent.entry().has(OutboxEntry.SYSTEM)
         ? ClaimText.resend(sent.id())

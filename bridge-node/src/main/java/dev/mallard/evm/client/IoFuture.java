@@ -1,5 +1,6 @@
 package dev.mallard.evm.client;
 
+import dev.mallard.family.chain.ChainNames;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.Optional;
@@ -20,7 +21,7 @@ public final class IoFuture<T> {
 
   /** Starts a read on a virtual thread. */
   public static <T> IoFuture<T> start(ExpiringCache.Loader<T> read) {
-    FutureTask<T> task = new FutureTask<>(read::load);
+    FutureTask<T> task = new FutureTask<>(ChainNames.inherit(read::load));
     Thread.startVirtualThread(task);
     return new IoFuture<>(task);
   }

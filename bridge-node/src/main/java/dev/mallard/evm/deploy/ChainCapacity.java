@@ -1,6 +1,7 @@
 package dev.mallard.evm.deploy;
 
 import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.connect.MessagePrice;
 import dev.mallard.chain.BundleLimits;
@@ -133,12 +134,12 @@ public final class ChainCapacity {
       requireVersion1(
           destination,
           budget,
-          "the largest bundle of chain "
-              + source.chain()
+          "the largest bundle of "
+              + chainLabel(source.chain())
               + ", whose version 1 Outbox cannot lower its bundle limits,");
       return source.bundles();
     }
-    String entry = "the largest entry of chain " + source.chain();
+    String entry = "the largest entry of " + chainLabel(source.chain());
     requireGas(destination, budget.transactionGasMin(), entry);
     long bytesMax = destination.profile().transactionBytesMax();
     return budget
@@ -180,8 +181,7 @@ public final class ChainCapacity {
 
   private static IOException tooLong(ChainClient destination, long bytesMax, String subject) {
     return new IOException(
-        "chain "
-            + destination.chainId()
+        chainLabel(destination.chainId())
             + " allows "
             + bytesMax
             + " bytes in a transaction, and "
@@ -203,8 +203,7 @@ public final class ChainCapacity {
     long allowed = destination.profile().transactionGasMax();
     if (allowed < needed) {
       throw new IOException(
-          "chain "
-              + destination.chainId()
+          chainLabel(destination.chainId())
               + " allows "
               + allowed
               + " gas in a transaction, and "

@@ -1,5 +1,7 @@
 package dev.mallard.evm.deploy;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.chain.evm.ProbeReport;
 import dev.mallard.evm.client.ChainClient;
 import java.io.IOException;
@@ -20,12 +22,12 @@ public final class ChainPreflight {
     ProbeReport report = chain.probe();
     report
         .warnings()
-        .forEach(
-            warning -> warnings.accept("Warning, chain " + chain.chainId() + ": " + warning + "."));
+        .forEach(warning ->
+            warnings.accept("Warning, " + chainLabel(chain.chainId()) + ": " + warning + "."));
     List<String> problems = problems(report);
     if (!problems.isEmpty()) {
       throw new IOException(
-          "chain " + chain.chainId() + ": " + String.join("; ", problems) + ". Nothing was sent");
+          chainLabel(chain.chainId()) + ": " + String.join("; ", problems) + ". Nothing was sent");
     }
   }
 

@@ -52,7 +52,8 @@ public final class DeploymentCheck {
   public static List<Finding> run(DeployedChain deployment) throws IOException {
     DeploymentCheck check = new DeploymentCheck(deployment);
     check.run();
-    return List.copyOf(check.findings);
+    String title = "contracts of " + deployment.file().label();
+    return check.findings.stream().map(finding -> finding.titled(title)).toList();
   }
 
   private void run() throws IOException {

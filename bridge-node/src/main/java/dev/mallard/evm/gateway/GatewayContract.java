@@ -3,6 +3,7 @@ package dev.mallard.evm.gateway;
 import static dev.mallard.evm.client.ContractViews.callAddressView;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isSame;
+import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.evm.EvmVersion;
 import dev.mallard.config.input.Eip55;
@@ -201,8 +202,8 @@ public final class GatewayContract {
     if (!side.chain().hasCode(app.toHex()) && !isSame(app.toHex(), payer.address())) {
       throw new IOException(
           Eip55.checksummed(app)
-              + " is not a contract on chain "
-              + chain()
+              + " is not a contract on "
+              + chainLabel(chain())
               + ": name the application that calls the gateway there");
     }
     return planCall(
@@ -226,7 +227,7 @@ public final class GatewayContract {
     String of = " for " + Eip55.checksummed(app);
     if (wei.signum() == 0) {
       throw new IOException(
-          "account " + payer.address() + " has no credit" + of + " on chain " + chain());
+          "account " + payer.address() + " has no credit" + of + " on " + chainLabel(chain()));
     }
     return planCall(
         payer,
@@ -254,11 +255,11 @@ public final class GatewayContract {
             payer,
             "link the gateway permanently with "
                 + Eip55.checksummed(other.address())
-                + " on chain "
-                + other.chain(),
+                + " on "
+                + chainLabel(other.chain()),
             BigInteger.ZERO,
             contract.link(other.side.number(), other.address().toHex()))
-        .permanent("the gateway's link with chain " + other.chain() + " cannot be changed");
+        .permanent("the gateway's link with " + chainLabel(other.chain()) + " cannot be changed");
   }
 
   private Plan planCall(

@@ -1,6 +1,7 @@
 package dev.mallard.evm.gateway;
 
 import static dev.mallard.evm.client.ContractViews.callAddressView;
+import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.connect.Comparison;
 import dev.mallard.config.input.Eip55;
@@ -77,7 +78,7 @@ public final class GatewayLink {
     for (Finding finding : Comparison.compareBindings(one, other)) {
       if (finding.severity() == Severity.ERROR) {
         return new GatewayLink(
-            State.BROKEN, finding.part() + ": " + finding.detail() + "; " + finding.remedy());
+            State.BROKEN, finding.title() + ": " + finding.detail() + "; " + finding.remedy());
       }
     }
     List<GatewayContract> gateways = new ArrayList<>();
@@ -103,7 +104,7 @@ public final class GatewayLink {
     List<String> steps = new ArrayList<>();
     for (OneWayLink link : links) {
       RsmId remote = link.to().chain();
-      String gateway = "the gateway of chain " + link.from().chain();
+      String gateway = "the gateway of " + chainLabel(link.from().chain());
       Optional<BridgeAddress> linked = link.from().linked(remote);
       if (linked.isPresent()) {
         if (!linked.get().equals(link.to().address())) {
@@ -112,8 +113,8 @@ public final class GatewayLink {
               (gateway
                       + " is linked with "
                       + Eip55.checksummed(linked.get())
-                      + " on chain "
-                      + remote)
+                      + " on "
+                      + chainLabel(remote))
                   + (", whose file names " + Eip55.checksummed(link.to().address()) + REMEDY));
         }
         continue;
@@ -121,7 +122,8 @@ public final class GatewayLink {
       Optional<BridgeAddress> admin = link.from().admin();
       if (admin.isEmpty()) {
         return new GatewayLink(
-            State.BROKEN, gateway + " was sealed without a link with chain " + remote + REMEDY);
+            State.BROKEN,
+            gateway + " was sealed without a link with " + chainLabel(remote) + REMEDY);
       }
       missing.add(link);
       if (link.from().side().receivesFrom(link.to().side())) {
@@ -133,10 +135,9 @@ public final class GatewayLink {
                 + " runs `mallard gateway link FILE FILE`");
       } else {
         steps.add(
-            "chain "
-                + link.from().chain()
-                + " has not connected chain "
-                + remote
+            chainLabel(link.from().chain())
+                + " has not connected "
+                + chainLabel(remote)
                 + ": "
                 + Comparison.CONNECT);
       }

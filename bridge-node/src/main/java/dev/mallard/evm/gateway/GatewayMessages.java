@@ -1,6 +1,7 @@
 package dev.mallard.evm.gateway;
 
 import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.ContractErrors;
@@ -156,8 +157,8 @@ public final class GatewayMessages {
                   + payer.chain().currency().exact(fee)
                   + " for the message "
                   + Parties.of(due.envelope)
-                  + " on chain "
-                  + due.destination,
+                  + " on "
+                  + chainLabel(due.destination),
               PAY_GAS,
               () -> sent.accept(idIn(payer.send(contract, fee, call)))));
     }
@@ -175,8 +176,8 @@ public final class GatewayMessages {
         stored(id, deployment.file().deploymentBlock());
     if (stored.isEmpty()) {
       throw new IOException(
-          "the gateway of chain "
-              + gateway.chain()
+          "the gateway of "
+              + chainLabel(gateway.chain())
               + " has no message "
               + id
               + " to retry: it has run, has not arrived, is void, or is not a gateway message; see"
@@ -229,8 +230,8 @@ public final class GatewayMessages {
               .newest()
               .orElseThrow(() ->
                   new IOException(
-                      "the RPC of chain "
-                          + deployment.id()
+                      "the RPC of "
+                          + chainLabel(deployment.id())
                           + " lacks the log of "
                           + id.toHex()
                           + ": use one that keeps all logs")));

@@ -2,6 +2,7 @@ package dev.mallard.evm.message;
 
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
 import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.deliver.BundleFetch;
 import dev.mallard.chain.Delivery;
@@ -81,8 +82,8 @@ public final class EvmDelivery {
     String description =
         "deliver "
             + SelfDelivery.describeRange(start.count() + 1, at.count())
-            + " from chain "
-            + source
+            + " from "
+            + chainLabel(source)
             + (transactions == 1 ? " in 1 transaction" : " in " + transactions + " transactions");
     return destination.plan(List.of(new Step(description, gas, this::isDone, this::deliverAll)));
   }
@@ -142,7 +143,7 @@ public final class EvmDelivery {
   private void requireOpenInbox(Position at) throws IOException {
     String name = "the Inbox of " + destination.file().label();
     if (at.epoch() == 0) {
-      throw new IOException(name + " is not connected to chain " + source);
+      throw new IOException(name + " is not connected to " + chainLabel(source));
     }
     SetTrust set = TrustReader.read(destination, new RsmId(source.longValueExact()));
     if (set.isExpired()) {
@@ -151,7 +152,7 @@ public final class EvmDelivery {
     }
     if (callView(inbox.isPaused(source))) {
       throw new IOException(
-          name + " is paused for chain " + source + ": try again when the pause has ended");
+          name + " is paused for " + chainLabel(source) + ": try again when the pause has ended");
     }
     if (destination.version().has(REWIND)
         && ContractState.recoveryOf(inbox, source).isUnwinding()) {

@@ -91,8 +91,8 @@ record EvmInbox(DeployedChain chain) implements InboxPort {
       return false;
     }
     String missing =
-        "the RPC of chain "
-            + chain.id()
+        "the RPC of "
+            + chain.file().label()
             + " lacks the log of a validator set's arrival: use one that keeps logs";
     Log arrival =
         chain

@@ -83,7 +83,7 @@ record EvmOutbox(DeployedChain chain, PolledChain polled) implements OutboxPort 
     if (callViewIfImplemented(chain.outbox().destinations(most.subtract(BigInteger.ONE)))
         .isPresent()) {
       throw new IOException(
-          ("chain " + chain.id() + " is already connected to " + most + " chains,")
+          (chain.file().label() + " is already connected to " + most + " chains,")
               + " the most that its Outbox allows: use another deployment");
     }
   }

@@ -3,6 +3,7 @@ package dev.mallard.evm.price;
 import static dev.mallard.chain.evm.ContractsFeature.DELIVERY_FEES;
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Outbox;
@@ -76,8 +77,8 @@ public final class OutboxTerms {
                 new IOException(
                     ("the price of messages from "
                             + pinned.file().label()
-                            + " to chain "
-                            + destination)
+                            + " to "
+                            + chainLabel(destination))
                         + (" was set at " + bounds.get().setAt())
                         + ", and the RPC did not return that log: use one that keeps logs"));
     Instant now = ChainTime.instant(ChainTime.now(pinned.chain()));

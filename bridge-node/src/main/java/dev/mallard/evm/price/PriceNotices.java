@@ -1,5 +1,7 @@
 package dev.mallard.evm.price;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.bridge.price.RangeNotice;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.family.model.guide.Governance.Kind;
@@ -99,7 +101,7 @@ public final class PriceNotices {
   private static Result examine(PinnedChain source, RsmId remote, PriceBounds bounds, Instant now) {
     BigInteger destination = BigInteger.valueOf(remote.value());
     PriceHistory history = new PriceHistory(source, destination);
-    String stream = "messages from chain " + source.id() + " to chain " + remote;
+    String stream = "messages from " + chainLabel(source.id()) + " to " + chainLabel(remote);
     List<Notice> notices = new ArrayList<>();
     boolean isCertain = true;
     Optional<Instant> recent = bounds.rangeSetAt().filter(time -> isMoveRecent(bounds, now));

@@ -1,5 +1,7 @@
 package dev.mallard.evm.recovery;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.chainfile.ChainFile;
@@ -160,8 +162,8 @@ public final class AcceptedHistory {
     }
     if (!acc.equals(state.acc())) {
       throw new IOException(
-          "the deliveries on chain "
-              + stream.destination()
+          "the deliveries on "
+              + chainLabel(stream.destination())
               + " do not match its Inbox's accumulator: repeat the command, or use another"
               + " RPC");
     }
@@ -179,8 +181,8 @@ public final class AcceptedHistory {
     var found = destination.chain().web3j().ethGetTransactionByHash(hash).send().getResult();
     if (found == null) {
       throw new IOException(
-          "the RPC of chain "
-              + stream.destination()
+          "the RPC of "
+              + chainLabel(stream.destination())
               + " lacks transaction "
               + hash
               + ": use another");

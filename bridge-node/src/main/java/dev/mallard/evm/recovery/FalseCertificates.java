@@ -4,6 +4,7 @@ import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
 import static dev.mallard.evm.client.ContractViews.callAddressView;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isSame;
+import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.c3b.stream.Signature;
 import dev.mallard.chain.evm.ContractsVersion;
@@ -186,8 +187,8 @@ public final class FalseCertificates {
     if (!steps.isEmpty() && !canBeReported()) {
       throw new IOException(
           source.file().label()
-              + " cannot slash this forgery: its Outbox does not know the Inbox of chain "
-              + divergence.destination().id()
+              + " cannot slash this forgery: its Outbox does not know the Inbox of "
+              + chainLabel(divergence.destination().id())
               + ", which version 1 learns only after the connection's first epoch");
     }
     return reporter.plan(steps);

@@ -1,6 +1,7 @@
 package dev.mallard.evm.recovery;
 
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
+import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TokenBridge;
@@ -96,8 +97,8 @@ public final class Rewind {
             + entries.getFirst().entry().index()
             + " to "
             + entries.getLast().entry().index()
-            + " from chain "
-            + divergence.source().id(),
+            + " from "
+            + chainLabel(divergence.source().id()),
         CALL_GAS + ENTRY_GAS * entries.size(),
         payer.transaction(inbox, call));
   }

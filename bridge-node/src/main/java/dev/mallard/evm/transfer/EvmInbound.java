@@ -1,6 +1,7 @@
 package dev.mallard.evm.transfer;
 
 import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.IoFuture;
@@ -128,12 +129,11 @@ record EvmInbound(
           "recipient-is-a-contract",
           String.format(
               Locale.ROOT,
-              "%s is a contract on chain %s, but not on chain %s: tokens sent to it there may be"
-                  + " lost.",
+              "%s is a contract on %s, but not on %s: tokens sent to it there may be lost.",
               recipient.toHex(),
-              source,
-              destination.id()),
-          "Choose an account that you control on chain " + destination.id() + ".",
+              chainLabel(source),
+              chainLabel(destination.id())),
+          "Choose an account that you control on " + chainLabel(destination.id()) + ".",
           false);
     }
   }

@@ -104,7 +104,7 @@ final class LimitStorage {
             .ethGetBlockByNumber(DefaultBlockParameterName.LATEST, false)
             .send();
     if (head.hasError() || head.getBlock() == null) {
-      throw new IOException("chain " + deployment.id() + " did not return its newest block");
+      throw new IOException(deployment.file().label() + " did not return its newest block");
     }
     return head.getBlock().getTimestamp().max(BigInteger.valueOf(Instant.now().getEpochSecond()));
   }
@@ -119,7 +119,7 @@ final class LimitStorage {
             .send();
     if (response.hasError() || !String.valueOf(response.getData()).matches("0x\\p{XDigit}{1,64}")) {
       throw new IOException(
-          "chain " + deployment.id() + " did not return the TokenBridge's storage");
+          deployment.file().label() + " did not return the TokenBridge's storage");
     }
     return Numeric.toBigInt(response.getData());
   }

@@ -1,6 +1,7 @@
 package dev.mallard.evm.transfer;
 
 import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.guide.TransferQuote;
 import dev.mallard.bridge.guide.TrustWarnings;
@@ -80,8 +81,8 @@ public final class Migration {
       throw new IOException(
           "the successor does not support token "
               + original.toHex()
-              + " of chain "
-              + bridges.newOrigin().id()
+              + " of "
+              + chainLabel(bridges.newOrigin().id())
               + ": ask its administrator to register it on both chains");
     }
     this.newToken = minted.get();

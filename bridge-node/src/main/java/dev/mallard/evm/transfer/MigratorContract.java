@@ -1,6 +1,7 @@
 package dev.mallard.evm.transfer;
 
 import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.send.Runner;
 import dev.mallard.chain.evm.EvmVersion;
@@ -129,8 +130,8 @@ public final class MigratorContract {
     }
     throw new IOException(
         address().toHex()
-            + " on chain "
-            + chain.chainId()
+            + " on "
+            + chainLabel(chain.chainId())
             + " is not this release's Migrator from bridge "
             + origin.file().bridge().toHex()
             + " to "

@@ -121,8 +121,7 @@ public final class OverdueCheck {
       }
     }
     IOException missing =
-        new IOException(
-            "chain " + source.id() + " did not return the log of message " + id.index());
+        new IOException(source.file().label() + " did not return the log of message " + id.index());
     return new Search(sentBy, Optional.of(missing), oldest == deployed);
   }
 
@@ -137,7 +136,7 @@ public final class OverdueCheck {
             .chain()
             .node()
             .block("finalized")
-            .orElseThrow(() -> new IOException("chain " + chain.id() + " has no finalized block"));
+            .orElseThrow(() -> new IOException(chain.file().label() + " has no finalized block"));
     return Math.max(0, newestSeconds - finalized.timestampSeconds());
   }
 }

@@ -1,5 +1,7 @@
 package dev.mallard.evm.transfer;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.evm.client.IoFuture;
 import dev.mallard.evm.client.RefusedException;
 import dev.mallard.family.model.guide.Quote.Warning;
@@ -49,7 +51,11 @@ final class QuoteWarnings {
   void noContract(BridgeAddress recipient) {
     add(
         "recipient-has-no-receiver",
-        "There is no contract at " + recipient.toHex() + " on chain " + stream.destination() + ".",
+        "There is no contract at "
+            + recipient.toHex()
+            + " on "
+            + chainLabel(stream.destination())
+            + ".",
         "Choose a contract that accepts cross-chain calls.",
         true);
   }

@@ -36,8 +36,7 @@ public final class TransferPayout {
             .chain()
             .receipt(transaction)
             .orElseThrow(() ->
-                new IOException(
-                    "chain " + destination.id() + " has no receipt of " + transaction + " yet"))
+                new IOException(destination.label() + " has no receipt of " + transaction + " yet"))
             .getLogs();
     Optional<Log> delay = delayOf(destination, id, logs);
     return delay.isEmpty() ? new PayoutStatus(State.PAID, "") : ofDelay(deployment, delay.get());

@@ -4,6 +4,7 @@ import static dev.mallard.evm.client.ContractViews.callAddressView;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isNonZero;
 import static dev.mallard.evm.client.ContractViews.isSame;
+import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.send.Runner;
 import dev.mallard.chain.evm.KeyProof;
@@ -260,8 +261,7 @@ public final class Registration {
         && outlook.limits().filter(StakeLimits::needsAdmission).isPresent()
         && !callView(registry.isAdmitted(operator.address().toHex()))) {
       throw new IOException(
-          "chain "
-              + chain.chainId()
+          chainLabel(chain.chainId())
               + " accepts only owners that its administrator has admitted: ask its validators for"
               + " `mallard council propose StakeRegistry.admit "
               + operator.address().toHex()
@@ -477,8 +477,8 @@ public final class Registration {
             new IOException(
                 "the registry reads stake from "
                     + module.source().describe()
-                    + ", which does not answer on chain "
-                    + chain.chainId()
+                    + ", which does not answer on "
+                    + chainLabel(chain.chainId())
                     + ": ask the chain's administrator to check the deployment"));
   }
 
@@ -541,8 +541,8 @@ public final class Registration {
     if (!isRegistered()) {
       throw new IOException(
           key.toHex()
-              + " is not a validator of chain "
-              + chain.chainId()
+              + " is not a validator of "
+              + chainLabel(chain.chainId())
               + ": `mallard validator status` lists the validators");
     }
   }

@@ -60,6 +60,7 @@ public final class ChainFileReader {
           file + ": " + errors.stream().map(Mistake::toString).collect(Collectors.joining("; ")));
     }
     ChainDescriptor chain = read.get();
+    ChainNames.learn(chain.id(), chain.listing());
     return PrivateRpcFile.beside(file).read().map(chain::withPrivateRpc).orElse(chain);
   }
 

@@ -7,10 +7,20 @@ import java.util.Locale;
 /**
  * The result of one check or comparison.
  *
- * @param part the stream, contracts, files or endpoint that it concerns
+ * @param part the stream, contracts, files or endpoint that it concerns; the check's name
  * @param remedy the action that resolves the finding; empty if the severity is {@code OK}
+ * @param title the part in a sentence, which may have its chain's name
  */
-public record Finding(Code code, Severity severity, String part, String detail, String remedy) {
+public record Finding(
+    Code code, Severity severity, String part, String detail, String remedy, String title) {
+  public Finding(Code code, Severity severity, String part, String detail, String remedy) {
+    this(code, severity, part, detail, remedy, part);
+  }
+
+  public Finding titled(String text) {
+    return new Finding(code, severity, part, detail, remedy, text);
+  }
+
   /**
    * Identifies what was checked, whatever the result. Decisions depend on the code and the
    * severity, never on the wording. Codes are released in JSON, and listed in docs/CODES.md.

@@ -12,6 +12,7 @@ import dev.mallard.family.FamilyDetection;
 import dev.mallard.family.Network;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainFileReader;
+import dev.mallard.family.chain.ChainNames;
 import dev.mallard.family.chain.Fingerprint;
 import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.family.model.deploy.DefaultRules;
@@ -200,6 +201,7 @@ public final class DeployCommand extends BaseCommand {
     Path keystore = command().getParseResult().matchedOption("--key").getValue();
     Publication publication = new Publication(request, draft, Optional.ofNullable(webRoot));
     publication.requireSafeWebRoot(keystore);
+    ChainNames.learn(draft.chain(), request.listing());
     draft.permanent().forEach(line -> println("Permanent: " + line + "."));
     draft.safeguards().forEach(line -> println("Safeguard: " + line + "."));
     draft.notes().forEach(this::println);

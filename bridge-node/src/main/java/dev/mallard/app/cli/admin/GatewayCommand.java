@@ -117,8 +117,7 @@ public final class GatewayCommand extends CommandGroup {
     Comparison.requireNoError(DeploymentCheck.run(end));
     if (file.gateway().isPresent() && !isReplaced) {
       BridgeAddress present = GatewayContract.open(end).address();
-      println(
-          "Chain " + file.id() + " already has the gateway " + Eip55.checksummed(present) + ".");
+      println(file.title() + " already has the gateway " + Eip55.checksummed(present) + ".");
       return ExitCode.OK;
     }
     file.gateway()

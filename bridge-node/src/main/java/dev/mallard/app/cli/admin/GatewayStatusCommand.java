@@ -1,5 +1,8 @@
 package dev.mallard.app.cli.admin;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.family.chain.ChainNames.nameOrId;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -110,7 +113,8 @@ final class GatewayStatusCommand extends BaseCommand {
         RsmId second = other.file().id();
         String state = link.state().name().toLowerCase(Locale.ROOT);
         json.printText(
-            "Chains " + first + " and " + second + ": " + state + "; " + link.detail() + ".");
+            ("Chains " + nameOrId(first) + " and " + nameOrId(second))
+                + (": " + state + "; " + link.detail() + "."));
         links.add(new Link(List.of(first, second), link.state(), link.detail()));
       }
     }
@@ -173,8 +177,8 @@ final class GatewayStatusCommand extends BaseCommand {
   private static String line(GatewayMessages.Unpaid message) {
     return "unpaid, "
         + message.parties()
-        + " on chain "
-        + message.destination()
+        + " on "
+        + chainLabel(message.destination())
         + ": mallard gateway pay "
         + message.sendId().toHex();
   }

@@ -1,5 +1,8 @@
 package dev.mallard.app.cli.admin;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.family.chain.ChainNames.nameOrId;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -112,14 +115,14 @@ final class TokenListCommand extends BaseCommand {
     slots.forEach(one ->
         json.printText(
             "Free slots for delayed transfers from "
-                + one.from()
+                + nameOrId(one.from())
                 + " to "
-                + one.to()
+                + nameOrId(one.to())
                 + ": "
                 + one.free()));
     json.print(new Report(tokens, slots, unread));
-    unread.forEach(
-        chain -> warn("the list leaves out chain " + chain + ", and the tokens that come from it"));
+    unread.forEach(chain ->
+        warn("the list leaves out " + chainLabel(chain) + ", and the tokens that come from it"));
   }
 
   private static List<String> warnings(Entry entry, List<RsmId> unread) throws IOException {
@@ -174,7 +177,7 @@ final class TokenListCommand extends BaseCommand {
 
   private static String limit(
       Deployment from, Deployment to, Optional<RateLimit> limit, TokenMetadata token) {
-    return ("    limit from " + from.id() + " to " + to.id() + ": ")
+    return ("    limit from " + nameOrId(from.id()) + " to " + nameOrId(to.id()) + ": ")
         + limit
             .map(set ->
                 TokenSetup.describe(token, set.capacity(), set.perSecond())

@@ -1,5 +1,7 @@
 package dev.mallard.app.cli.admin;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ChainName;
@@ -84,7 +86,7 @@ final class TokenOptInCommand extends BaseCommand {
     require(
         !candidates.isEmpty(),
         "accounts on "
-            + (at == null ? "these chains" : "chain " + at)
+            + (at == null ? "these chains" : chainLabel(at))
             + " receive tokens without an opt-in");
     require(
         candidates.size() == 1,

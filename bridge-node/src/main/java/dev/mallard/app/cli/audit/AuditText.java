@@ -1,6 +1,7 @@
 package dev.mallard.app.cli.audit;
 
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
+import static dev.mallard.family.chain.ChainNames.nameOrId;
 
 import dev.mallard.bridge.register.TokenSetup;
 import dev.mallard.config.input.Amounts;
@@ -109,7 +110,7 @@ final class AuditText {
     for (StreamProgress stream : streams) {
       String otherwise = stream.isCompared() ? "DIFFERS" : "not compared";
       table.row(
-          stream.source() + " to " + stream.destination(),
+          nameOrId(stream.source()) + " to " + nameOrId(stream.destination()),
           stream.sent(),
           stream.pending() == 0
               ? stream.executed()

@@ -1,5 +1,7 @@
 package dev.mallard.app.cli.check;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.Funds;
@@ -92,8 +94,8 @@ record InboxChecks(
               texts().isEmpty()
                   ? "fix the reported error, or the id of its [[remote]]"
                   : seeEndpoints()
-                      + "; if they are ok, the Inbox does not know chain "
-                      + source
+                      + "; if they are ok, the Inbox does not know "
+                      + chainLabel(source)
                       + (": correct " + texts().orElseThrow().configKey("inbox"))
                       + " or the id of its [[remote]], or wait until the"
                       + " administrators have run `mallard connect`"));

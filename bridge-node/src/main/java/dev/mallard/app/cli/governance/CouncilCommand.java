@@ -1,5 +1,7 @@
 package dev.mallard.app.cli.governance;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.CommandGroup;
@@ -318,7 +320,7 @@ public final class CouncilCommand extends CommandGroup {
     long number = Long.parseUnsignedLong(remote);
     if (number <= 0 || number == file.id().value()) {
       throw new IOException(
-          (file.label() + " is not connected to chain " + remote)
+          (file.label() + " is not connected to " + chainLabel(remote))
               + ": name the remote chain in the call, and the administered one with --at");
     }
     return new RsmId(number);

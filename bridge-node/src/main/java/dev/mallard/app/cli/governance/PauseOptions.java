@@ -1,5 +1,7 @@
 package dev.mallard.app.cli.governance;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.CommandSupport;
@@ -143,8 +145,8 @@ final class PauseOptions extends CommandSupport {
         println(
             "Not "
                 + (pauses ? "paused" : "resumed")
-                + " for chain "
-                + pauseSwitch.remote()
+                + " for "
+                + chainLabel(pauseSwitch.remote())
                 + ": "
                 + other.getMessage());
       } catch (IOException refused) {
@@ -196,7 +198,9 @@ final class PauseOptions extends CommandSupport {
         if (count > 0) {
           warn(
               (count + (count == 1 ? " delayed payout" : " delayed payouts"))
-                  + (" from chain " + pauseSwitch.remote() + (count == 1 ? " waits" : " wait"))
+                  + (" from "
+                      + chainLabel(pauseSwitch.remote())
+                      + (count == 1 ? " waits" : " wait"))
                   + (" on " + file.label() + advice));
         }
       }
@@ -216,7 +220,7 @@ final class PauseOptions extends CommandSupport {
             .toList();
     if (switches.isEmpty()) {
       throw new IOException(
-          "it is not connected to " + (with == null ? "any chain" : "chain " + with));
+          "it is not connected to " + (with == null ? "any chain" : chainLabel(with)));
     }
     return switches;
   }

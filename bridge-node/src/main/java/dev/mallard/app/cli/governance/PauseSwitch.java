@@ -1,5 +1,7 @@
 package dev.mallard.app.cli.governance;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.family.Deployment;
 import dev.mallard.family.model.pause.Part;
 import dev.mallard.family.model.pause.Pause;
@@ -40,8 +42,8 @@ record PauseSwitch(Deployment chain, Part part, BigInteger remote) {
     String verb = pause.isPaused() ? " is paused" : " is not paused";
     String clause =
         chain.family().capabilities().hasSeparateSwitches()
-            ? "The " + part + " of " + chain.label() + verb + " for chain " + remote
-            : "The traffic of " + chain.label() + " with chain " + remote + verb;
+            ? "The " + part + " of " + chain.label() + verb + " for " + chainLabel(remote)
+            : "The traffic of " + chain.label() + " with " + chainLabel(remote) + verb;
     String end = pause.until().map(time -> " until " + time).orElse(", for at most 7 days");
     return clause
         + (pause.isPaused() ? end : "")

@@ -1,5 +1,7 @@
 package dev.mallard.app.cli.governance;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ChainName;
@@ -79,7 +81,7 @@ public final class RecoverCommand extends CommandGroup {
         throw new IOException(
             only == null
                 ? "these chains are not connected"
-                : "none of these chains receives from chain " + only);
+                : "none of these chains receives from " + chainLabel(only));
       }
       return isSuccess ? ExitCode.OK : ExitCode.FAILED;
     }

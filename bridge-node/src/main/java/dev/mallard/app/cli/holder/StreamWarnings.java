@@ -6,6 +6,7 @@ import dev.mallard.bridge.guide.OverdueSearch;
 import dev.mallard.chain.Printable;
 import dev.mallard.family.Chains;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.ChainNames;
 import dev.mallard.family.model.audit.StreamFault;
 import dev.mallard.family.model.guide.Quote.Warning;
 import dev.mallard.stake.StreamId;
@@ -104,7 +105,7 @@ final class StreamWarnings {
   }
 
   private static <T> FutureTask<T> start(Callable<T> check) {
-    FutureTask<T> task = new FutureTask<>(check);
+    FutureTask<T> task = new FutureTask<>(ChainNames.inherit(check));
     Thread.startVirtualThread(task);
     return task;
   }

@@ -1,5 +1,7 @@
 package dev.mallard.app.cli.holder;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.mallard.bridge.message.MessageTrace;
@@ -132,10 +134,10 @@ record TraceReport(
   private static String line(String stage, RsmId chain, ChainLocation mark, Notation notation) {
     return String.format(
         Locale.ROOT,
-        "  %-8s  %s  chain %s, block %d%n            transaction %s",
+        "  %-8s  %s  %s, block %d%n            transaction %s",
         stage,
         mark.at(),
-        chain,
+        chainLabel(chain),
         mark.block(),
         display(mark, notation).orElse(mark.transaction()));
   }

@@ -1,5 +1,8 @@
 package dev.mallard.app.cli.validator;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.family.chain.ChainNames.chainTitle;
+
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ConfigOptions;
@@ -156,7 +159,7 @@ final class ValidatorFeesCommand extends BaseCommand {
     List<NodeChain> chains = new ArrayList<>();
     for (NodeConfig.Remote remote : node.remotes()) {
       if (!remote.hasContracts()) {
-        note("Chain " + remote.id() + " has no contracts, and pays no fees.");
+        note(chainTitle(remote.id()) + " has no contracts, and pays no fees.");
       } else {
         chains.add(
             ChainDescriptor.find(chosen, remote.id())
@@ -164,7 +167,7 @@ final class ValidatorFeesCommand extends BaseCommand {
                 .or(() -> NodeChain.remote(remote, configured))
                 .orElseThrow(() ->
                     new IOException(
-                        "this command does not support the family of chain " + remote.id())));
+                        "this command does not support the family of " + chainLabel(remote.id()))));
       }
     }
     return processChains(chains, key, Optional.of(node.chain().id()));
@@ -193,7 +196,7 @@ final class ValidatorFeesCommand extends BaseCommand {
     }
     for (RsmId other : earners) {
       if (given.stream().noneMatch(each -> each.id().equals(other))) {
-        note("Fees held on chain " + other + " are not shown: add its file with --chain.");
+        note("Fees held on " + chainLabel(other) + " are not shown: add its file with --chain.");
       }
     }
     return earners;
@@ -231,7 +234,7 @@ final class ValidatorFeesCommand extends BaseCommand {
         }
       } catch (IOException failed) {
         isComplete = false;
-        errors.add("chain " + chain.id() + ": " + failed.getMessage());
+        errors.add(chainLabel(chain.id()) + ": " + failed.getMessage());
         err().println(chain.label() + ": " + failed.getMessage());
       }
     }

@@ -1,5 +1,7 @@
 package dev.mallard.family.model.claim;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.chain.MessageId;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -12,14 +14,14 @@ public final class ClaimText {
   public static String refund(MessageId transfer) {
     return "refund "
         + transfer
-        + ", whose payout chain "
-        + transfer.stream().destination()
+        + ", whose payout "
+        + chainLabel(transfer.stream().destination())
         + " cancelled";
   }
 
   public static String resend(MessageId entry) {
-    return "confirm a refund to chain "
-        + entry.stream().destination()
+    return "confirm a refund to "
+        + chainLabel(entry.stream().destination())
         + ", by sending "
         + entry
         + " again";
@@ -42,16 +44,16 @@ public final class ClaimText {
   }
 
   public static String thenClaim(RsmId chain) {
-    return "Then repeat this command: a claim opens on chain " + chain + ".";
+    return "Then repeat this command: a claim opens on " + chainLabel(chain) + ".";
   }
 
   public static String thenRefund(RsmId chain) {
-    return "Then chain " + chain + " pays the refund; repeat this command if it does not.";
+    return "Then " + chainLabel(chain) + " pays the refund; repeat this command if it does not.";
   }
 
   public static String forged(Hash32 cause, StreamId outgoing) {
-    return ("Claim " + cause.toHex() + " on chain " + outgoing.source())
-        + (" matches no transfer to chain " + outgoing.destination())
+    return ("Claim " + cause.toHex() + " on " + chainLabel(outgoing.source()))
+        + (" matches no transfer to " + chainLabel(outgoing.destination()))
         + " in the Outbox's logs: its payout was forged. It stays open.";
   }
 

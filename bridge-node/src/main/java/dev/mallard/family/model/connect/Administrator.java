@@ -1,5 +1,7 @@
 package dev.mallard.family.model.connect;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.stake.RsmId;
 import java.util.Optional;
 
@@ -26,17 +28,17 @@ public sealed interface Administrator {
    * chain's escrow at risk once the remote validator set expires.
    */
   default Optional<String> escrowRisk(RsmId chain, RsmId remote) {
-    String expiry = "if the validator set of chain " + remote + " expires there";
+    String expiry = "if the validator set of " + chainLabel(remote) + " expires there";
     String loss = ", the set cannot be replaced, and the escrow is locked forever";
     return switch (this) {
       case Account account ->
           Optional.of(
-              ("a single account, " + account.address() + ", administers chain " + chain)
+              ("a single account, " + account.address() + ", administers " + chainLabel(chain))
                   + (account.mayBeMultisignature()
                       ? " (unless it is a multisignature account): "
                       : ": ")
                   + (expiry + " and that account's key is lost" + loss));
-      case None _ -> Optional.of("chain " + chain + " has no administrator: " + expiry + loss);
+      case None _ -> Optional.of(chainLabel(chain) + " has no administrator: " + expiry + loss);
       case Contract _ -> Optional.empty();
     };
   }

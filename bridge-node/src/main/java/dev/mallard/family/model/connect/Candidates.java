@@ -1,5 +1,7 @@
 package dev.mallard.family.model.connect;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.model.Refusal;
 import dev.mallard.stake.BridgeAddress;
@@ -84,11 +86,11 @@ public record Candidates(
   /** Fails unless a candidate is included, and the included stake reaches the floor. */
   public void requireStake(BigInteger floor) throws IOException {
     if (included().isEmpty()) {
-      throw new Refusal("chain " + chain + " has no validators yet: they must register first");
+      throw new Refusal(chainLabel(chain) + " has no validators yet: they must register first");
     }
     if (totalStake().compareTo(floor) < 0) {
       throw new Refusal(
-          ("the validators of chain " + chain + " have a stake of ")
+          ("the validators of " + chainLabel(chain) + " have a stake of ")
               + currency.exact(totalStake())
               + (", below its stake floor of " + currency.exact(floor))
               + ": they must bond more, or repeat `mallard deploy` with a lower --stake-floor");
@@ -122,7 +124,7 @@ public record Candidates(
     if (!changes.isEmpty()) {
       int listed = Math.min(changes.size(), CHANGES_SHOWN_MAX);
       throw new Refusal(
-          ("the validators of chain " + chain + " changed after they were shown: ")
+          ("the validators of " + chainLabel(chain) + " changed after they were shown: ")
               + String.join("; ", changes.subList(0, listed))
               + (listed < changes.size() ? "; and " + (changes.size() - listed) + " more" : "")
               + (". " + advice));

@@ -1,5 +1,7 @@
 package dev.mallard.family.model.connect;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.stake.StakeTable;
 import java.math.BigInteger;
@@ -13,7 +15,8 @@ public record FirstSet(NamedTable validators, BigInteger replacedEpoch) {
   /** Describes the set's registration in the imperative. */
   public String describe() {
     StakeTable table = validators.table();
-    String step = "register " + Candidates.describe(table.size()) + " of chain " + table.rsm();
+    String step =
+        "register " + Candidates.describe(table.size()) + " of " + chainLabel(table.rsm());
     return replacedEpoch.signum() == 0
         ? step
         : step

@@ -1,5 +1,7 @@
 package dev.mallard.family.model.guide;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.stake.RsmId;
 import java.time.Duration;
 import java.time.Instant;
@@ -91,8 +93,8 @@ public record Governance(String version, List<Notice> notices) {
           Kind.EXPIRY,
           Optional.of(remote),
           Optional.of(end),
-          "the validator set of chain "
-              + remote
+          "the validator set of "
+              + chainLabel(remote)
               + (isExpired ? " expired at " : " expires at ")
               + end
               + "; once it has expired, no messages are delivered until the administrator replaces"
@@ -110,10 +112,10 @@ public record Governance(String version, List<Notice> notices) {
           Kind.EXPIRY,
           Optional.of(remote),
           Optional.of(end),
-          ("the last validator set of chain " + chain + " that chain " + remote)
+          ("the last validator set of " + chainLabel(chain) + " that " + chainLabel(remote))
               + (" has confirmed expired at " + end + ", so ")
               + (hasTokens ? "deposits are closed" : "delivery may have stopped")
-              + (" until chain " + remote + " confirms a later one"));
+              + (" until " + chainLabel(remote) + " confirms a later one"));
     }
   }
 

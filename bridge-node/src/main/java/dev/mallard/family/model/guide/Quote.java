@@ -1,5 +1,7 @@
 package dev.mallard.family.model.guide;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -146,7 +148,7 @@ public record Quote(
     public static Warning noQuorum(RsmId chain) {
       return new Warning(
           NO_QUORUM,
-          "This node reaches too few validators of chain " + chain + ".",
+          "This node reaches too few validators of " + chainLabel(chain) + ".",
           "If they are offline, what you send waits until they return; it is not lost.",
           false);
     }
@@ -163,9 +165,9 @@ public record Quote(
           OVERDUE,
           String.format(
               Locale.ROOT,
-              "A message from chain %s to chain %s is overdue after %s: %s.",
-              stream.source(),
-              stream.destination(),
+              "A message from %s to %s is overdue after %s: %s.",
+              chainLabel(stream.source()),
+              chainLabel(stream.destination()),
               waited,
               cause),
           "Your message would wait behind it for an unknown time. If it is urgent, do not send it"

@@ -1,5 +1,7 @@
 package dev.mallard.family.model.guide;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.family.model.guide.Quote.Warning;
 import dev.mallard.stake.StreamId;
 import java.time.Instant;
@@ -18,10 +20,10 @@ public record StreamWarning(StreamId stream) {
   public Warning destinationPaused(boolean isFatal) {
     return new Warning(
         PAUSED,
-        "Arrivals from chain "
-            + stream.source()
-            + " are paused on chain "
-            + stream.destination()
+        "Arrivals from "
+            + chainLabel(stream.source())
+            + " are paused on "
+            + chainLabel(stream.destination())
             + ".",
         PAUSE_REMEDY,
         isFatal);
@@ -49,8 +51,8 @@ public record StreamWarning(StreamId stream) {
   public Warning aboveEscrow() {
     return new Warning(
         "amount-too-large",
-        ("The amount exceeds the escrow that chain " + stream.destination())
-            + (" holds for chain " + stream.source() + "."),
+        ("The amount exceeds the escrow that " + chainLabel(stream.destination()))
+            + (" holds for " + chainLabel(stream.source()) + "."),
         "Send less; `mallard audit` shows the escrow.",
         true);
   }
@@ -59,7 +61,9 @@ public record StreamWarning(StreamId stream) {
   public Warning escrowCannotPay() {
     return new Warning(
         "escrow-short",
-        "The escrow on chain " + stream.destination() + " has a shortfall, and cannot pay this.",
+        "The escrow on "
+            + chainLabel(stream.destination())
+            + " has a shortfall, and cannot pay this.",
         "Send less, or ask the token's issuer; `mallard audit` shows the shortfall.",
         true);
   }
@@ -67,14 +71,14 @@ public record StreamWarning(StreamId stream) {
   private static Warning expired(StreamId stopped, Instant end, String consequence) {
     return new Warning(
         "set-expired",
-        ("The validator set of chain " + stopped.source())
-            + (" expired on chain " + stopped.destination())
+        ("The validator set of " + chainLabel(stopped.source()))
+            + (" expired on " + chainLabel(stopped.destination()))
             + (" at " + end + ", so " + consequence + "."),
         "Delivery resumes once the administrator replaces the set.",
         false);
   }
 
   private String route() {
-    return "from chain " + stream.source() + " to chain " + stream.destination();
+    return "from " + chainLabel(stream.source()) + " to " + chainLabel(stream.destination());
   }
 }

@@ -1,5 +1,7 @@
 package dev.mallard.family.model.message;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.chain.MessageId;
 
 /**
@@ -19,9 +21,9 @@ public enum ClaimState {
     String command = "`mallard claim " + id + "`";
     return switch (this) {
       case EXPECTED ->
-          ("its payload is too long for chain " + id.stream().destination())
-              + (", so it fails with a cancellation: once that has arrived on chain "
-                  + id.stream().source())
+          ("its payload is too long for " + chainLabel(id.stream().destination()))
+              + (", so it fails with a cancellation: once that has arrived on "
+                  + chainLabel(id.stream().source()))
               + (", " + command + " runs its sender's callback");
       case OPEN ->
           "its sender has not been told of the failure: any account can do that with " + command;

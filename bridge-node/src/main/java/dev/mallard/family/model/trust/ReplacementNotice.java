@@ -1,5 +1,7 @@
 package dev.mallard.family.model.trust;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.stake.RsmId;
 import java.time.Instant;
 import java.util.Optional;
@@ -35,10 +37,10 @@ public record ReplacementNotice(
 
   /** Returns a clause that says when the announcement lapsed. */
   public String describeLapse(RsmId chain, RsmId remote) {
-    return ("the announcement on chain "
-            + chain
-            + " to replace the validator set of chain "
-            + remote)
+    return ("the announcement on "
+            + chainLabel(chain)
+            + " to replace the validator set of "
+            + chainLabel(remote))
         + (" lapsed at " + lapsesAt.orElseThrow());
   }
 }

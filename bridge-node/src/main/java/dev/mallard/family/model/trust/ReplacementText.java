@@ -1,5 +1,7 @@
 package dev.mallard.family.model.trust;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.family.model.guide.Governance;
 import dev.mallard.stake.RsmId;
 import java.time.Instant;
@@ -26,11 +28,11 @@ public record ReplacementText(RsmId chain, RsmId remote, boolean hasTokens) {
     String advice =
         ": if so, holders who do not trust that administrator should return wrapped tokens to"
             + " their origin chain now; if it has lapsed, deposits stay closed until any account"
-            + (" withdraws it on chain " + remote);
-    return ("the administrator of chain " + remote)
-        + (" has announced a replacement of the validator set of chain " + chain)
+            + (" withdraws it on " + chainLabel(remote));
+    return ("the administrator of " + chainLabel(remote))
+        + (" has announced a replacement of the validator set of " + chainLabel(chain))
         + (hasTokens ? ", so the bridge accepts no deposits" : "")
-        + ("; only chain " + remote + " shows whether the announcement still stands")
+        + ("; only " + chainLabel(remote) + " shows whether the announcement still stands")
         + (hasTokens ? advice : "");
   }
 
@@ -52,10 +54,10 @@ public record ReplacementText(RsmId chain, RsmId remote, boolean hasTokens) {
     }
     Instant ready = notice.readyAt().orElseThrow();
     String text =
-        ("the administrator of chain "
-                + chain
-                + " can replace the validator set of chain "
-                + remote)
+        ("the administrator of "
+                + chainLabel(chain)
+                + " can replace the validator set of "
+                + chainLabel(remote))
             + (ready.isAfter(now) ? " from " : " at any time since ")
             + (ready + notice.lapsesAt().map(last -> " until " + last).orElse("") + risk());
     return new Governance.Notice(

@@ -1,5 +1,7 @@
 package dev.mallard.family.model.trust;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.family.model.guide.OldContracts;
 import dev.mallard.stake.RsmId;
 import java.time.Instant;
@@ -28,7 +30,7 @@ public record SetTrust(
 
   /** Returns a clause that says when the validator set expired. */
   public String describeExpiry() {
-    return ("the validator set of chain " + remote + " expired on chain " + chain)
+    return ("the validator set of " + chainLabel(remote) + " expired on " + chainLabel(chain))
         + (" at " + trustedUntil.orElseThrow());
   }
 }

@@ -1,5 +1,7 @@
 package dev.mallard.family.model.trust;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
@@ -24,7 +26,9 @@ public record TrustedSet(
   /** Returns the error of a reader that could not get a consistent set from a chain's Inbox. */
   public static IOException keepsChanging(RsmId chain) {
     return new IOException(
-        "the Inbox of chain " + chain + " changed its validator set during the check: try again");
+        "the Inbox of "
+            + chainLabel(chain)
+            + " changed its validator set during the check: try again");
   }
 
   /** Returns the form in which an Inbox stores a well-formed set. */
