@@ -8,6 +8,7 @@ import dev.mallard.family.model.deploy.DeployDraft;
 import dev.mallard.family.model.deploy.DeployRequest;
 import dev.mallard.family.model.deploy.Feedback;
 import dev.mallard.keys.AccountKey;
+import dev.mallard.limit.ReadLimit;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
@@ -50,11 +51,13 @@ public interface Network extends AutoCloseable {
   /** Checks the options that can be checked offline, and then that the node responds. */
   void validate(DeployRequest request, Feedback feedback) throws IOException;
 
-  /** Fails if the chain cannot be bridged as requested, and reports any warnings. */
-  void requireBridgeable(DeployRequest request, Feedback feedback) throws IOException;
-
-  /** Plans a new deployment, or the rest of an interrupted one. Sends and writes nothing. */
-  DeployDraft planDeployment(DeployRequest request, AccountKey administrator, Feedback feedback)
+  /**
+   * Plans a new deployment, or the rest of an interrupted one. Sends and writes nothing. It opens
+   * the key, which may prompt for a password, only after checking that the chain can be bridged as
+   * requested.
+   */
+  DeployDraft planDeployment(
+      DeployRequest request, ReadLimit.Read<AccountKey> administrator, Feedback feedback)
       throws IOException;
 
   @Override

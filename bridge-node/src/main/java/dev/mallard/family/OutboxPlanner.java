@@ -24,13 +24,11 @@ public interface OutboxPlanner {
   Plan setFirstPrice(Deployment remote, BigInteger weiPerGas) throws IOException;
 
   /**
-   * Plans the announcement that starts the notice for replacing a remote validator set ([EPOCH-8]).
-   * Fails with the reason if the chain would refuse it.
+   * Plans to announce the replacement of a remote validator set, which starts its notice
+   * ([EPOCH-8]), or to withdraw the announcement. Fails with the reason if the chain would refuse
+   * it.
    */
-  Plan announceReplacement(RsmId remote) throws IOException;
-
-  /** Plans the end of a notice without a replacement, or fails with the reason. */
-  Plan withdrawReplacement(RsmId remote) throws IOException;
+  Plan setAnnounced(RsmId remote, boolean announces) throws IOException;
 
   /** Plans to pay the epochs' fees to the bridge key's account. */
   Plan claimFees(RsmId validatorChain, BridgeAddress key, List<EpochFees> epochs)

@@ -5,14 +5,13 @@ import dev.mallard.family.model.connect.Candidates;
 import dev.mallard.family.model.connect.SourceLimits;
 import dev.mallard.family.model.guide.Quote;
 import dev.mallard.family.model.guide.QuoteRequest;
-import dev.mallard.family.model.price.FeeShare;
+import dev.mallard.family.model.price.PriceBasis;
 import dev.mallard.family.model.price.PriceCall;
 import dev.mallard.family.model.price.PriceSchedule;
-import dev.mallard.family.model.price.PriceState;
 import dev.mallard.family.model.price.PriceTerms;
 import dev.mallard.family.model.stream.Opening;
 import dev.mallard.family.model.stream.StreamPosition;
-import dev.mallard.family.model.validator.EpochFees;
+import dev.mallard.family.model.validator.Earnings;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -45,16 +44,10 @@ public interface OutboxPort {
   /** Returns the bounds on what this chain may send to another. */
   SourceLimits limitsTo(RsmId destination) throws IOException;
 
-  PriceState priceState(RsmId destination) throws IOException;
+  PriceBasis priceBasis(RsmId destination) throws IOException;
 
   /** Returns the chains to which the Outbox sends. */
   List<BigInteger> destinations() throws IOException;
-
-  /**
-   * Returns the centre of the allowed message prices, in 10^-18 native tokens per gas; zero if it
-   * is not set.
-   */
-  BigInteger priceCentre(RsmId remote) throws IOException;
 
   /** Returns the overhead that each message to a chain will pay, given both chains' validators. */
   long messageGas(Deployment remote, List<Candidates> sets) throws IOException;
@@ -63,11 +56,7 @@ public interface OutboxPort {
    * Returns the fees of another chain's validator, for each of that chain's epochs in {@code
    * first..last} in which it has any, in order.
    */
-  List<EpochFees> fees(RsmId validatorChain, BridgeAddress key, long first, long last)
-      throws IOException;
-
-  /** Estimates the cost of claiming one epoch's fees, in the smallest unit. */
-  BigInteger feeClaimCost() throws IOException;
+  Earnings fees(RsmId validatorChain, BridgeAddress key, long first, long last) throws IOException;
 
   /** Returns the terms of the stream to a chain, or empty if it has no price yet. May read logs. */
   Optional<PriceTerms> priceTerms(RsmId destination) throws IOException;
@@ -85,9 +74,6 @@ public interface OutboxPort {
     return List.of();
   }
 
-  /** Returns whether this chain has announced a replacement of another's validator set. */
-  boolean isAnnounced(RsmId remote) throws IOException;
-
   /**
    * Returns a message's price, its sender's balance, and the warnings that this chain's state
    * gives.
@@ -98,7 +84,4 @@ public interface OutboxPort {
   default Set<Hash32> deferredCancellations(RsmId source) throws IOException {
     return Set.of();
   }
-
-  /** Returns the share of a fee that these contracts give to the validator that delivers. */
-  FeeShare feeShare() throws IOException;
 }

@@ -1,9 +1,12 @@
 package dev.mallard.family;
 
 import dev.mallard.family.model.Plan;
+import dev.mallard.family.model.connect.Candidates;
 import dev.mallard.family.model.connect.GatewayLinks;
 import dev.mallard.family.model.pause.NotGuardianException;
 import dev.mallard.family.model.pause.Part;
+import dev.mallard.family.model.validator.Authorization;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -31,7 +34,12 @@ public interface Planner {
 
   InboxPlanner inbox();
 
-  RegistryPlanner registry();
+  /**
+   * Finds how this account manages a bridge key, and fails if it may not act for that key's
+   * validator.
+   */
+  RegistryPlanner registry(BridgeAddress key, Optional<Authorization> authorization)
+      throws IOException;
 
   TokenPlanner tokenBridge();
 
@@ -57,4 +65,7 @@ public interface Planner {
    * @throws IOException if the chain would refuse the pause
    */
   Plan setPaused(Part part, BigInteger remote, boolean pauses) throws IOException;
+
+  /** Plans the first epoch, unless it has begun. The plan fails if the candidates have changed. */
+  Plan beginFirstEpoch(Candidates reviewed) throws IOException;
 }

@@ -27,9 +27,6 @@ public interface RegistryPort {
   /** Returns an epoch's validator set, unless it has not begun, or has expired and was deleted. */
   Optional<NamedTable> validatorSet(BigInteger epoch) throws IOException;
 
-  /** Returns whether a staking module holds the stake, so that the bridge cannot slash it. */
-  boolean hasStakingModule() throws IOException;
-
   /** Returns the stake in one of this chain's sets that is already slashed. */
   BigInteger slashed(TrustedSet set) throws IOException;
 
@@ -53,8 +50,11 @@ public interface RegistryPort {
    */
   EpochOutlook outlook(Optional<BridgeAddress> own) throws IOException;
 
-  /** Returns the minimum bond. */
-  BigInteger bondMin() throws IOException;
+  /**
+   * Returns the minimum bond, or empty if a staking module holds the stake, so that the bridge
+   * cannot slash it.
+   */
+  Optional<BigInteger> bondMin() throws IOException;
 
   /** Reads the balance from which a key's node pays for its transactions. */
   KeyBalance balance(BridgeAddress key) throws IOException;

@@ -13,7 +13,6 @@ import dev.mallard.family.model.Finding;
 import dev.mallard.family.model.Finding.Code;
 import dev.mallard.family.model.Severity;
 import dev.mallard.family.model.connect.SourceLimits;
-import dev.mallard.family.model.price.PriceState;
 import dev.mallard.family.model.stream.Opening;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -77,7 +76,7 @@ public final class SourceRules {
               + " would block the stream",
           "deploy again there, with fewer places");
     }
-    if (source.outbox().priceState(destination) != PriceState.FREE) {
+    if (!limits.isFree()) {
       return;
     }
     String remedy = "the administrator of " + source.label() + " must set a price above 0";

@@ -18,6 +18,7 @@ import dev.mallard.family.model.deploy.Feedback;
 import dev.mallard.family.model.deploy.RuleText;
 import dev.mallard.family.model.token.TokenMetadata;
 import dev.mallard.keys.AccountKey;
+import dev.mallard.limit.ReadLimit;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ import java.util.Optional;
 /** Plans the deployment of the applications on an Algorand network. */
 public record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback feedback) {
   /** Fails if the chain cannot be bridged, and reports any warnings. */
-  public void requireBridgeable() throws IOException {
+  private void requireBridgeable() throws IOException {
     DeploySettings.validate(request, feedback);
     Assessment report = new NetworkProbe(node).run();
     feedback.println(report.headline() + ", genesis hash " + node.genesisHash().toBase64String());
@@ -45,7 +46,9 @@ public record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback
   }
 
   /** Plans a new deployment, or the rest of an interrupted one. */
-  public DeployDraft draft(AccountKey administrator) throws IOException {
+  public DeployDraft draft(ReadLimit.Read<AccountKey> key) throws IOException {
+    requireBridgeable();
+    AccountKey administrator = key.run();
     return request.existing().orElse(null) instanceof AlgorandChainFile existing
         ? fromFile(administrator, existing)
         : withoutFile(administrator);

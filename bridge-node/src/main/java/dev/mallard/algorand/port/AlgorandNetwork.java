@@ -17,6 +17,7 @@ import dev.mallard.family.model.deploy.DeployDraft;
 import dev.mallard.family.model.deploy.DeployRequest;
 import dev.mallard.family.model.deploy.Feedback;
 import dev.mallard.keys.AccountKey;
+import dev.mallard.limit.ReadLimit;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -85,13 +86,9 @@ public final class AlgorandNetwork implements Network {
   }
 
   @Override
-  public void requireBridgeable(DeployRequest request, Feedback feedback) throws IOException {
-    new AlgorandTarget(node(), request, feedback).requireBridgeable();
-  }
-
-  @Override
   public DeployDraft planDeployment(
-      DeployRequest request, AccountKey administrator, Feedback feedback) throws IOException {
+      DeployRequest request, ReadLimit.Read<AccountKey> administrator, Feedback feedback)
+      throws IOException {
     return new AlgorandTarget(node(), request, feedback).draft(administrator);
   }
 

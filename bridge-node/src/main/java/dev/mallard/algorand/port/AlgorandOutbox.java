@@ -19,11 +19,11 @@ import dev.mallard.family.model.connect.SourceLimits;
 import dev.mallard.family.model.guide.Quote;
 import dev.mallard.family.model.guide.QuoteRequest;
 import dev.mallard.family.model.price.FeeShare;
-import dev.mallard.family.model.price.PriceState;
+import dev.mallard.family.model.price.PriceBasis;
 import dev.mallard.family.model.price.PriceTerms;
 import dev.mallard.family.model.stream.Opening;
 import dev.mallard.family.model.stream.StreamPosition;
-import dev.mallard.family.model.validator.EpochFees;
+import dev.mallard.family.model.validator.Earnings;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -84,20 +84,24 @@ record AlgorandOutbox(AlgorandDeployment deployment) implements OutboxPort {
   @Override
   public SourceLimits limitsTo(RsmId destination) throws IOException {
     RegistryRules rules = deployment.chain().reader().globals().settings().rules();
+    Optional<StreamBox> stream = box(destination);
     return new SourceLimits(
         deployment.id(),
         Math.toIntExact(rules.validatorsMax()),
-        box(destination).map(StreamBox::limits).orElse(BundleLimits.V1),
+        stream.map(StreamBox::limits).orElse(BundleLimits.V1),
         true,
+        stream.filter(box -> box.price() == 0).isPresent(),
         new SourceLimits.Backlog(
             BACKLOG_MESSAGES_MAX, false, rules.tableSeconds() - rules.epochSecondsMax()));
   }
 
   @Override
-  public PriceState priceState(RsmId destination) throws IOException {
-    return box(destination)
-        .map(box -> box.price() == 0 ? PriceState.FREE : PriceState.CHARGED)
-        .orElse(PriceState.UNSET);
+  public PriceBasis priceBasis(RsmId destination) throws IOException {
+    Optional<Long> centre = box(destination).map(StreamBox::priceCentre);
+    return new PriceBasis(
+        centre.isPresent(),
+        BigInteger.valueOf(centre.orElse(0L)).multiply(WEI_PER_PRICE_UNIT),
+        FeeShare.MOST);
   }
 
   @Override
@@ -105,12 +109,6 @@ record AlgorandOutbox(AlgorandDeployment deployment) implements OutboxPort {
     return deployment.chain().reader().globals().destinations().stream()
         .map(remote -> BigInteger.valueOf(remote.value()))
         .toList();
-  }
-
-  @Override
-  public BigInteger priceCentre(RsmId remote) throws IOException {
-    long centre = box(remote).map(StreamBox::priceCentre).orElse(0L);
-    return BigInteger.valueOf(centre).multiply(WEI_PER_PRICE_UNIT);
   }
 
   @Override
@@ -122,14 +120,11 @@ record AlgorandOutbox(AlgorandDeployment deployment) implements OutboxPort {
   }
 
   @Override
-  public List<EpochFees> fees(RsmId validatorChain, BridgeAddress key, long first, long last)
+  public Earnings fees(RsmId validatorChain, BridgeAddress key, long first, long last)
       throws IOException {
-    return new AlgorandEarnings(deployment.chain(), validatorChain, key).read(first, last);
-  }
-
-  @Override
-  public BigInteger feeClaimCost() throws IOException {
-    return AlgorandEarnings.claimCost(deployment.chain());
+    return new Earnings(
+        new AlgorandEarnings(deployment.chain(), validatorChain, key).read(first, last),
+        AlgorandEarnings.claimCost(deployment.chain()));
   }
 
   private Optional<StreamBox> box(RsmId destination) throws IOException {
@@ -145,18 +140,8 @@ record AlgorandOutbox(AlgorandDeployment deployment) implements OutboxPort {
   }
 
   @Override
-  public boolean isAnnounced(RsmId remote) throws IOException {
-    return box(remote).filter(StreamBox::isAnnounced).isPresent();
-  }
-
-  @Override
   public Quote quote(QuoteRequest.OfMessage message, ChainDescriptor destination)
       throws IOException {
     return MessageTerms.quoteSending(message, deployment.connections());
-  }
-
-  @Override
-  public FeeShare feeShare() throws IOException {
-    return FeeShare.MOST;
   }
 }

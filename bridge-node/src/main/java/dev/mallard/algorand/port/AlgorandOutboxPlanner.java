@@ -84,13 +84,9 @@ record AlgorandOutboxPlanner(AlgorandDeployment deployment, AlgorandWallet walle
   }
 
   @Override
-  public Plan announceReplacement(RsmId remote) throws IOException {
-    return new AlgorandReplacement(deployment, deployment.chain(), wallet).planAnnouncement(remote);
-  }
-
-  @Override
-  public Plan withdrawReplacement(RsmId remote) throws IOException {
-    return new AlgorandReplacement(deployment, deployment.chain(), wallet).planWithdrawal(remote);
+  public Plan setAnnounced(RsmId remote, boolean announces) throws IOException {
+    var replacement = new AlgorandReplacement(deployment, deployment.chain(), wallet);
+    return announces ? replacement.planAnnouncement(remote) : replacement.planWithdrawal(remote);
   }
 
   @Override

@@ -1,18 +1,25 @@
 package dev.mallard.algorand.port;
 
+import dev.mallard.algorand.client.AlgorandTexts;
 import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.algorand.connect.Admission;
 import dev.mallard.algorand.pause.AlgorandPauseSwitch;
+import dev.mallard.algorand.validator.AlgorandMembership;
 import dev.mallard.family.InboxPlanner;
 import dev.mallard.family.OutboxPlanner;
 import dev.mallard.family.Planner;
 import dev.mallard.family.RegistryPlanner;
 import dev.mallard.family.TokenPlanner;
 import dev.mallard.family.model.Plan;
+import dev.mallard.family.model.connect.Candidates;
 import dev.mallard.family.model.pause.Part;
+import dev.mallard.family.model.validator.Authorization;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Optional;
 
 /** Plans the transactions of one wallet on an Algorand network. */
 public record AlgorandPlanner(AlgorandDeployment deployment, AlgorandWallet wallet)
@@ -43,8 +50,17 @@ public record AlgorandPlanner(AlgorandDeployment deployment, AlgorandWallet wall
   }
 
   @Override
-  public RegistryPlanner registry() {
-    return new AlgorandRegistryPlanner(deployment, wallet);
+  public RegistryPlanner registry(BridgeAddress key, Optional<Authorization> authorization)
+      throws IOException {
+    if (authorization.isPresent()) {
+      throw new IOException(AlgorandTexts.NO_AUTHORIZATIONS);
+    }
+    return new AlgorandMembership(deployment.chain(), wallet, key);
+  }
+
+  @Override
+  public Plan beginFirstEpoch(Candidates reviewed) throws IOException {
+    return new Admission(deployment.chain()).plan(wallet, reviewed);
   }
 
   @Override

@@ -57,11 +57,6 @@ record AlgorandRegistry(AlgorandDeployment deployment) implements RegistryPort {
   }
 
   @Override
-  public boolean hasStakingModule() {
-    return false;
-  }
-
-  @Override
   public BigInteger slashed(TrustedSet set) throws IOException {
     Optional<RegistryState> current =
         deployment
@@ -118,8 +113,8 @@ record AlgorandRegistry(AlgorandDeployment deployment) implements RegistryPort {
   }
 
   @Override
-  public BigInteger bondMin() throws IOException {
-    return AlgorandMembership.bondMin(deployment.chain());
+  public Optional<BigInteger> bondMin() throws IOException {
+    return Optional.of(AlgorandMembership.bondMin(deployment.chain()));
   }
 
   @Override

@@ -4,6 +4,7 @@ import static dev.mallard.algorand.account.AlgorandAccounts.algo;
 import static dev.mallard.algorand.account.AlgorandAccounts.withinSupply;
 
 import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.client.AlgorandTexts;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.algorand.internal.app.Bond;
@@ -16,10 +17,12 @@ import dev.mallard.chain.algorand.internal.app.RegistryRules;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.codec.Sha512t256;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.family.RegistryPlanner;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.Step;
 import dev.mallard.family.model.validator.BondPlan;
 import dev.mallard.family.model.validator.EpochOutlook;
+import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
@@ -31,12 +34,14 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
 
 /** Plans an owner's calls of the StakeRegistry application for one bridge key. */
-public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddress key) {
+public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddress key)
+    implements RegistryPlanner {
   /** An estimate of a group's fee in microALGO, with the calls that add budget to it. */
   private static final long FEE = 10_000;
 
@@ -54,7 +59,22 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
     return BigInteger.valueOf(Math.max(1, chain.reader().globals().settings().rules().bondMin()));
   }
 
-  /** Returns how much of a total bond the registry accepts now. The outlook must have the key. */
+  @Override
+  public void requireUnused(BridgeAddress candidate, Consumer<String> progress) {
+    // Attestations name their Outbox, so no other deployment takes them as evidence.
+  }
+
+  @Override
+  public boolean hasUnrecordedLoss() {
+    return false;
+  }
+
+  @Override
+  public Plan planKeyRotation(BridgeKey next) throws IOException {
+    throw new IOException(AlgorandTexts.NO_KEY_ROTATION);
+  }
+
+  @Override
   public BondPlan bondPlan(EpochOutlook outlook, BigInteger bond) throws IOException {
     Optional<Bond> held = bond();
     requireJoinable(held, withinSupply(bond), outlook.epoch());
@@ -67,11 +87,7 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
         held.map(Bond::leftFrom).orElse(0L));
   }
 
-  /**
-   * Plans to register the key or bring it back, raise its bond to a total, and set its endpoint.
-   *
-   * @param signer the bridge key's signer, which proves possession of the key
-   */
+  @Override
   public Plan planJoin(BridgeSigner signer, Endpoint endpoint, BigInteger bond) throws IOException {
     long target = withinSupply(bond);
     long epoch = epoch();
@@ -165,10 +181,10 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
         });
   }
 
-  /** Plans to top up the key's account to the given balance. */
-  public Plan planFunding(BigInteger balance) throws IOException {
+  @Override
+  public Plan planFunding(BridgeAddress funded, BigInteger balance) throws IOException {
     long target = withinSupply(balance);
-    Address address = BridgeKeyAccount.address(key);
+    Address address = BridgeKeyAccount.address(funded);
     long missing = target - chain.algod().account(address).amount();
     if (missing <= 0) {
       return plan();
@@ -186,27 +202,26 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
             "send " + algo(missing) + " to " + address + ", which pays for deliveries",
             missing,
             () -> chain.algod().account(address).amount() >= target,
-            () -> fund(address, target, missing)));
+            () -> fund(funded, target, missing)));
   }
 
   /**
    * Tops up an account. An interrupted command's payment may have arrived since planning, or may
    * still be in the pool: the lease allows one payment for each starting balance.
    */
-  private void fund(Address address, long target, long paymentMax) throws IOException {
+  private void fund(BridgeAddress funded, long target, long paymentMax) throws IOException {
+    Address address = BridgeKeyAccount.address(funded);
     long balance = chain.algod().account(address).amount();
     if (balance < target) {
       Bytes32 lease =
-          Sha512t256.hash("MallardFund", Bytes.wrap(key.toBytes()), Bytes.ofUnsignedLong(balance));
+          Sha512t256.hash(
+              "MallardFund", Bytes.wrap(funded.toBytes()), Bytes.ofUnsignedLong(balance));
       long payment = Math.min(paymentMax, target - balance);
       send(List.of(Transaction.pay(owner.signer(), address, payment).withLease(lease)));
     }
   }
 
-  /**
-   * Plans to remove the key from the next epoch or, where that needs a request, to shorten the
-   * unbonding of a key that has left.
-   */
+  @Override
   public Plan planLeave() throws IOException {
     Bond held = requireBond();
     Step resign =
@@ -234,7 +249,7 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
     return outlook.member(key).flatMap(outlook::shortenedUnbonding).isPresent();
   }
 
-  /** Plans to pay the bond of a key that has left back to its owner. */
+  @Override
   public Plan planWithdrawal() throws IOException {
     return bond().map(held -> plan(withdraw(held))).orElseGet(this::plan);
   }

@@ -166,7 +166,7 @@ public final class Comparison {
   private void comparePrice() throws IOException {
     if (!source.family().currency().equals(destination.family().currency())
         && source.outbox().opening(destination.id()).isPresent()
-        && !source.outbox().priceState(destination.id()).isSet()) {
+        && !source.outbox().priceBasis(destination.id()).isSet()) {
       add(
           Code.CONNECT_UNFINISHED,
           Severity.INCOMPLETE,

@@ -38,7 +38,7 @@ public final class FirstEpochs {
         dialog.println("Registered validators on " + planner.deployment().label() + ":");
         candidates.lines().forEach(line -> dialog.println("  " + line));
       }
-      plans.add(planner.registry().beginFirstEpoch(candidates));
+      plans.add(planner.beginFirstEpoch(candidates));
     }
     return dialog.execute(plans);
   }

@@ -38,6 +38,6 @@ record Side(Planner planner, Planner other) {
   }
 
   boolean hasPrice() throws IOException {
-    return chain().outbox().priceState(remote().id()).isSet();
+    return chain().outbox().priceBasis(remote().id()).isSet();
   }
 }

@@ -74,7 +74,7 @@ public final class Stages {
    */
   public static boolean isConnected(Deployment local, Deployment remote) throws IOException {
     return local.inbox().trustedSet(remote.id()).isPresent()
-        && local.outbox().priceState(remote.id()).isSet()
+        && local.outbox().priceBasis(remote.id()).isSet()
         && local.tokenBridge().peer(remote.id()).isPresent();
   }
 

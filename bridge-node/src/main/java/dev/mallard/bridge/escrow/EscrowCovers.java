@@ -78,8 +78,8 @@ public record EscrowCovers(Deployment local, Deployment remote) {
    * empty if a price is not set.
    */
   private Optional<BigDecimal> rateOfPrices() throws IOException {
-    BigInteger localPrice = local.outbox().priceCentre(remote.id());
-    BigInteger remotePrice = remote.outbox().priceCentre(local.id());
+    BigInteger localPrice = local.outbox().priceBasis(remote.id()).centreWei();
+    BigInteger remotePrice = remote.outbox().priceBasis(local.id()).centreWei();
     return localPrice.signum() == 0 || remotePrice.signum() == 0
         ? Optional.empty()
         : Optional.of(new BigDecimal(remotePrice).divide(new BigDecimal(localPrice), RATE_DIGITS));
@@ -95,7 +95,7 @@ public record EscrowCovers(Deployment local, Deployment remote) {
       return new Slashable(Basis.NO_TRUSTED_SET, Optional.empty());
     }
     RegistryPort registry = remote.registry();
-    if (registry.hasStakingModule()) {
+    if (registry.bondMin().isEmpty()) {
       return Slashable.nothing(Basis.STAKING_MODULE);
     }
     if (trusted.epoch().compareTo(registry.epoch()) > 0) {

@@ -3,6 +3,7 @@ package dev.mallard.bridge.node;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.model.guide.FeeReport;
 import dev.mallard.family.model.price.DeliveryTotals;
+import dev.mallard.family.model.price.PriceBasis;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
@@ -45,9 +46,8 @@ public final class FeeSource {
   }
 
   private static LossNote.ChainInputs side(Deployment chain, RsmId other) throws IOException {
+    PriceBasis price = chain.outbox().priceBasis(other);
     return new LossNote.ChainInputs(
-        chain.outbox().feeShare(),
-        chain.outbox().priceCentre(other),
-        chain.family().currency(chain.file()));
+        price.share(), price.centreWei(), chain.family().currency(chain.file()));
   }
 }

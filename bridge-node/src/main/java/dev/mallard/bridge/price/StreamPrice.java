@@ -8,6 +8,7 @@ import dev.mallard.family.model.price.FeeShare;
 import dev.mallard.family.model.price.Price;
 import dev.mallard.family.model.price.PriceRules;
 import dev.mallard.family.model.price.PriceTerms;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -51,8 +52,12 @@ public record StreamPrice(
         terms,
         destination.history().deliveryCosts(source.id(), DELIVERIES_MAX, blocks),
         terms.hasExitPrice()
-            && (source.outbox().isAnnounced(destination.id())
-                || destination.outbox().isAnnounced(source.id())));
+            && (hasAnnounced(source, destination.id()) || hasAnnounced(destination, source.id())));
+  }
+
+  private static boolean hasAnnounced(Deployment chain, RsmId remote) throws IOException {
+    return chain.inbox().stream(remote).epoch().signum() > 0
+        && chain.inbox().trust(remote).isAnnounced();
   }
 
   public Price price() {

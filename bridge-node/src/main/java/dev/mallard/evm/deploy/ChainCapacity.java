@@ -1,6 +1,7 @@
 package dev.mallard.evm.deploy;
 
 import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.evm.client.ContractViews.callViewIfImplemented;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.connect.MessagePrice;
@@ -8,6 +9,7 @@ import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.DeliveryBudget;
 import dev.mallard.chain.evm.BundleLimitsReader;
 import dev.mallard.chain.evm.ContractsFeature;
+import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ContractState;
@@ -56,10 +58,19 @@ public final class ChainCapacity {
             ? recordedLimits(deployment, BigInteger.valueOf(destination.value()))
             : BundleLimits.V1,
         canLower,
+        isFree(deployment.outbox(), BigInteger.valueOf(destination.value())),
         new SourceLimits.Backlog(
             BACKLOG_GAS_MAX / MessagePrice.MESSAGE_GAS_MIN,
             !deployment.version().has(ContractsFeature.BACKLOG_IN_GAS),
             DeploymentCheck.seconds(toArrive).toSeconds()));
+  }
+
+  private static boolean isFree(Outbox outbox, BigInteger destination) throws IOException {
+    BigInteger zero = BigInteger.ZERO;
+    // A quote reverts while the backlog is full.
+    return ContractState.priceBounds(outbox, destination).setAt().signum() != 0
+        && callViewIfImplemented(outbox.quote(destination, zero, zero, zero))
+            .equals(Optional.of(zero));
   }
 
   /**

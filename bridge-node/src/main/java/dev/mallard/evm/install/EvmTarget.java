@@ -28,6 +28,7 @@ import dev.mallard.family.model.deploy.Feedback;
 import dev.mallard.family.model.deploy.RuleText;
 import dev.mallard.family.model.token.TokenMetadata;
 import dev.mallard.keys.AccountKey;
+import dev.mallard.limit.ReadLimit;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -47,13 +48,15 @@ public record EvmTarget(
     StakeSelection stake,
     Feedback feedback) {
   /** Fails if the chain cannot be bridged, and reports any warnings. */
-  public void requireBridgeable() throws IOException {
+  private void requireBridgeable() throws IOException {
     ChainPreflight.require(chain, feedback::println);
     feedback.println("Profile: " + chain.profile().toToml().strip().replace("\n", ", "));
   }
 
   /** Plans a new deployment, or the rest of an interrupted one. */
-  public DeployDraft draft(AccountKey administrator) throws IOException {
+  public DeployDraft draft(ReadLimit.Read<AccountKey> key) throws IOException {
+    requireBridgeable();
+    AccountKey administrator = key.run();
     BigInteger stakeMin = Amounts.toWei(request.rules().bondMin().orElse(DefaultRules.BOND_MIN));
     Safeguards safeguards = safeguards();
     Wallet admin = Wallet.open(chain, administrator);

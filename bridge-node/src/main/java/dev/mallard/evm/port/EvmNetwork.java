@@ -19,6 +19,7 @@ import dev.mallard.family.model.deploy.DeployDraft;
 import dev.mallard.family.model.deploy.DeployRequest;
 import dev.mallard.family.model.deploy.Feedback;
 import dev.mallard.keys.AccountKey;
+import dev.mallard.limit.ReadLimit;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -109,13 +110,9 @@ public final class EvmNetwork implements Network {
   }
 
   @Override
-  public void requireBridgeable(DeployRequest request, Feedback feedback) throws IOException {
-    target(request, feedback).requireBridgeable();
-  }
-
-  @Override
   public DeployDraft planDeployment(
-      DeployRequest request, AccountKey administrator, Feedback feedback) throws IOException {
+      DeployRequest request, ReadLimit.Read<AccountKey> administrator, Feedback feedback)
+      throws IOException {
     return target(request, feedback).draft(administrator);
   }
 

@@ -1,6 +1,5 @@
 package dev.mallard.evm.port;
 
-import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.evm.client.ContractViews.callAddressView;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.callViewIfImplemented;
@@ -28,13 +27,13 @@ import dev.mallard.family.model.connect.SourceLimits;
 import dev.mallard.family.model.guide.Quote;
 import dev.mallard.family.model.guide.QuoteRequest;
 import dev.mallard.family.model.price.FeeShare;
+import dev.mallard.family.model.price.PriceBasis;
 import dev.mallard.family.model.price.PriceCall;
 import dev.mallard.family.model.price.PriceSchedule;
-import dev.mallard.family.model.price.PriceState;
 import dev.mallard.family.model.price.PriceTerms;
 import dev.mallard.family.model.stream.Opening;
 import dev.mallard.family.model.stream.StreamPosition;
-import dev.mallard.family.model.validator.EpochFees;
+import dev.mallard.family.model.validator.Earnings;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -94,25 +93,15 @@ record EvmOutbox(DeployedChain chain, PolledChain polled) implements OutboxPort 
   }
 
   @Override
-  public PriceState priceState(RsmId destination) throws IOException {
-    if (ContractState.priceBounds(chain.outbox(), number(destination)).setAt().signum() == 0) {
-      return PriceState.UNSET;
-    }
-    // A quote reverts while the backlog is full.
-    BigInteger zero = BigInteger.ZERO;
-    Optional<BigInteger> fee =
-        callViewIfImplemented(chain.outbox().quote(number(destination), zero, zero, zero));
-    return fee.equals(Optional.of(zero)) ? PriceState.FREE : PriceState.CHARGED;
+  public PriceBasis priceBasis(RsmId destination) throws IOException {
+    FeeShare share = polled.feeShare();
+    var bounds = ContractState.priceBounds(chain.outbox(), number(destination));
+    return new PriceBasis(bounds.setAt().signum() != 0, bounds.weiPerGas(), share);
   }
 
   @Override
   public List<BigInteger> destinations() throws IOException {
     return ContractViews.destinations(chain.outbox());
-  }
-
-  @Override
-  public BigInteger priceCentre(RsmId remote) throws IOException {
-    return ContractState.priceBounds(chain.outbox(), number(remote)).weiPerGas();
   }
 
   @Override
@@ -126,14 +115,11 @@ record EvmOutbox(DeployedChain chain, PolledChain polled) implements OutboxPort 
   }
 
   @Override
-  public List<EpochFees> fees(RsmId validatorChain, BridgeAddress key, long first, long last)
+  public Earnings fees(RsmId validatorChain, BridgeAddress key, long first, long last)
       throws IOException {
-    return new FeeAccount(chain, validatorChain, key).read(first, last);
-  }
-
-  @Override
-  public BigInteger feeClaimCost() throws IOException {
-    return FeeAccount.claimCost(chain.chain());
+    return new Earnings(
+        new FeeAccount(chain, validatorChain, key).read(first, last),
+        FeeAccount.claimCost(chain.chain()));
   }
 
   @Override
@@ -168,12 +154,6 @@ record EvmOutbox(DeployedChain chain, PolledChain polled) implements OutboxPort 
   }
 
   @Override
-  public boolean isAnnounced(RsmId remote) throws IOException {
-    return chain.version().has(NOTICE)
-        && ContractState.replacementOf(chain.outbox(), number(remote)).announcedAt().signum() != 0;
-  }
-
-  @Override
   public Quote quote(QuoteRequest.OfMessage message, ChainDescriptor destination)
       throws IOException {
     return MessageQuote.sending(message, chain)
@@ -194,10 +174,5 @@ record EvmOutbox(DeployedChain chain, PolledChain polled) implements OutboxPort 
       }
     }
     return causes;
-  }
-
-  @Override
-  public FeeShare feeShare() throws IOException {
-    return polled.feeShare();
   }
 }

@@ -55,13 +55,11 @@ record EvmOutboxPlanner(WritableChain chain) implements OutboxPlanner {
   }
 
   @Override
-  public Plan announceReplacement(RsmId remote) throws IOException {
-    return AdminCalls.planNotice(chain, CouncilCall.ANNOUNCE_REPLACEMENT, remote);
-  }
-
-  @Override
-  public Plan withdrawReplacement(RsmId remote) throws IOException {
-    return AdminCalls.planNotice(chain, CouncilCall.WITHDRAW_REPLACEMENT, remote);
+  public Plan setAnnounced(RsmId remote, boolean announces) throws IOException {
+    return AdminCalls.planNotice(
+        chain,
+        announces ? CouncilCall.ANNOUNCE_REPLACEMENT : CouncilCall.WITHDRAW_REPLACEMENT,
+        remote);
   }
 
   @Override

@@ -2,16 +2,22 @@ package dev.mallard.evm.port;
 
 import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.admin.EvmPauseSwitch;
+import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.gateway.GatewayLink;
+import dev.mallard.evm.validator.AuthorizedOperator;
+import dev.mallard.evm.validator.Registration;
 import dev.mallard.family.InboxPlanner;
 import dev.mallard.family.OutboxPlanner;
 import dev.mallard.family.Planner;
 import dev.mallard.family.RegistryPlanner;
 import dev.mallard.family.TokenPlanner;
 import dev.mallard.family.model.Plan;
+import dev.mallard.family.model.connect.Candidates;
 import dev.mallard.family.model.connect.GatewayLinks;
 import dev.mallard.family.model.pause.Part;
+import dev.mallard.family.model.validator.Authorization;
+import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Optional;
@@ -49,8 +55,16 @@ public record EvmPlanner(EvmDeployment deployment, WritableChain chain) implemen
   }
 
   @Override
-  public RegistryPlanner registry() {
-    return new EvmRegistryPlanner(chain);
+  public RegistryPlanner registry(BridgeAddress key, Optional<Authorization> authorization)
+      throws IOException {
+    BridgeAddress registry = chain.file().registry();
+    return new Registration(
+        registry, AuthorizedOperator.resolve(registry, chain.wallet(), key, authorization), key);
+  }
+
+  @Override
+  public Plan beginFirstEpoch(Candidates reviewed) throws IOException {
+    return new FirstEpoch(chain, reviewed).plan();
   }
 
   @Override

@@ -49,11 +49,6 @@ record EvmRegistry(DeployedChain chain, PolledChain polled) implements RegistryP
   }
 
   @Override
-  public boolean hasStakingModule() throws IOException {
-    return isNonZero(callView(chain.registry().stakeModule()));
-  }
-
-  @Override
   public BigInteger slashed(TrustedSet set) throws IOException {
     StakeRegistry registry = chain.registry();
     ContractsVersion version = chain.version();
@@ -94,8 +89,10 @@ record EvmRegistry(DeployedChain chain, PolledChain polled) implements RegistryP
   }
 
   @Override
-  public BigInteger bondMin() throws IOException {
-    return callView(chain.registry().bondMin());
+  public Optional<BigInteger> bondMin() throws IOException {
+    return isNonZero(callView(chain.registry().stakeModule()))
+        ? Optional.empty()
+        : Optional.of(callView(chain.registry().bondMin()));
   }
 
   @Override

@@ -15,7 +15,6 @@ import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.stake.StakeModule;
 import dev.mallard.family.model.Step;
 import dev.mallard.family.model.validator.Authorization;
-import dev.mallard.family.model.validator.Membership;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -105,21 +104,6 @@ public record AuthorizedOperator(
     }
     return new AuthorizedOperator(
         wallet, adapter, validator, callAddressView(adapter.accountOf(validator.toHex())), setup);
-  }
-
-  /** Returns the operator that {@link #delegation} describes, without sending a request. */
-  public static AuthorizedOperator of(Wallet wallet, Membership.Delegation delegation) {
-    return new AuthorizedOperator(
-        wallet,
-        wallet.chain().load(SonicStake::load, delegation.adapter().toHex()),
-        delegation.validator(),
-        delegation.account(),
-        delegation.setup());
-  }
-
-  public Membership.Delegation delegation() {
-    return new Membership.Delegation(
-        BridgeAddress.fromHex(adapter.getContractAddress()), validator, address, planSetup);
   }
 
   private static void requireMatch(

@@ -16,6 +16,7 @@ import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.stake.Source;
 import dev.mallard.evm.stake.StakeModule;
+import dev.mallard.family.RegistryPlanner;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.Step;
 import dev.mallard.family.model.validator.BondPlan;
@@ -30,6 +31,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.web3j.protocol.core.RemoteFunctionCall;
 
@@ -38,7 +40,7 @@ import org.web3j.protocol.core.RemoteFunctionCall;
  * rotates the key, resigns, and withdraws the bond. If a staking module holds the stake, the owner
  * is the validator's operator in that module, and no native tokens are bonded.
  */
-public final class Registration {
+public final class Registration implements RegistryPlanner {
   private final StakeRegistry registry;
   private final ChainClient chain;
   private final Operator operator;
@@ -74,6 +76,7 @@ public final class Registration {
    * @param bond the wanted total bond in wei, including any existing bond; ignored if a staking
    *     module holds the stake
    */
+  @Override
   public Plan planJoin(BridgeSigner signer, Endpoint endpoint, BigInteger bond) throws IOException {
     if (!isRegistered()) {
       if (hasStakingModule()) {
@@ -138,6 +141,14 @@ public final class Registration {
     return plan(missing, after(refresh, add, updateEndpoint));
   }
 
+  @Override
+  public void requireUnused(BridgeAddress candidate, Consumer<String> progress) throws IOException {
+    if (!withKey(candidate).isRegistered()) {
+      new KeyReuse(chain, BridgeAddress.fromHex(registry.getContractAddress()), progress)
+          .requireSafe(candidate);
+    }
+  }
+
   /** Returns the same owner's membership for another key. */
   private Registration withKey(BridgeAddress other) {
     return new Registration(BridgeAddress.fromHex(registry.getContractAddress()), operator, other);
@@ -180,6 +191,7 @@ public final class Registration {
   }
 
   /** Returns whether the key has too little stake in a module, and the registry still has more. */
+  @Override
   public boolean hasUnrecordedLoss() throws IOException {
     return hasStakingModule()
         && isListed()
@@ -245,6 +257,7 @@ public final class Registration {
    * @throws IOException if the owner needs the administrator's admission, or if another key has
    *     replaced this key
    */
+  @Override
   public BondPlan bondPlan(EpochOutlook outlook, BigInteger bond) throws IOException {
     EpochOutlook.Member own = outlook.member(key).orElseThrow();
     if (isRegistered() && isReplaced()) {
@@ -283,6 +296,7 @@ public final class Registration {
    * Returns a plan that removes the key from the validator set at the end of the epoch. The bond
    * stays locked until the unbonding period ends.
    */
+  @Override
   public Plan planLeave() throws IOException {
     requireRegistered();
     Step leave =
@@ -300,6 +314,7 @@ public final class Registration {
    *
    * @param next the new key, whose account pays for a heartbeat that it sends itself
    */
+  @Override
   public Plan planKeyRotation(BridgeKey next) throws IOException {
     requireRegistered();
     String successor = next.address().toHex();
@@ -374,6 +389,7 @@ public final class Registration {
   }
 
   /** Plans to pay the bond of a key that has left back to its owner. */
+  @Override
   public Plan planWithdrawal() throws IOException {
     Step withdraw =
         new Step(
@@ -388,11 +404,12 @@ public final class Registration {
   }
 
   /**
-   * Returns a plan that tops up the bridge key's account, which pays for the node's deliveries, to
+   * Returns a plan that tops up a bridge key's account, which pays for the node's deliveries, to
    * the given balance.
    */
-  public Plan planFunding(BigInteger wei) throws IOException {
-    String account = key.toHex();
+  @Override
+  public Plan planFunding(BridgeAddress funded, BigInteger wei) throws IOException {
+    String account = funded.toHex();
     BigInteger missing = wei.subtract(chain.balance(account)).max(BigInteger.ZERO);
     Step fund =
         new Step(
@@ -403,7 +420,7 @@ public final class Registration {
                 + ", which pays for deliveries",
             21_000,
             () -> chain.balance(account).compareTo(wei) >= 0,
-            () -> fund(wei, missing));
+            () -> fund(account, wei, missing));
     return new Plan(owner, missing, List.of(fund));
   }
 
@@ -411,9 +428,9 @@ public final class Registration {
    * Tops up the key's account. Another command's payment may have arrived since planning, or may
    * take this payment's nonce.
    */
-  private void fund(BigInteger target, BigInteger paymentMax) throws IOException {
+  private void fund(String account, BigInteger target, BigInteger paymentMax) throws IOException {
     owner.awaitEarlier();
-    String account = key.toHex();
+
     BigInteger before = chain.balance(account);
     BigInteger missing = target.subtract(before).min(paymentMax);
     if (missing.signum() <= 0) {

@@ -94,7 +94,7 @@ final class FundingTest {
             new RsmId(4160), url, Bytes32.ZERO, BridgeApps.of(1, 2, 3), 0, ChainListing.NONE);
     AlgorandWallet owner = new AlgorandWallet(algod, Bytes32.ZERO, TestKey.of("owner").account());
     return new AlgorandMembership(new AlgorandChain(file, algod), owner, NODE.address())
-        .planFunding(BigInteger.valueOf(TARGET));
+        .planFunding(NODE.address(), BigInteger.valueOf(TARGET));
   }
 
   private void handle(HttpExchange exchange) throws IOException {

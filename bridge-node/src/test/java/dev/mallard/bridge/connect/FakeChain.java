@@ -17,8 +17,9 @@ import dev.mallard.family.model.connect.Administrator;
 import dev.mallard.family.model.connect.Candidates;
 import dev.mallard.family.model.connect.FirstSet;
 import dev.mallard.family.model.connect.SourceLimits;
+import dev.mallard.family.model.price.FeeShare;
 import dev.mallard.family.model.price.GasCosts;
-import dev.mallard.family.model.price.PriceState;
+import dev.mallard.family.model.price.PriceBasis;
 import dev.mallard.family.model.stream.InboxStream;
 import dev.mallard.family.model.stream.Opening;
 import dev.mallard.family.model.traits.Capabilities;
@@ -93,10 +94,8 @@ public final class FakeChain {
     return Instant.ofEpochSecond(now);
   }
 
-  public PriceState priceState(RsmId destination) {
-    return price
-        .map(set -> set.signum() == 0 ? PriceState.FREE : PriceState.CHARGED)
-        .orElse(PriceState.UNSET);
+  public PriceBasis priceBasis(RsmId destination) {
+    return new PriceBasis(price.isPresent(), price.orElse(BigInteger.ZERO), FeeShare.MOST);
   }
 
   /** Returns the Inbox's stream. The Outbox's is read only once the Inbox has accepted an entry. */
@@ -140,7 +139,13 @@ public final class FakeChain {
   public void requireCanOpen() {}
 
   public SourceLimits limitsTo(RsmId destination) {
-    return new SourceLimits(id, validatorsMax, BundleLimits.V1, true, backlog);
+    return new SourceLimits(
+        id,
+        validatorsMax,
+        BundleLimits.V1,
+        true,
+        price.equals(Optional.of(BigInteger.ZERO)),
+        backlog);
   }
 
   public BundleLimits fit(SourceLimits source) {

@@ -11,6 +11,8 @@ import dev.mallard.family.model.guide.BridgeDirectory.Asset;
 import dev.mallard.family.model.guide.BridgeDirectory.ChainAddress;
 import dev.mallard.family.model.guide.BridgeDirectory.Token;
 import dev.mallard.family.model.guide.EscrowCover;
+import dev.mallard.family.model.price.FeeShare;
+import dev.mallard.family.model.price.PriceBasis;
 import dev.mallard.family.model.stream.Opening;
 import dev.mallard.family.model.trust.TrustedSet;
 import dev.mallard.stake.BridgeAddress;
@@ -56,8 +58,8 @@ final class EscrowListTest {
       return Optional.of(TrustedSet.of(epoch(), BigInteger.TEN, table(remote)));
     }
 
-    public boolean hasStakingModule() {
-      return false;
+    public Optional<BigInteger> bondMin() {
+      return Optional.of(BigInteger.ONE);
     }
 
     public Optional<NamedTable> validatorSet(BigInteger epoch) {
@@ -72,8 +74,9 @@ final class EscrowListTest {
       return Optional.of(new Opening(epoch(), remote.asAddress(), remote.asAddress()));
     }
 
-    public BigInteger priceCentre(RsmId remote) {
-      return id.equals(SMALL) ? BigInteger.TEN : BigInteger.ONE;
+    public PriceBasis priceBasis(RsmId remote) {
+      return new PriceBasis(
+          true, id.equals(SMALL) ? BigInteger.TEN : BigInteger.ONE, FeeShare.MOST);
     }
 
     public List<BigInteger> destinations() {

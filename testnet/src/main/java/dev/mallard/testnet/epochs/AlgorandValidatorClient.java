@@ -6,11 +6,11 @@ import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.family.Access;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
+import dev.mallard.family.Planner;
 import dev.mallard.family.RegistryPlanner;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.validator.EpochOutlook;
-import dev.mallard.family.model.validator.Membership;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.AlgorandSetup;
@@ -33,7 +33,7 @@ final class AlgorandValidatorClient extends ChainValidators {
   private final NetworkFolder folder;
   private final BridgeReader reader;
   private final Deployment chain;
-  private final RegistryPlanner owner;
+  private final Planner owner;
 
   AlgorandValidatorClient(NetworkFolder folder, Side side) throws IOException {
     super(side);
@@ -41,7 +41,7 @@ final class AlgorandValidatorClient extends ChainValidators {
     this.reader = AlgodChain.reader(side);
     ChainDescriptor file = Families.read(folder.chainFile(side.chainId()));
     this.chain = Families.of(file).open(file, Access.COMMAND);
-    this.owner = chain.as(ValidatorKeys.ofTestAccount(0).bridge()).registry();
+    this.owner = chain.as(ValidatorKeys.ofTestAccount(0).bridge());
   }
 
   @Override
@@ -62,13 +62,16 @@ final class AlgorandValidatorClient extends ChainValidators {
   @Override
   public void fund(Node node) throws IOException {
     execute(
-        owner.fund(membership(node), UNIT.multiply(BigInteger.valueOf(AlgorandSetup.NODE_FUNDS))));
+        membership(node)
+            .planFunding(
+                BridgeAddress.fromHex(node.key()),
+                UNIT.multiply(BigInteger.valueOf(AlgorandSetup.NODE_FUNDS))));
   }
 
   @Override
   public void join(Node node, BigInteger stake) throws IOException {
     BridgeKey key = ValidatorKeys.load(folder.node(node.name())).bridge();
-    execute(owner.join(membership(node), key, node.endpoint(), stake.multiply(UNIT)));
+    execute(membership(node).planJoin(key, node.endpoint(), stake.multiply(UNIT)));
   }
 
   @Override
@@ -89,7 +92,7 @@ final class AlgorandValidatorClient extends ChainValidators {
 
   @Override
   public void leave(Node node) throws IOException {
-    execute(owner.leave(membership(node)));
+    execute(membership(node).planLeave());
   }
 
   @Override
@@ -99,7 +102,7 @@ final class AlgorandValidatorClient extends ChainValidators {
       leave(node);
       return false;
     }
-    execute(owner.withdraw(membership(node)));
+    execute(membership(node).planWithdrawal());
     return true;
   }
 
@@ -132,8 +135,8 @@ final class AlgorandValidatorClient extends ChainValidators {
     }
   }
 
-  private Membership membership(Node node) throws IOException {
-    return owner.membership(BridgeAddress.fromHex(node.key()), Optional.empty());
+  private RegistryPlanner membership(Node node) throws IOException {
+    return owner.registry(BridgeAddress.fromHex(node.key()), Optional.empty());
   }
 
   private static void execute(Plan plan) throws IOException {

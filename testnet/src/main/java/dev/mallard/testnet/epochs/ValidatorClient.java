@@ -82,7 +82,7 @@ public sealed class ValidatorClient extends ChainValidators permits QbftValidato
   }
 
   private void fund(BridgeAddress account, BigInteger wei) throws IOException {
-    execute(new Registration(address, owner(), account).planFunding(wei));
+    execute(new Registration(address, owner(), account).planFunding(account, wei));
   }
 
   @Override

@@ -10,7 +10,7 @@ import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.family.Access;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
-import dev.mallard.family.RegistryPlanner;
+import dev.mallard.family.Planner;
 import dev.mallard.family.model.Plan;
 import dev.mallard.keys.BridgeKey;
 import java.io.IOException;
@@ -36,7 +36,7 @@ final class AlgorandAdmissionTest {
       var admin =
           TransactionOptions.openKeystore(Terminal.ofProcess(), Path.of(algorand.key), null);
       try (Deployment chain = Families.of(file).open(file, Access.COMMAND)) {
-        RegistryPlanner planner = chain.as(admin).registry();
+        Planner planner = chain.as(admin);
         Plan reviewed = planner.beginFirstEpoch(chain.registry().candidates(Set.of(), Set.of()));
         var registry = algorand.chain.apps().registry();
         for (BridgeKey key : List.of(one, other)) {

@@ -350,14 +350,11 @@ final class AlgorandValidatorCommandsTest {
     run("join");
     ChainDescriptor file = Families.read(folder.resolve("algorand.toml"));
     try (Deployment deployment = Families.of(file).open(file, Access.COMMAND)) {
-      RegistryPlanner owner = deployment.as(open("owner")).registry();
+      RegistryPlanner owner =
+          deployment.as(open("owner")).registry(key.address(), Optional.empty());
       Plan stale =
           owner
-              .join(
-                  owner.membership(key.address(), Optional.empty()),
-                  open("node"),
-                  new Endpoint("127.0.0.1", 7001),
-                  BigInteger.valueOf(5 * ALGO))
+              .planJoin(open("node"), new Endpoint("127.0.0.1", 7001), BigInteger.valueOf(5 * ALGO))
               .remaining();
       run("join --bond 3");
       IOException refusal = assertThrows(IOException.class, () -> stale.run(_ -> {}));

@@ -64,7 +64,6 @@ import dev.mallard.family.model.transfer.Outbound;
 import dev.mallard.family.model.transfer.PayoutStatus;
 import dev.mallard.family.model.transfer.SentTransfer;
 import dev.mallard.family.model.transfer.TransferPlan;
-import dev.mallard.family.model.validator.Membership;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
@@ -459,13 +458,16 @@ abstract class FamilyConformance {
   }
 
   private void beginEpoch(Side side) throws IOException {
-    Membership member = side.admin().registry().membership(VALIDATOR.address(), Optional.empty());
+
     Endpoint endpoint = new Endpoint("127.0.0.1", side.chain.file().rpc().getPort());
     apply(
         side,
-        admin -> admin.registry().join(member, VALIDATOR, endpoint, coin.multiply(BigInteger.TEN)));
+        admin ->
+            admin
+                .registry(VALIDATOR.address(), Optional.empty())
+                .planJoin(VALIDATOR, endpoint, coin.multiply(BigInteger.TEN)));
     Candidates candidates = side.chain.registry().candidates(Set.of(), Set.of());
-    apply(side, admin -> admin.registry().beginFirstEpoch(candidates));
+    apply(side, admin -> admin.beginFirstEpoch(candidates));
   }
 
   private void register(Side local, Side remote, NamedTable set) throws IOException {

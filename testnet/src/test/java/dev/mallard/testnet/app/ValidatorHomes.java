@@ -11,7 +11,6 @@ import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
 import dev.mallard.family.RegistryPlanner;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.model.validator.Membership;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.setup.NodeFolder;
@@ -44,10 +43,11 @@ final class ValidatorHomes {
     BigInteger hundred = BigInteger.TEN.pow(Families.of(local).currency().decimals() + 2);
     try (Deployment deployment = Families.of(local).open(local, Access.COMMAND)) {
       RegistryPlanner owner =
-          deployment.as(BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0))).registry();
-      Membership member = owner.membership(key.address(), Optional.empty());
-      owner.join(member, key, endpoint, hundred).remaining().run(_ -> {});
-      owner.fund(member, hundred).remaining().run(_ -> {});
+          deployment
+              .as(BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0)))
+              .registry(key.address(), Optional.empty());
+      owner.planJoin(key, endpoint, hundred).remaining().run(_ -> {});
+      owner.planFunding(key.address(), hundred).remaining().run(_ -> {});
     }
     return assertInstanceOf(
             ConfigResult.Valid.class, ConfigFile.read(folder.config(), Map.of(), Map.of()))

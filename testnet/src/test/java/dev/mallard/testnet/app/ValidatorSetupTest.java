@@ -174,8 +174,8 @@ final class ValidatorSetupTest {
       stale.run(_ -> {});
       assertEquals(bond, registration(key).bonded());
     }
-    Plan stale = registration(key).planFunding(TOKEN).remaining();
-    registration(key).planFunding(TOKEN).run(_ -> {});
+    Plan stale = registration(key).planFunding(key.address(), TOKEN).remaining();
+    registration(key).planFunding(key.address(), TOKEN).run(_ -> {});
     stale.run(_ -> {});
     assertEquals(TOKEN, alpha.client.balance(key.address().toHex()));
   }
@@ -187,8 +187,8 @@ final class ValidatorSetupTest {
     BigInteger bond = TOKEN.shiftLeft(1);
     Registration stale = registration(key);
     Plan topUp = stale.planJoin(key, alpha.endpoint(), bond).remaining();
-    Plan funding = stale.planFunding(TOKEN).remaining();
-    registration(key).planFunding(TOKEN).run(_ -> {});
+    Plan funding = stale.planFunding(key.address(), TOKEN).remaining();
+    registration(key).planFunding(key.address(), TOKEN).run(_ -> {});
     registration(key).planJoin(key, alpha.endpoint(), bond).remaining().run(_ -> {});
 
     topUp.run(_ -> {});
@@ -210,8 +210,8 @@ final class ValidatorSetupTest {
           "repeat the command");
       assertEquals(smaller, registration(key).bonded());
     }
-    Plan stale = registration(key).planFunding(wanted);
-    registration(key).planFunding(TOKEN).run(_ -> {});
+    Plan stale = registration(key).planFunding(key.address(), wanted);
+    registration(key).planFunding(key.address(), TOKEN).run(_ -> {});
     stale.run(_ -> {});
     assertEquals(wanted, alpha.client.balance(key.address().toHex()));
   }

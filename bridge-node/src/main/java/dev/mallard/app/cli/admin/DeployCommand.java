@@ -192,8 +192,8 @@ public final class DeployCommand extends BaseCommand {
     try (Network network = found.network()) {
       detection.requireSupportedOptions(found.family(), this::usageError);
       requireSameFamily(found.family(), request.existing());
-      network.requireBridgeable(request, feedback);
-      return deploy(network.planDeployment(request, options.openAccount(), feedback), request);
+
+      return deploy(network.planDeployment(request, options::openAccount, feedback), request);
     }
   }
 

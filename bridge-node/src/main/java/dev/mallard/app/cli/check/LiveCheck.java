@@ -12,7 +12,7 @@ import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.Finding.Code;
 import dev.mallard.family.model.traits.FamilyTexts;
-import dev.mallard.family.model.validator.Membership;
+import dev.mallard.family.model.validator.KeyStatus;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.net.PeerProbe;
 import dev.mallard.stake.BridgeAddress;
@@ -143,7 +143,7 @@ final class LiveCheck {
       return CheckRow.fail(
           Code.MEMBERSHIP,
           "registry",
-          own + " is not in the StakeRegistry's validator set: " + Membership.LOST_STAKE,
+          own + " is not in the StakeRegistry's validator set: " + KeyStatus.LOST_STAKE,
           "become an active validator of the chain again, then see `mallard validator status`");
     }
     if (index.isEmpty() && stage.isSetup()) {

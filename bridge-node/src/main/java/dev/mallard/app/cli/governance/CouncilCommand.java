@@ -337,8 +337,10 @@ public final class CouncilCommand extends CommandGroup {
     Planner caller = local.as(key);
     Plan plan =
         switch (call) {
-          case CouncilCall.ANNOUNCE_REPLACEMENT -> caller.outbox().announceReplacement(id);
-          case CouncilCall.WITHDRAW_REPLACEMENT -> caller.outbox().withdrawReplacement(id);
+          case CouncilCall.ANNOUNCE_REPLACEMENT ->
+              caller.outbox().setAnnounced(id, /* announces= */ true);
+          case CouncilCall.WITHDRAW_REPLACEMENT ->
+              caller.outbox().setAnnounced(id, /* announces= */ false);
           default -> caller.inbox().replaceSet(openChains(), at.other(id.toString()), this::warn);
         };
     return options.execute(plan).exitCode();

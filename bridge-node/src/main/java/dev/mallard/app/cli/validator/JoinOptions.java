@@ -68,9 +68,9 @@ final class JoinOptions extends CommandSupport {
       notes.accept(
           "A bond stays locked until the validator has left and its unbonding period has ended. Until then, it can be slashed if the bridge key signs a false or conflicting attestation.");
     }
-    Plan registration =
-        context.planner().join(context.membership(), context.key(), endpoint, allowed);
-    Plan funding = context.planner().fund(context.membership(), context.toUnits("--fund", fund));
+    Plan registration = context.planner().planJoin(context.key(), endpoint, allowed);
+    Plan funding =
+        context.planner().planFunding(context.subject(), context.toUnits("--fund", fund));
     return registration.remaining().and(funding.remaining());
   }
 
@@ -82,7 +82,7 @@ final class JoinOptions extends CommandSupport {
   private BigInteger allowedBond(
       ValidatorContext context, BigInteger wanted, Consumer<String> notes) throws IOException {
     EpochOutlook outlook = context.outlook();
-    BondPlan plan = context.planner().bondPlan(context.membership(), outlook, wanted);
+    BondPlan plan = context.planner().bondPlan(outlook, wanted);
     EpochOutlook.Member own = outlook.member(context.key().address()).orElseThrow();
     if (wanted.compareTo(own.bonded()) < 0) {
       warnOfUnused(
@@ -96,7 +96,8 @@ final class JoinOptions extends CommandSupport {
   }
 
   private BigInteger wantedBond(ValidatorContext context) throws IOException {
-    if (context.chain().registry().hasStakingModule()) {
+    Optional<BigInteger> bondMin = context.chain().registry().bondMin();
+    if (bondMin.isEmpty()) {
       if (bond.isPresent()) {
         throw new IOException(
             "--bond: validators of this chain have their weight in its consensus, and post no bond:"
@@ -104,7 +105,7 @@ final class JoinOptions extends CommandSupport {
       }
       return BigInteger.ZERO;
     }
-    BigInteger minimum = context.chain().registry().bondMin();
+    BigInteger minimum = bondMin.get();
     BigInteger given = bond.map(amount -> context.toUnits("--bond", amount)).orElse(minimum);
     if (given.compareTo(minimum) < 0) {
       throw new IOException(

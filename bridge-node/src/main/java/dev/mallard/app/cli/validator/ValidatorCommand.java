@@ -16,7 +16,6 @@ import dev.mallard.family.Families;
 import dev.mallard.family.RegistryPlanner;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.validator.EpochOutlook;
-import dev.mallard.family.model.validator.Membership;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.keys.SignatureSchemes;
@@ -109,7 +108,7 @@ public final class ValidatorCommand extends CommandGroup {
         Optional.empty(),
         Optional.empty(),
         context -> {
-          Plan leaving = context.planner().leave(context.membership());
+          Plan leaving = context.planner().planLeave();
           EpochOutlook outlook = context.outlook();
           new StakeLimitsText(outlook)
               .exitWarning(outlook.member(context.key().address()).orElseThrow())
@@ -174,7 +173,7 @@ public final class ValidatorCommand extends CommandGroup {
         Optional.of(authorization),
         oldKey,
         context -> {
-          Plan replacement = context.planner().rotateKey(context.membership(), next);
+          Plan replacement = context.planner().planKeyRotation(next);
           if (fund.signum() == 0
               && context.chain().registry().balance(next.address()).lacksFunds()) {
             throw new IOException(
@@ -182,11 +181,7 @@ public final class ValidatorCommand extends CommandGroup {
           }
           context.requireUnused(next.address(), isUnused);
           Plan funding =
-              context
-                  .planner()
-                  .fund(
-                      context.membership().withKey(next.address()),
-                      context.toUnits("--fund", fund));
+              context.planner().planFunding(next.address(), context.toUnits("--fund", fund));
           // The heartbeat spends some of the funds, which a repeat must not top up.
           return List.of(Runner.once(funding, List.of("fund " + account)), replacement);
         },
@@ -226,7 +221,7 @@ public final class ValidatorCommand extends CommandGroup {
                         .map(end -> ", or repeat `mallard validator leave` now to end it at " + end)
                         .orElse(""));
           }
-          return List.of(context.planner().withdraw(context.membership()));
+          return List.of(context.planner().planWithdrawal());
         });
   }
 
@@ -262,12 +257,11 @@ public final class ValidatorCommand extends CommandGroup {
     Deployment chain =
         NodeChain.requireLocal(node.chain(), ConfiguredChains.read(node)).open(openChains());
     BridgeAddress subject = otherKey.orElse(key.address());
-    RegistryPlanner planner = ValidatorContext.plannerOf(chain, options.openAccount());
-    Membership membership =
-        planner.membership(
-            subject, authorization.isPresent() ? authorization.get().read() : Optional.empty());
-    ValidatorContext context =
-        new ValidatorContext(command(), node, chain, planner, membership, key);
+    RegistryPlanner planner =
+        ValidatorContext.plannerOf(chain, options.openAccount())
+            .registry(
+                subject, authorization.isPresent() ? authorization.get().read() : Optional.empty());
+    ValidatorContext context = new ValidatorContext(command(), node, chain, planner, subject, key);
     TransactionOptions.Result result = options.execute(change.plans(context));
     if (result.isDone()) {
       EpochOutlook outlook = context.outlook();

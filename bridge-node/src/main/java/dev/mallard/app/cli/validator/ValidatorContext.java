@@ -4,13 +4,14 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Family;
+import dev.mallard.family.Planner;
 import dev.mallard.family.RegistryPlanner;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.family.model.account.KeyBalance;
 import dev.mallard.family.model.traits.FamilyTexts.Feature;
 import dev.mallard.family.model.validator.EpochOutlook;
-import dev.mallard.family.model.validator.Membership;
+import dev.mallard.family.model.validator.KeyStatus;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.stake.BridgeAddress;
@@ -27,14 +28,14 @@ import picocli.CommandLine.ParameterException;
  * A node's configuration and bridge key, a connection to its chain's registry, and the membership
  * that a command changes.
  *
- * @param membership usually the node's own
+ * @param subject the bridge key that the planner manages
  */
 record ValidatorContext(
     CommandLine command,
     NodeConfig node,
     Deployment chain,
     RegistryPlanner planner,
-    Membership membership,
+    BridgeAddress subject,
     BridgeSigner key) {
   /** Makes it a usage error to give an option that needs a feature which the family lacks. */
   static void requireFeatures(CommandLine command, Family family) {
@@ -53,13 +54,9 @@ record ValidatorContext(
   /**
    * Returns an owner's planner, or fails with the reason why the owner has no account on the chain.
    */
-  static RegistryPlanner plannerOf(Deployment chain, AccountKey owner) throws IOException {
+  static Planner plannerOf(Deployment chain, AccountKey owner) throws IOException {
     AccountAddress _ = chain.family().requireAccountOf(owner);
-    return chain.as(owner).registry();
-  }
-
-  BridgeAddress subject() {
-    return membership.key();
+    return chain.as(owner);
   }
 
   Currency currency() {
@@ -79,7 +76,7 @@ record ValidatorContext(
    */
   void requireUnused(BridgeAddress candidate, boolean isDeclaredUnused) throws IOException {
     if (!isDeclaredUnused) {
-      planner.requireUnused(membership.withKey(candidate), command.getErr()::println);
+      planner.requireUnused(candidate, command.getErr()::println);
     }
   }
 
@@ -94,13 +91,9 @@ record ValidatorContext(
 
   /** Returns the membership's state, and what the node's operator should do. */
   List<String> advice(EpochOutlook outlook) throws IOException {
-    return planner.hasUnrecordedLoss(membership)
+    return planner.hasUnrecordedLoss()
         ? List.of(
-            "The node of "
-                + subject().toHex()
-                + " will be left out: "
-                + Membership.LOST_STAKE
-                + ".",
+            "The node of " + subject().toHex() + " will be left out: " + KeyStatus.LOST_STAKE + ".",
             "Keep it running until `mallard validator status` says that it may be stopped.")
         : new ValidatorText(outlook).advice(subject(), 0);
   }

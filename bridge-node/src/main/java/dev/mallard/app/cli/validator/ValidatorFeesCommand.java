@@ -18,6 +18,7 @@ import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.model.traits.FamilyTexts.Feature;
+import dev.mallard.family.model.validator.Earnings;
 import dev.mallard.family.model.validator.EpochFees;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.SignatureSchemes;
@@ -192,7 +193,7 @@ final class ValidatorFeesCommand extends BaseCommand {
     List<RsmId> earners =
         chain.outbox().destinations().stream().map(id -> new RsmId(id.longValueExact())).toList();
     if (earners.isEmpty()) {
-      note(ValidatorText.title(chain.file()) + " is not connected to any chain.");
+      note(chain.file().title() + " is not connected to any chain.");
     }
     for (RsmId other : earners) {
       if (given.stream().noneMatch(each -> each.id().equals(other))) {
@@ -269,7 +270,8 @@ final class ValidatorFeesCommand extends BaseCommand {
     Optional<String> payee =
         Optional.of(chain.family().notation().account(key))
             .filter(address -> !address.equals(key.toHex()));
-    List<EpochFees> earned = chain.outbox().fees(validatorChain, key, first, last);
+    Earnings earnings = chain.outbox().fees(validatorChain, key, first, last);
+    List<EpochFees> earned = earnings.epochs();
     List<Earned> rows = earned.stream().map(Earned::of).toList();
     accounts.add(
         new Account(
@@ -292,8 +294,7 @@ final class ValidatorFeesCommand extends BaseCommand {
         report("Amounts are in " + currency.label() + ".");
       }
       payee.ifPresent(address -> report("Claims pay " + currency.label() + " to " + address + "."));
-      whyNoHistory(chain.family())
-          .ifPresent(why -> note(ValidatorText.title(chain.file()) + ": " + why + "."));
+      whyNoHistory(chain.family()).ifPresent(why -> note(chain.file().title() + ": " + why + "."));
     }
     if (hasHistory && first > 1) {
       report("Older epochs were not read: add --to-epoch " + (first - 1) + " for them.");
@@ -306,7 +307,7 @@ final class ValidatorFeesCommand extends BaseCommand {
       report("To claim what is due, add --claim --key FILE.");
       return true;
     }
-    return claim(chain, validatorChain, key, due, payer.get());
+    return claim(chain, validatorChain, key, due, earnings.claimCost());
   }
 
   /** Refuses {@code --to-epoch} if no chain keeps earlier epochs, and warns if only some do. */
@@ -330,10 +331,10 @@ final class ValidatorFeesCommand extends BaseCommand {
       RsmId validatorChain,
       BridgeAddress key,
       List<EpochFees> due,
-      AccountKey from)
+      BigInteger cost)
       throws IOException {
     Currency currency = chain.family().currency(chain.file());
-    BigInteger minimum = includesSmall ? BigInteger.ZERO : chain.outbox().feeClaimCost();
+    BigInteger minimum = includesSmall ? BigInteger.ZERO : cost;
     List<EpochFees> small = due.stream().filter(fees -> fees.due().compareTo(minimum) < 0).toList();
     List<EpochFees> worthwhile = due.stream().filter(fees -> !small.contains(fees)).toList();
     if (!small.isEmpty()) {
@@ -350,7 +351,8 @@ final class ValidatorFeesCommand extends BaseCommand {
       return true;
     }
     TransactionOptions.Result result =
-        options.execute(chain.as(from).outbox().claimFees(validatorChain, key, worthwhile));
+        options.execute(
+            chain.as(payer.orElseThrow()).outbox().claimFees(validatorChain, key, worthwhile));
     if (result.isDone()) {
       accounts.add(accounts.removeLast().withClaimed(due(worthwhile)));
       report(

@@ -21,7 +21,6 @@ import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.RegistryPlanner;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.model.validator.Membership;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.BridgeSigner;
@@ -113,10 +112,10 @@ final class ValidatorSetupCommand extends BaseCommand {
       return finish(new Report(false, false, key.address(), path.toString(), checks));
     }
     Deployment chain = NodeChain.requireLocal(node.chain(), files.chains()).open(openChains());
-    RegistryPlanner planner = ValidatorContext.plannerOf(chain, owner);
-    Membership membership = planner.membership(key.address(), authorization.read());
+    RegistryPlanner planner =
+        ValidatorContext.plannerOf(chain, owner).registry(key.address(), authorization.read());
     ValidatorContext context =
-        new ValidatorContext(command(), node, chain, planner, membership, key);
+        new ValidatorContext(command(), node, chain, planner, key.address(), key);
     TransactionOptions.Result result =
         transactions.execute(join.plan(context, path, this::say).after(() -> save(files, update)));
     if (!result.isDone() || transactions.isDryRun()) {
@@ -211,8 +210,7 @@ final class ValidatorSetupCommand extends BaseCommand {
             .afterJoining();
     show(checks);
     boolean isOk =
-        checks.stream().noneMatch(CheckRow::fails)
-            && !context.planner().hasUnrecordedLoss(context.membership());
+        checks.stream().noneMatch(CheckRow::fails) && !context.planner().hasUnrecordedLoss();
     if (checks.stream().anyMatch(row -> row.result() == CheckRow.Result.PENDING)) {
       say(
           "The node can start before `mallard connect` has finished. Once both have happened, repeat the pending checks with `mallard check --live`.");

@@ -4,7 +4,7 @@ import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.model.validator.EpochOutlook;
 import dev.mallard.family.model.validator.EpochOutlook.Member;
-import dev.mallard.family.model.validator.Membership;
+import dev.mallard.family.model.validator.KeyStatus;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.text.Percent;
 import dev.mallard.text.TextTable;
@@ -44,12 +44,12 @@ final class ValidatorText {
     List<String> lines = new ArrayList<>();
     if (outlook.epoch() == 0) {
       lines.add(
-          title(chain)
+          chain.title()
               + ": the first epoch has not begun. `mallard connect` starts it with the registered"
               + " validators.");
     } else {
       lines.add(
-          title(chain)
+          chain.title()
               + ", epoch "
               + outlook.epoch()
               + ", "
@@ -77,11 +77,6 @@ final class ValidatorText {
       liability(former).ifPresent(lines::add);
     }
     return lines;
-  }
-
-  /** Names a chain at the start of a sentence. */
-  static String title(ChainDescriptor chain) {
-    return chain.listing().name().isPresent() ? chain.label() : chain.name();
   }
 
   private String age() {
@@ -268,7 +263,7 @@ final class ValidatorText {
           node
               + (own.isActive() ? " leaves at the end of this epoch: " : " does not validate: ")
               + "as last recorded, "
-              + Membership.LOST_STAKE
+              + KeyStatus.LOST_STAKE
               + ".",
           own.isActive()
               ? "Keep it running: its peers need it."

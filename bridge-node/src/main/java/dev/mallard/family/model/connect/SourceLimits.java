@@ -9,12 +9,14 @@ import dev.mallard.stake.RsmId;
  * @param validatorsMax the size of the largest validator set that the registry allows
  * @param bundles the bundle limits that the stream has, or gets unless they are lowered
  * @param canLowerBundles whether the Outbox supports lower bundle limits
+ * @param isFree whether the price of messages is set to zero
  */
 public record SourceLimits(
     RsmId chain,
     int validatorsMax,
     BundleLimits bundles,
     boolean canLowerBundles,
+    boolean isFree,
     Backlog backlog) {
   /**
    * The messages behind which a validator set update may have to wait ([OUT-6]).

@@ -7,4 +7,7 @@ package dev.mallard.family.model.validator;
  * @param isActive whether it is in the current validator set
  * @param hasLostStake whether the chain's own staking gives it less than the minimum stake
  */
-public record KeyStatus(boolean isRegistered, boolean isActive, boolean hasLostStake) {}
+public record KeyStatus(boolean isRegistered, boolean isActive, boolean hasLostStake) {
+  public static final String LOST_STAKE =
+      "the chain's stake source no longer gives this validator enough stake";
+}
