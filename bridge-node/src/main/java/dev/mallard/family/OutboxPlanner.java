@@ -34,8 +34,16 @@ public interface OutboxPlanner {
   Plan claimFees(RsmId validatorChain, BridgeAddress key, List<EpochFees> epochs)
       throws IOException;
 
-  /** Returns the administrator's call for a step that was scheduled from the given terms. */
-  PriceCall changePrice(ChainDescriptor destination, PriceTerms terms, PriceSchedule.Step step)
+  /**
+   * Returns the administrator's call for a step that was scheduled from the given terms.
+   *
+   * @param findsCompeting whether to search for competing proposals, which may take many requests
+   */
+  PriceCall changePrice(
+      ChainDescriptor destination,
+      PriceTerms terms,
+      PriceSchedule.Step step,
+      boolean findsCompeting)
       throws IOException;
 
   /** Plans to send the cancellation of an incoming transfer, if that was deferred. */

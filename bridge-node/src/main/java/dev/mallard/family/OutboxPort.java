@@ -6,7 +6,6 @@ import dev.mallard.family.model.connect.SourceLimits;
 import dev.mallard.family.model.guide.Quote;
 import dev.mallard.family.model.guide.QuoteRequest;
 import dev.mallard.family.model.price.PriceBasis;
-import dev.mallard.family.model.price.PriceCall;
 import dev.mallard.family.model.price.PriceSchedule;
 import dev.mallard.family.model.price.PriceTerms;
 import dev.mallard.family.model.stream.Opening;
@@ -67,11 +66,6 @@ public interface OutboxPort {
    */
   default boolean isMoveRefused(RsmId destination, PriceSchedule.Step step) throws IOException {
     return false;
-  }
-
-  /** Returns the council's open proposals for a stream's price, which may take many requests. */
-  default List<PriceCall.Proposal> priceProposals(RsmId destination) throws IOException {
-    return List.of();
   }
 
   /**

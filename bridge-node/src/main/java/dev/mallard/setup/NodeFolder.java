@@ -1,6 +1,7 @@
 package dev.mallard.setup;
 
 import dev.mallard.certify.Protection;
+import dev.mallard.chain.AtomicFile;
 import dev.mallard.chain.TextFile;
 import dev.mallard.config.SecretFile;
 import dev.mallard.config.TomlText;
@@ -138,7 +139,7 @@ public final class NodeFolder {
             local.id().value(),
             TomlText.quoted(data.toString()),
             Families.of(local).texts().urlsKey(),
-            local.chainKeys() + ca,
+            local.nodeKeys().chain() + ca,
             endpoint,
             listenHost,
             endpoint.port(),
@@ -244,7 +245,9 @@ public final class NodeFolder {
     Path copy = folder.resolve(nameOf(chain));
     if (!Files.exists(copy)) {
       // A repeated run keeps an existing copy, so the first write must have the final text.
-      chain.write(copy, textToCopy(chain, source));
+      String text = textToCopy(chain, source);
+      PrivateRpcFile.beside(copy).update(chain.rpc(), chain.publicRpc());
+      AtomicFile.write(copy, text);
     }
   }
 
@@ -302,7 +305,7 @@ public final class NodeFolder {
     # A chain that is connected to this one. Any RPC of it will do: it is used only to look up that chain's bridge nodes.
     [[remote]]
     """
-        + remote.remoteKeys();
+        + remote.nodeKeys().remote();
   }
 
   /** Returns whether the configuration file has a remote chain with this id and this Inbox. */

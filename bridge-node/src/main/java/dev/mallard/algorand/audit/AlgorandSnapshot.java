@@ -1,6 +1,7 @@
 package dev.mallard.algorand.audit;
 
 import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.node.ConnectionReader;
 import dev.mallard.algorand.node.GovernanceNotices;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
@@ -205,7 +206,7 @@ public final class AlgorandSnapshot implements Snapshot {
         Optional.of(BigInteger.valueOf(registry.stakeFloor()).multiply(STAKE_SCALE)),
         streams.remoteSetExpiry(),
         roles(),
-        GovernanceNotices.read(chain, List.of(remote)),
+        GovernanceNotices.read(new ConnectionReader(chain), List.of(remote)),
         new AuditReport.ValidatorSource(
             new StakeCoverage(StakeSource.BONDS, Optional.empty()), Optional.empty()),
         tokens().peer().map(PeerBox::freeSlots),

@@ -245,47 +245,46 @@ public record AlgorandChainFile(
   }
 
   @Override
-  public String chainKeys() {
-    return String.format(
-        Locale.ROOT,
-        """
-        id = %d
-        family = "%s"
-        # For an API token, write http://token:TOKEN@HOST:PORT, or set algod-token-file.
-        algod-urls = ["%s"]
-        genesis-hash = "%s"
-        outbox-app = %d
-        inbox-app = %d
-        registry-app = %d
-        deployment-block = %d
-        """,
-        id.value(),
-        family(),
-        rpc,
-        genesisHash.toBase64String(),
-        apps.outbox().id(),
-        apps.inbox().id(),
-        apps.registry().id(),
-        deploymentBlock);
-  }
-
-  @Override
-  public String remoteKeys() {
-    return String.format(
-        Locale.ROOT,
-        """
-        id = %d
-        family = "%s"
-        inbox = "%d"
-        registry = "%d"
-        # For an API token, write http://token:TOKEN@HOST:PORT.
-        rpc-urls = ["%s"]
-        """,
-        id.value(),
-        family(),
-        apps.inbox().id(),
-        apps.registry().id(),
-        rpc);
+  public NodeKeys nodeKeys() {
+    String chain =
+        String.format(
+            Locale.ROOT,
+            """
+            id = %d
+            family = "%s"
+            # For an API token, write http://token:TOKEN@HOST:PORT, or set algod-token-file.
+            algod-urls = ["%s"]
+            genesis-hash = "%s"
+            outbox-app = %d
+            inbox-app = %d
+            registry-app = %d
+            deployment-block = %d
+            """,
+            id.value(),
+            family(),
+            rpc,
+            genesisHash.toBase64String(),
+            apps.outbox().id(),
+            apps.inbox().id(),
+            apps.registry().id(),
+            deploymentBlock);
+    String remote =
+        String.format(
+            Locale.ROOT,
+            """
+            id = %d
+            family = "%s"
+            inbox = "%d"
+            registry = "%d"
+            # For an API token, write http://token:TOKEN@HOST:PORT.
+            rpc-urls = ["%s"]
+            """,
+            id.value(),
+            family(),
+            apps.inbox().id(),
+            apps.registry().id(),
+            rpc);
+    return new NodeKeys(chain, remote);
   }
 
   /** Omits the URL, which may hold the API token. */

@@ -4,6 +4,7 @@ import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.price.StreamTerms;
+import dev.mallard.algorand.replace.OutboxNotice;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.family.model.guide.Governance;
@@ -26,9 +27,6 @@ public final class GovernanceNotices {
   /** The applications have no version number. */
   private static final String VERSION = "algorand";
 
-  /** It must match {@code REPLACEMENT_SECONDS} in notices.py. */
-  private static final Duration REPLACEMENT_PERIOD = Duration.ofDays(14);
-
   private final RsmId chain;
   private final RsmId remote;
   private final ConnectionState state;
@@ -42,11 +40,6 @@ public final class GovernanceNotices {
   }
 
   /** Reads the notices of the connections with the given chains. */
-  public static Governance read(AlgorandChain chain, List<RsmId> remotes) throws IOException {
-    return read(new ConnectionReader(chain), remotes);
-  }
-
-  /** Like {@link #read(AlgorandChain, List)}, with a reader that may know the newest block. */
   public static Governance read(ConnectionReader access, List<RsmId> remotes) throws IOException {
     AlgorandChain chain = access.chain();
     BridgeReader.Globals globals = chain.reader().globals();
@@ -109,14 +102,10 @@ public final class GovernanceNotices {
 
   private ReplacementNotice replacement(Duration noticePeriod) {
     StreamBox stream = state.outgoing();
-    if (!stream.isAnnounced()) {
-      return ReplacementNotice.none(stream.isAnnouncedThere());
-    }
-    long quietSince =
-        Math.max(stream.announcedAt(), Math.max(stream.disturbedUntil(), stream.payoutsResumeAt()));
-    Instant ready = ConnectionState.time(quietSince).plus(noticePeriod);
-    return ReplacementNotice.announced(
-        ready, Optional.of(ready.plus(REPLACEMENT_PERIOD)), state.blockTime());
+    return stream.isAnnounced()
+        ? OutboxNotice.of(chain, remote, stream, noticePeriod.toSeconds(), state.blockTime())
+            .announced()
+        : ReplacementNotice.none(stream.isAnnouncedThere());
   }
 
   private Notice notice(Kind kind, Instant time, String text) {

@@ -97,7 +97,11 @@ record AlgorandOutboxPlanner(AlgorandDeployment deployment, AlgorandWallet walle
 
   @Override
   public PriceCall changePrice(
-      ChainDescriptor destination, PriceTerms terms, PriceSchedule.Step step) throws IOException {
+      ChainDescriptor destination,
+      PriceTerms terms,
+      PriceSchedule.Step step,
+      boolean findsCompeting)
+      throws IOException {
     AlgorandChain chain = deployment.chain();
     long price = AlgorandPrices.price(step.price().weiPerGas());
     String description =
@@ -118,6 +122,7 @@ record AlgorandOutboxPlanner(AlgorandDeployment deployment, AlgorandWallet walle
         new Step(description, cost, isDone, () -> wallet.execute(chain.apps(), List.of(call)));
     return new PriceCall(
         new AlgorandChange(chain, chain.file().outbox(), wallet, send, /* needsAdmin= */ true),
+        List.of(),
         List.of());
   }
 }

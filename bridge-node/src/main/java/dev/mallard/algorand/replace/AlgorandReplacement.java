@@ -30,7 +30,7 @@ public record AlgorandReplacement(Deployment local, AlgorandChain chain, Algoran
 
   /** Plans the announcement, or fails with the reason why the chain would refuse it. */
   public Plan planAnnouncement(RsmId remote) throws IOException {
-    Notice.read(chain, remote).requireCanAnnounce();
+    OutboxNotice.read(chain, remote).requireCanAnnounce();
 
     OutboxClient outbox = chain.apps().outbox();
     chain.requireAdmin(wallet.address(), outbox.id(), "announce_replacement(" + remote + ")");
@@ -42,7 +42,7 @@ public record AlgorandReplacement(Deployment local, AlgorandChain chain, Algoran
 
   /** Plans the withdrawal, or fails with the reason why the chain would refuse it. */
   public Plan planWithdrawal(RsmId remote) throws IOException {
-    Notice notice = Notice.read(chain, remote);
+    OutboxNotice notice = OutboxNotice.read(chain, remote);
     notice.requireAnnounced();
 
     OutboxClient outbox = chain.apps().outbox();
@@ -58,7 +58,7 @@ public record AlgorandReplacement(Deployment local, AlgorandChain chain, Algoran
   /** Plans the renewal, or fails with the reason why the chain would refuse it. */
   public Plan planRenewal(Chains chains, ChainDescriptor remote, Consumer<String> warnings)
       throws IOException {
-    Notice.read(chain, remote.id()).requirePassed();
+    OutboxNotice.read(chain, remote.id()).requirePassed();
     Deployment source = chains.openUnchecked(remote);
     BigInteger epoch = BigInteger.valueOf(source.registry().finalSet().epoch().number());
     NamedTable set = new ReplacementCheck(local, source, warnings).verify(epoch);

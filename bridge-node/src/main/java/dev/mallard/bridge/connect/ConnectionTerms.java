@@ -28,11 +28,6 @@ public record ConnectionTerms(
     Set<BridgeAddress> admitted,
     Optional<LimitChoices> limits,
     boolean isHandOverRequested) {
-  /** Returns the default terms at an exchange rate. */
-  public static ConnectionTerms atCoinValue(BigDecimal coinValue) {
-    return new ConnectionTerms(
-        Optional.of(coinValue), Optional.empty(), Set.of(), Set.of(), Optional.empty(), false);
-  }
 
   /** Signals, before any transaction, that the terms do not suit this pair of chains. */
   public static final class Unsuitable extends Refusal {

@@ -8,6 +8,7 @@ import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.evm.price.PriceNotices;
 import dev.mallard.evm.stake.CoverageReader;
 import dev.mallard.evm.stake.StakeModule;
 import dev.mallard.evm.stake.StakeTrust;
@@ -46,7 +47,8 @@ final class EvmSummary {
             .filter(end -> end.signum() != 0)
             .map(ChainTime::instant),
         roles(pinned),
-        GovernanceReader.read(pinned, List.of(remote), PROPOSALS_MAX),
+        GovernanceReader.read(
+            pinned, List.of(remote), PROPOSALS_MAX, new PriceNotices(), ProposalTokens.newCache()),
         validatorSource(pinned),
         Optional.empty(),
         pinned.currency().label(),

@@ -37,7 +37,7 @@ import java.util.TreeMap;
  * Reads a chain's pending governance actions, such as council proposals and pauses. It reads a
  * bounded number of proposals, however many a council has. Each instance serves a single read.
  */
-final class GovernanceReader {
+public final class GovernanceReader {
 
   private static final int CALL_CHARS_MAX = 240;
 
@@ -54,27 +54,19 @@ final class GovernanceReader {
   }
 
   /** Uses the wall clock if it is later, because an idle chain's newest block may be old. */
-  static Instant now(PinnedChain pinned) {
+  public static Instant now(PinnedChain pinned) {
     Instant wall = Instant.now();
     return wall.isAfter(pinned.time()) ? wall : pinned.time();
   }
 
   /**
-   * Reads the pending governance actions at the pinned block.
+   * Reads the pending governance actions at the pinned block. Callers that poll pass the same
+   * {@code prices} and {@code tokens} each time, so that unchanged data is not read again.
    *
    * @param remotes the connected chains to check
    * @param proposalsMax the maximum number of each council's newest proposals to read
    */
-  static Governance read(PinnedChain pinned, List<RsmId> remotes, int proposalsMax)
-      throws IOException {
-    return read(pinned, remotes, proposalsMax, new PriceNotices(), ProposalTokens.newCache());
-  }
-
-  /**
-   * Reads the pending governance actions at the pinned block. Callers that poll pass the same
-   * {@code prices} and {@code tokens} each time, so that unchanged data is not read again.
-   */
-  static Governance read(
+  public static Governance read(
       PinnedChain pinned,
       List<RsmId> remotes,
       int proposalsMax,

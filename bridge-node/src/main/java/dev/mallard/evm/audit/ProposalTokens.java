@@ -15,7 +15,7 @@ import java.util.Map;
  * Reads the metadata of the tokens that council proposals name. A proposer can name any contract,
  * so the number of tokens and the time are bounded. Each instance serves a single poll.
  */
-final class ProposalTokens {
+public final class ProposalTokens {
   private static final int TOKENS_MAX = 8;
   private static final int CACHED_MAX = 256;
 
@@ -33,7 +33,7 @@ final class ProposalTokens {
   }
 
   /** Returns a cache for all polls of a chain, so that a failed read does not change a notice. */
-  static Map<BridgeAddress, TokenMetadata> newCache() {
+  public static Map<BridgeAddress, TokenMetadata> newCache() {
     return BoundedMap.lru(CACHED_MAX);
   }
 

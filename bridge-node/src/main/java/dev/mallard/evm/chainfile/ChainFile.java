@@ -296,43 +296,42 @@ public record ChainFile(
   }
 
   @Override
-  public String chainKeys() {
-    return String.format(
+  public NodeKeys nodeKeys() {
+    String chain =
+        String.format(
+                Locale.ROOT,
+                """
+                id = %d
+                rpc-urls = ["%s"]
+                outbox = "%s"
+                inbox = "%s"
+                registry = "%s"
+                bridge = "%s"
+                deployment-block = %d
+                """,
+                id.value(),
+                rpc,
+                outbox.toHex(),
+                inbox.toHex(),
+                registry.toHex(),
+                bridge.toHex(),
+                deploymentBlock)
+            + profile.toToml();
+    String remote =
+        String.format(
             Locale.ROOT,
             """
             id = %d
-            rpc-urls = ["%s"]
-            outbox = "%s"
             inbox = "%s"
-            registry = "%s"
             bridge = "%s"
-            deployment-block = %d
+            registry = "%s"
+            rpc-urls = ["%s"]
             """,
             id.value(),
-            rpc,
-            outbox.toHex(),
             inbox.toHex(),
-            registry.toHex(),
             bridge.toHex(),
-            deploymentBlock)
-        + profile.toToml();
-  }
-
-  @Override
-  public String remoteKeys() {
-    return String.format(
-        Locale.ROOT,
-        """
-        id = %d
-        inbox = "%s"
-        bridge = "%s"
-        registry = "%s"
-        rpc-urls = ["%s"]
-        """,
-        id.value(),
-        inbox.toHex(),
-        bridge.toHex(),
-        registry.toHex(),
-        rpc);
+            registry.toHex(),
+            rpc);
+    return new NodeKeys(chain, remote);
   }
 }

@@ -87,16 +87,13 @@ public final class ChainClient implements AutoCloseable {
     this.transactions = node.transactions(new RsmId(chainId));
   }
 
-  /** Connects to the file's RPC endpoint, and fails if that endpoint serves a different chain. */
-  public static ChainClient connectChecked(ChainFile file) throws IOException {
-    ChainClient chain = connect(file);
-    if (chain.chainId != file.id().value()) {
-      chain.close();
-      throw new IOException(
-          ("the RPC in the file of chain " + file.id())
-              + (" serves chain " + chain.chainId + ": correct it"));
+  /** Fails if the endpoint served another chain than a file names, when this client connected. */
+  public void requireChain(RsmId named) throws IOException {
+    if (chainId != named.value()) {
+      throw new MismatchException.WrongChain(
+          "the RPC in the file of chain " + named + " serves chain " + chainId + ": correct it",
+          chainId);
     }
-    return chain;
   }
 
   /** Connects to the chain of a chain file, with the file's profile overrides. */

@@ -63,11 +63,6 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
     this.bridge = load(TokenBridge::load, file.bridge());
   }
 
-  /** Connects to the file's chain with a new client; see {@link ChainClient#connect(ChainFile)}. */
-  public static DeployedChain connect(ChainFile file) throws IOException {
-    return new DeployedChain(file, ChainClient.connect(file));
-  }
-
   /** Returns the address of the Outbox that a StakeRegistry belongs to. */
   public static BridgeAddress outboxOf(BridgeAddress registry, ChainClient chain)
       throws IOException {
@@ -183,11 +178,6 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
     var limit = ContractState.limitOf(bridge, token.toHex(), from);
     return Optional.of(new RateLimit(limit.capacity(), limit.perSecond(), limit.room()))
         .filter(set -> set.capacity().signum() != 0);
-  }
-
-  /** Returns the number of entries that the Outbox has sent to a chain. */
-  public long sentTo(DeployedChain destination) throws IOException {
-    return ContractState.outgoing(outbox, destination.number()).count().longValueExact();
   }
 
   /** Returns the number of entries that the Inbox has accepted from a chain. */

@@ -3,17 +3,22 @@ package dev.mallard.evm.node;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.evm.audit.GovernanceSource;
+import dev.mallard.evm.audit.GovernanceReader;
+import dev.mallard.evm.audit.ProposalTokens;
 import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.evm.price.PriceNotices;
 import dev.mallard.family.model.guide.Governance;
+import dev.mallard.family.model.token.TokenMetadata;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -55,8 +60,12 @@ public final class GovernancePoller {
           .map(EventEncoder::encode)
           .toList();
 
-  private final GovernanceSource source;
-  private final InstantSource clock;
+  /** The maximum number of a council's newest proposals that each poll reads. */
+  private static final int PROPOSALS_MAX = 32;
+
+  private final List<RsmId> remotes;
+  private final PriceNotices prices = new PriceNotices();
+  private final Map<BridgeAddress, TokenMetadata> tokens = ProposalTokens.newCache();
   private @Nullable Snapshot last;
 
   /**
@@ -73,9 +82,8 @@ public final class GovernancePoller {
       List<String> contracts,
       Optional<Set<String>> events) {}
 
-  public GovernancePoller(GovernanceSource source, InstantSource clock) {
-    this.source = source;
-    this.clock = clock;
+  GovernancePoller(List<RsmId> remotes) {
+    this.remotes = List.copyOf(remotes);
   }
 
   /** Returns the pending governance actions at the newest block. This call blocks. */
@@ -99,10 +107,10 @@ public final class GovernancePoller {
     // Read the events before the state, so that the next poll notices a reorg between the two.
     Optional<Set<String>> events = events(chain, chain.block(), contracts);
     return new Snapshot(
-        source.governanceAt(chain),
+        GovernanceReader.read(chain, remotes, PROPOSALS_MAX, prices, tokens),
         chain.block(),
         chain.time(),
-        clock.instant(),
+        Instant.now(),
         contracts,
         events);
   }
@@ -110,9 +118,9 @@ public final class GovernancePoller {
   private boolean isValid(Snapshot known, PinnedChain chain) {
     return known.events().isPresent()
         && chain.block() >= known.block()
-        && isRecent(known.wallTime(), clock.instant())
+        && isRecent(known.wallTime(), Instant.now())
         && isRecent(known.blockTime(), chain.time())
-        && !source.isPriceSearchDue(chain)
+        && !prices.isSearchDue(GovernanceReader.now(chain))
         && events(chain, known.block(), known.contracts()).equals(known.events());
   }
 

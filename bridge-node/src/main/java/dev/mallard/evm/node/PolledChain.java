@@ -4,7 +4,6 @@ import static dev.mallard.evm.client.ContractViews.callAddressView;
 
 import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.evm.audit.GovernanceSource;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.PinnedChain;
@@ -18,7 +17,6 @@ import dev.mallard.family.model.price.FeeShare;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,11 +44,7 @@ public final class PolledChain {
 
   /** Returns the pending governance actions. */
   public synchronized Governance governance(List<RsmId> remotes) throws IOException {
-    return pollers
-        .computeIfAbsent(
-            remotes,
-            _ -> new GovernancePoller(new GovernanceSource(remotes), InstantSource.system()))
-        .read(newest());
+    return pollers.computeIfAbsent(remotes, GovernancePoller::new).read(newest());
   }
 
   /**

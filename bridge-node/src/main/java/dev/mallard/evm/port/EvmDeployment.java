@@ -21,7 +21,6 @@ import dev.mallard.family.Access;
 import dev.mallard.family.Chains;
 import dev.mallard.family.History;
 import dev.mallard.family.InboxPort;
-import dev.mallard.family.MismatchException;
 import dev.mallard.family.OutboxPort;
 import dev.mallard.family.RegistryPort;
 import dev.mallard.family.Snapshot;
@@ -186,12 +185,7 @@ public final class EvmDeployment implements OpenedChain {
 
   @Override
   public void requireChain() throws IOException {
-    long served = chain.chain().chainId();
-    if (served != id().value()) {
-      throw new MismatchException.WrongChain(
-          "the RPC in the file of chain " + id() + " serves chain " + served + ": correct it",
-          served);
-    }
+    chain.chain().requireChain(id());
   }
 
   @Override

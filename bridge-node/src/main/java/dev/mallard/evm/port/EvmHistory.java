@@ -70,7 +70,8 @@ record EvmHistory(DeployedChain chain, PolledChain polled) implements History {
 
   @Override
   public Optional<String> gatewayFailure(MessageId id, long fromBlock) throws IOException {
-    return new GatewayMessages(GatewayContract.open(chain)).failure(id, fromBlock);
+    return new GatewayMessages(GatewayContract.open(chain))
+        .failure(id, Math.max(fromBlock, chain.file().deploymentBlock()));
   }
 
   @Override

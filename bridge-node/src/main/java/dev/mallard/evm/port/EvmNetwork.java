@@ -54,7 +54,14 @@ public final class EvmNetwork implements Network {
     this.rpc = file.rpc();
     this.profile = file.profile();
     this.label = Optional.of(file.label());
-    clients.put(profile, ChainClient.connectChecked(file));
+    ChainClient client = ChainClient.connect(file);
+    try {
+      client.requireChain(file.id());
+    } catch (IOException wrong) {
+      client.close();
+      throw wrong;
+    }
+    clients.put(profile, client);
   }
 
   @Override

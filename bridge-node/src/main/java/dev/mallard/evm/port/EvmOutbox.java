@@ -7,7 +7,6 @@ import static dev.mallard.evm.port.EvmDeployment.number;
 
 import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.ContractViews;
@@ -28,7 +27,6 @@ import dev.mallard.family.model.guide.Quote;
 import dev.mallard.family.model.guide.QuoteRequest;
 import dev.mallard.family.model.price.FeeShare;
 import dev.mallard.family.model.price.PriceBasis;
-import dev.mallard.family.model.price.PriceCall;
 import dev.mallard.family.model.price.PriceSchedule;
 import dev.mallard.family.model.price.PriceTerms;
 import dev.mallard.family.model.stream.Opening;
@@ -139,18 +137,6 @@ record EvmOutbox(DeployedChain chain, PolledChain polled) implements OutboxPort 
             .encodeFunctionCall();
     String admin = callView(chain.outbox().admin());
     return chain.chain().revertReason(admin, chain.file().outbox().toHex(), data).isPresent();
-  }
-
-  @Override
-  public List<PriceCall.Proposal> priceProposals(RsmId destination) throws IOException {
-    Optional<CouncilClient> council = CouncilClient.at(chain, callView(chain.outbox().admin()));
-    if (council.isEmpty()) {
-      return List.of();
-    }
-    return council.get().proposals().stream()
-        .filter(proposal -> !proposal.isMade() && proposal.setsPriceTo(destination))
-        .map(proposal -> new PriceCall.Proposal(proposal.id(), proposal.text()))
-        .toList();
   }
 
   @Override

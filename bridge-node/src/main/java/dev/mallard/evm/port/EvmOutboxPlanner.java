@@ -9,6 +9,7 @@ import dev.mallard.evm.admin.AdminCalls;
 import dev.mallard.evm.admin.AdminChange;
 import dev.mallard.evm.admin.ChainConnection;
 import dev.mallard.evm.admin.CouncilCall;
+import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.EventQuery;
 import dev.mallard.evm.client.WritableChain;
@@ -70,7 +71,11 @@ record EvmOutboxPlanner(WritableChain chain) implements OutboxPlanner {
 
   @Override
   public PriceCall changePrice(
-      ChainDescriptor destination, PriceTerms terms, PriceSchedule.Step step) throws IOException {
+      ChainDescriptor destination,
+      PriceTerms terms,
+      PriceSchedule.Step step,
+      boolean findsCompeting)
+      throws IOException {
     EventQuery later =
         chain
             .events(chain.outbox(), Outbox.PRICESET_EVENT, number(destination.id()))
@@ -92,7 +97,11 @@ record EvmOutboxPlanner(WritableChain chain) implements OutboxPlanner {
     Step block =
         ChainTime.planBlockAt(
             chain.wallet(), BigInteger.valueOf(step.notBefore().getEpochSecond()));
-    return new PriceCall(change, List.of(chain.plan(List.of(block))));
+    boolean mayCompete = findsCompeting && change.hasRole() && change.status().proposal().isEmpty();
+    return new PriceCall(
+        change,
+        List.of(chain.plan(List.of(block))),
+        mayCompete ? priceProposals(destination.id()) : List.of());
   }
 
   @Override
@@ -114,5 +123,16 @@ record EvmOutboxPlanner(WritableChain chain) implements OutboxPlanner {
     Step step = new Step(description, CANCELLATION_GAS, isSent, send.unlessPreempted(isSent));
     return Optional.of(
         new Claimable.Due(chain.plan(List.of(step)), () -> List.of(ClaimText.thenClaim(source))));
+  }
+
+  private List<PriceCall.Proposal> priceProposals(RsmId destination) throws IOException {
+    Optional<CouncilClient> council = CouncilClient.at(chain, callView(chain.outbox().admin()));
+    if (council.isEmpty()) {
+      return List.of();
+    }
+    return council.get().proposals().stream()
+        .filter(proposal -> !proposal.isMade() && proposal.setsPriceTo(destination))
+        .map(proposal -> new PriceCall.Proposal(proposal.id(), proposal.text()))
+        .toList();
   }
 }

@@ -7,7 +7,6 @@ import dev.mallard.bridge.register.LimitChoice;
 import dev.mallard.chain.MessageId;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.admin.EvmFirstLimit;
-import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Erc20Metadata;
@@ -104,13 +103,12 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
   @Override
   public void requireToken(BridgeAddress token) throws IOException {
     if (!chain.chain().hasCode(token.toHex())) {
-      throw new IOException(ChainText.token(chain.file(), token) + " has no contract code");
+      throw new IOException(describe(token) + " has no contract code");
     }
     var balanceOf = chain.token(token).balanceOf(address().toHex());
     if (Erc20Metadata.callRaw(chain.chain(), token, balanceOf).size() < Hash32.HASH_BYTES) {
       throw new IOException(
-          ChainText.token(chain.file(), token)
-              + " is not an ERC-20 token: it does not implement balanceOf");
+          describe(token) + " is not an ERC-20 token: it does not implement balanceOf");
     }
   }
 
@@ -124,8 +122,7 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
   public TokenId originOf(BridgeAddress token) throws IOException {
     var home = ContractState.homeOf(chain.bridge(), token.toHex());
     if (home.chain().longValue() <= 0) {
-      throw new IOException(
-          ChainText.token(chain.file(), token) + " names an invalid origin chain: " + home.chain());
+      throw new IOException(describe(token) + " names an invalid origin chain: " + home.chain());
     }
     return new TokenId(new RsmId(home.chain().longValue()), BridgeAddress.fromHex(home.token()));
   }
@@ -222,5 +219,11 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
   @Override
   public Optional<String> releaseObstacle(Payout payout) throws IOException {
     return new DelayedPayouts(chain).obstacle(payout);
+  }
+
+  private String describe(BridgeAddress token) {
+    return (token.equals(BridgeAddress.ZERO) ? "the native token" : "token " + token.toHex())
+        + " of "
+        + chain.file().label();
   }
 }

@@ -6,7 +6,6 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -42,9 +41,6 @@ public interface ChainDescriptor {
   /** Returns the StakeRegistry's address. */
   BridgeAddress registry();
 
-  /** Returns a block that is not later than the Outbox's first entry. */
-  long deploymentBlock();
-
   /** Returns the tokens that a connection registers, in addition to the native token. */
   List<BridgeAddress> tokens();
 
@@ -65,13 +61,15 @@ public interface ChainDescriptor {
   /** Returns the file's text. It contains only the public RPC URL. */
   String toToml();
 
-  /** Returns the lines of node.toml's {@code [chain]} table, for a validator of this chain. */
-  String chainKeys();
+  NodeKeys nodeKeys();
 
   /**
-   * Returns the lines of node.toml's {@code [[remote]]} table, for a validator of another chain.
+   * The lines of node.toml that name this deployment.
+   *
+   * @param chain those of {@code [chain]}, for a validator of this chain
+   * @param remote those of {@code [[remote]]}, for a validator of another chain
    */
-  String remoteKeys();
+  record NodeKeys(String chain, String remote) {}
 
   /**
    * Returns the RPC URL to publish: the public URL, if one is set, or else {@link #rpc} without its
@@ -101,18 +99,8 @@ public interface ChainDescriptor {
    * the {@link PrivateRpcFile} beside the chain file; otherwise that private file is deleted.
    */
   default void write(Path file) throws IOException {
-    write(file, toToml());
-  }
-
-  /** Like {@link #write(Path)}, with a text that has the same public content. */
-  default void write(Path file, String text) throws IOException {
-    PrivateRpcFile secret = PrivateRpcFile.beside(file);
-    if (rpc().equals(publicRpc())) {
-      Files.deleteIfExists(secret.path());
-    } else {
-      secret.write(rpc());
-    }
-    AtomicFile.write(file, text);
+    PrivateRpcFile.beside(file).update(rpc(), publicRpc());
+    AtomicFile.write(file, toToml());
   }
 
   /** Returns the first of the files that describes the given chain. */

@@ -38,4 +38,13 @@ public record PrivateRpcFile(Path path) {
     SecretFile.write(next, url + "\n");
     Files.move(next, path, StandardCopyOption.ATOMIC_MOVE);
   }
+
+  /** Stores a URL that differs from the public one, and otherwise deletes this file. */
+  public void update(URI url, URI publicUrl) throws IOException {
+    if (url.equals(publicUrl)) {
+      Files.deleteIfExists(path);
+    } else {
+      write(url);
+    }
+  }
 }

@@ -16,6 +16,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the connection of two unlike chains. */
 final class ConnectionTest {
   private static final Optional<BigDecimal> RATE = Optional.of(BigDecimal.TEN);
-  private static final ConnectionTerms USUAL = ConnectionTerms.atCoinValue(BigDecimal.TEN);
+  private static final ConnectionTerms USUAL = atCoinValue(BigDecimal.TEN);
   private static final ConnectionTerms HAND_OVER =
       new ConnectionTerms(RATE, Optional.empty(), Set.of(), Set.of(), Optional.empty(), true);
 
@@ -50,7 +51,7 @@ final class ConnectionTest {
   void aRerunSaysThatItKeepsThePrices() throws IOException {
     assertFalse(run(USUAL).contains("mallard price --set"));
     Optional<BigInteger> before = evm.price;
-    assertTrue(run(ConnectionTerms.atCoinValue(BigDecimal.TWO)).contains("mallard price --set"));
+    assertTrue(run(atCoinValue(BigDecimal.TWO)).contains("mallard price --set"));
     assertTrue(run(priced(Optional.empty(), 999)).contains("stays unchanged"));
     assertEquals(before, evm.price);
   }
@@ -100,7 +101,7 @@ final class ConnectionTest {
             RATE, Optional.empty(), Set.of(former), Set.of(), Optional.empty(), false);
 
     StringBuilder before = new StringBuilder();
-    Dialog dialog = Dialog.unattended(line -> before.append(evm.held.isEmpty() ? line : ""));
+    Dialog dialog = unattended(line -> before.append(evm.held.isEmpty() ? line : ""));
     assertEquals(
         Dialog.Result.DONE, new Connection(evm.planner(), algorand.planner(), terms, dialog).run());
 
@@ -247,8 +248,31 @@ final class ConnectionTest {
     StringBuilder output = new StringBuilder();
     assertEquals(
         Dialog.Result.DONE,
-        new Connection(evm.planner(), algorand.planner(), terms, Dialog.unattended(output::append))
-            .run());
+        new Connection(evm.planner(), algorand.planner(), terms, unattended(output::append)).run());
     return output.toString();
+  }
+
+  /** Returns the default terms at an exchange rate. */
+  private static ConnectionTerms atCoinValue(BigDecimal coinValue) {
+    return new ConnectionTerms(
+        Optional.of(coinValue), Optional.empty(), Set.of(), Set.of(), Optional.empty(), false);
+  }
+
+  /** Returns a dialog that approves every plan. */
+  private static Dialog unattended(Consumer<String> lines) {
+    return new Dialog() {
+      @Override
+      public void println(String line) {
+        lines.accept(line);
+      }
+
+      @Override
+      public Result execute(List<? extends Plan> plans) throws IOException {
+        for (Plan plan : plans) {
+          plan.remaining().run(lines);
+        }
+        return Result.DONE;
+      }
+    };
   }
 }

@@ -79,6 +79,7 @@ import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -184,7 +185,8 @@ abstract class FamilyConformance {
   void aFileOfAnotherChainIsAMismatch() throws IOException {
     Path path = folder.resolve("wrong.toml");
     ChainDescriptor file = a.chain.file();
-    file.write(path, file.toToml().replace("id = " + a.id(), "id = " + UNKNOWN));
+    file.write(path);
+    Files.writeString(path, file.toToml().replace("id = " + a.id(), "id = " + UNKNOWN));
     ChainDescriptor wrong = Families.read(path);
 
     assertThrows(MismatchException.class, () -> chains.open(wrong));

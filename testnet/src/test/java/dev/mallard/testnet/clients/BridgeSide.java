@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.client.NodeApi;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.localnet.node.NodeLauncher;
@@ -62,7 +63,8 @@ final class BridgeSide implements AutoCloseable {
   }
 
   DeployedChain open() throws IOException {
-    return DeployedChain.connect(ChainFile.read(file()));
+    ChainFile chain = ChainFile.read(file());
+    return new DeployedChain(chain, ChainClient.connect(chain));
   }
 
   /** Runs a {@code mallard} command, asserts that it succeeds, and returns its output. */

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.clients.GoQuorumNetwork.ValidatorList;
@@ -241,7 +242,8 @@ final class GoQuorumSonicTest {
     }
 
     boolean isSettled() throws IOException {
-      return source.sentTo(destination) == destination.acceptedFrom(source);
+      return new SentSearch(source, destination.number()).count()
+          == destination.acceptedFrom(source);
     }
 
     void await(String description, Callable<Boolean> condition) {

@@ -45,7 +45,7 @@ record GatewayOutcome(Optional<String> failure, Optional<String> error) {
   static GatewayOutcome ofRecipient(
       Chains chains, MessageId id, ChainDescriptor destination, String recipient) {
     return destination.gateway().filter(one -> one.toHex().equalsIgnoreCase(recipient)).isPresent()
-        ? ofChain(chains, id, destination, destination.deploymentBlock())
+        ? ofChain(chains, id, destination, /* fromBlock= */ 0)
         : NONE;
   }
 

@@ -10,7 +10,6 @@ import dev.mallard.app.cli.HaltReports;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.chain.MessageId;
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.port.EvmDeployment;
@@ -234,9 +233,9 @@ public final class MigrateCommand extends BaseCommand {
     println(
         "The fees are "
             + NativeToken.currency(bridges.newHolder()).exact(migration.firstFee())
-            + (" on " + ChainText.label(bridges.newHolder()) + " and ")
+            + (" on " + bridges.newHolder().label() + " and ")
             + NativeToken.currency(bridges.newOrigin()).exact(migration.secondFee())
-            + (" on " + ChainText.label(bridges.newOrigin()))
+            + (" on " + bridges.newOrigin().label())
             + (migration.isNative()
                 ? "; the second comes out of the amount."
                 : "; twice the second fee is prepaid."));

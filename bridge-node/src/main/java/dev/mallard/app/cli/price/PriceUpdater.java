@@ -85,7 +85,8 @@ final class PriceUpdater {
                     .source()
                     .as(key)
                     .outbox()
-                    .changePrice(stream.destination().file(), stream.terms(), step.get())));
+                    .changePrice(
+                        stream.destination().file(), stream.terms(), step.get(), isDerived)));
       }
     }
     if (due.isEmpty()) {
@@ -123,12 +124,8 @@ final class PriceUpdater {
    * another open price proposal. Each validator would compute and propose a slightly different
    * price, so no proposal would gather enough approvals.
    */
-  private void refuseCompetingProposal(DueStep due) throws IOException {
-    if (!isDerived || !due.action().hasRole() || due.action().status().proposal().isPresent()) {
-      return;
-    }
-    List<PriceCall.Proposal> open =
-        due.source().outbox().priceProposals(due.change().stream().destination().id());
+  private static void refuseCompetingProposal(DueStep due) throws IOException {
+    List<PriceCall.Proposal> open = due.priceCall().competing();
     if (!open.isEmpty()) {
       throw new IOException(
           ("proposal " + open.getFirst().id() + " on " + due.source().label() + " is open: ")

@@ -142,15 +142,10 @@ public record Candidates(
           List.of(
                   candidate.key().toHex(),
                   currency.exact(candidate.stake()),
-                  candidate.isExcluded() ? "excluded" : share(candidate.stake(), total),
+                  candidate.isExcluded() ? "excluded" : Percent.of(candidate.stake(), total),
                   candidate.endpoint().map(Endpoint::toString).orElse("malformed"))
               .subList(0, columns));
     }
     return table.lines();
-  }
-
-  /** Formats a stake's share of the total as a percentage. */
-  public static String share(BigInteger stake, BigInteger total) {
-    return Percent.of(stake, total);
   }
 }

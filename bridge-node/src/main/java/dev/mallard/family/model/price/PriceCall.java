@@ -9,8 +9,10 @@ import java.util.List;
  *
  * @param preparation what an account with a role must do before the change can be planned, such as
  *     producing a block on an idle chain
+ * @param competing the council's open proposals for the stream's price, if they were searched for
+ *     and the account would make a new one
  */
-public record PriceCall(Change change, List<Plan> preparation) {
+public record PriceCall(Change change, List<Plan> preparation, List<Proposal> competing) {
 
   /** A council's proposal, with its call as text. */
   public record Proposal(long id, String text) {}

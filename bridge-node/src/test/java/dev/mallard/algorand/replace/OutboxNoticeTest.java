@@ -1,5 +1,6 @@
 package dev.mallard.algorand.replace;
 
+import static dev.mallard.chain.algorand.internal.app.TestBridge.DAY;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,7 +9,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
-final class NoticeTest {
+final class OutboxNoticeTest {
   private static final long DAY = 86_400;
 
   @Test
@@ -29,12 +30,12 @@ final class NoticeTest {
     withdrawn(3_600).requireCanAnnounce();
   }
 
-  private static Notice announced(long now) {
-    return new Notice(new RsmId(1), new RsmId(2), true, 0, 30 * DAY, now);
+  private static OutboxNotice announced(long now) {
+    return new OutboxNotice(new RsmId(1), new RsmId(2), true, 0, 30 * DAY, now);
   }
 
-  private static Notice withdrawn(long now) {
-    return new Notice(new RsmId(1), new RsmId(2), false, 0, 30 * DAY, now);
+  private static OutboxNotice withdrawn(long now) {
+    return new OutboxNotice(new RsmId(1), new RsmId(2), false, 0, 30 * DAY, now);
   }
 
   private static void assertRefused(String reason, Executable check) {

@@ -5,10 +5,12 @@ import static dev.mallard.family.chain.ChainNames.chainLabel;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
+import dev.mallard.family.model.trust.ReplacementNotice;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * The notice that an Outbox holds for a remote chain, by the rules of {@code notices.py}. Times are
@@ -18,7 +20,7 @@ import java.time.Instant;
  * @param readyAt when an announced replacement may be made, if nothing restarts the notice
  * @param now the timestamp of the last block, which the next call sees
  */
-record Notice(
+public record OutboxNotice(
     RsmId chain, RsmId remote, boolean isAnnounced, long announcedAt, long readyAt, long now) {
   private static final long REPLACEMENT_SECONDS = Duration.ofDays(14).toSeconds();
   private static final long ANNOUNCEMENT_SECONDS_MIN = Duration.ofHours(1).toSeconds();
@@ -26,7 +28,7 @@ record Notice(
   /** The end of the year 9999, at which all values from the chain are capped. */
   private static final long SECONDS_MAX = 253_402_300_799L;
 
-  static Notice read(AlgorandChain local, RsmId remote) throws IOException {
+  static OutboxNotice read(AlgorandChain local, RsmId remote) throws IOException {
     BridgeReader reader = local.reader();
     StreamBox stream =
         reader.stream(remote)
@@ -34,17 +36,25 @@ record Notice(
                 new IOException(
                     chainLabel(local.id()) + " is not connected to " + chainLabel(remote)))
             .value();
+    return of(
+        local.id(), remote, stream, reader.globals().settings().noticeSeconds(), local.time());
+  }
+
+  /** Derives the notice from the stream's box and the Outbox's notice period. */
+  public static OutboxNotice of(
+      RsmId chain, RsmId remote, StreamBox stream, long noticeSeconds, Instant now) {
     long announcedAt = capped(stream.announcedAt());
     long quietSince = Math.max(capped(stream.disturbedUntil()), capped(stream.payoutsResumeAt()));
-    long readyAt =
-        Math.max(announcedAt, quietSince) + capped(reader.globals().settings().noticeSeconds());
-    return new Notice(
-        local.id(),
-        remote,
-        stream.isAnnounced(),
-        announcedAt,
-        readyAt,
-        local.time().getEpochSecond());
+    long readyAt = Math.max(announcedAt, quietSince) + capped(noticeSeconds);
+    return new OutboxNotice(
+        chain, remote, stream.isAnnounced(), announcedAt, readyAt, now.getEpochSecond());
+  }
+
+  /** Returns the announcement as all families report it. One must have been made. */
+  public ReplacementNotice announced() {
+    Instant ready = Instant.ofEpochSecond(readyAt);
+    return ReplacementNotice.announced(
+        ready, Optional.of(ready.plusSeconds(REPLACEMENT_SECONDS)), Instant.ofEpochSecond(now));
   }
 
   private static long capped(long unsigned) {
