@@ -2,6 +2,7 @@ package dev.mallard.algorand;
 
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.connect.AlgorandPrices;
+import dev.mallard.algorand.token.WrappedAssets;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.InboxClient;
 import dev.mallard.family.model.traits.Capabilities;
@@ -38,6 +39,7 @@ public final class AlgorandCapabilities {
           /* answeredBytesMax= */ InboxClient.ARGUMENT_BYTES_MAX - ANSWER_BYTES,
           /* accountBytes= */ Bytes32.SIZE,
           /* minimumBalance= */ BigDecimal.valueOf(Deposits.ACCOUNT, AlgorandChain.ALGO.decimals()),
+          WrappedAssets.RULES,
           AlgorandPrices.RULES);
 
   private AlgorandCapabilities() {}

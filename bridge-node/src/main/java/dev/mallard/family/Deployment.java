@@ -45,7 +45,7 @@ public interface Deployment extends AutoCloseable {
   History history();
 
   /** Pins the newest block, and reads the streams to and from a chain there. */
-  Snapshot pin(RsmId remote) throws IOException;
+  Snapshot pin(RsmId remote, Snapshot.Scope scope) throws IOException;
 
   /**
    * Returns the planner of a key. All plans of one key share one wallet. A key without an account

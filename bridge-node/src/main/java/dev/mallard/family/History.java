@@ -2,11 +2,11 @@ package dev.mallard.family;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.family.model.claim.EntryLog;
-import dev.mallard.family.model.claim.LoggedEntry;
 import dev.mallard.family.model.guide.MessageDetails;
 import dev.mallard.family.model.message.Arrival;
 import dev.mallard.family.model.message.ChainLocation;
 import dev.mallard.family.model.message.ClaimState;
+import dev.mallard.family.model.message.Departure;
 import dev.mallard.family.model.message.Lookup;
 import dev.mallard.family.model.price.DeliveryCosts;
 import dev.mallard.family.model.price.DeliveryTotals;
@@ -14,24 +14,22 @@ import dev.mallard.family.model.transfer.PayoutStatus;
 import dev.mallard.family.model.transfer.SentTransfer;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** Reads the logs and past blocks of a {@link Deployment}. */
 public interface History {
-  /** Returns the Outbox's accumulator after an earlier entry, if the chain's node still has it. */
-  Optional<Hash32> accumulatorAt(RsmId destination, long count) throws IOException;
 
   /**
    * Finds where this chain sent a message.
    *
    * @param near where a chain without a log index begins its search; by default its newest block
    */
-  Lookup<ChainLocation> departure(MessageId id, Optional<Instant> near) throws IOException;
+  Lookup<Departure> departure(MessageId id, Optional<Instant> near) throws IOException;
 
   /** Finds the outcome of an incoming message. It uses {@code near} as {@link #departure} does. */
   Lookup<Arrival> arrival(MessageId id, Optional<Instant> near) throws IOException;
@@ -80,28 +78,11 @@ public interface History {
       throws IOException;
 
   /**
-   * Searches the entries that the Outbox has sent backwards from an index, which may lie beyond the
-   * stream's end.
-   *
-   * @throws IOException if the search ends at entries that cannot be read
+   * Returns this chain's copy of a stream, without a request: the entries that the Outbox has sent,
+   * or those that the Inbox has accepted, which can be forged. A chain that prunes its entries need
+   * not serve the latter.
    */
-  Optional<LoggedEntry> newestSent(RsmId destination, long last, Predicate<LoggedEntry> match)
-      throws IOException;
-
-  /** Returns an entry that is known to have been sent. */
-  default LoggedEntry sent(MessageId id) throws IOException {
-    EntryLog log = (last, match) -> newestSent(id.stream().destination(), last, match);
-    return log.at(id.index());
-  }
-
-  /**
-   * Like {@link #newestSent}, for the entries that the Inbox has accepted, which can be forged. It
-   * is not called on a chain that prunes its entries.
-   */
-  default Optional<LoggedEntry> newestReceived(
-      RsmId source, long last, Predicate<LoggedEntry> match) throws IOException {
-    throw new IOException("the Inbox's chain does not store the entries of chain " + source);
-  }
+  EntryLog entries(StreamId stream);
 
   /**
    * Polls the totals of the most recent deliveries of messages from a chain, reading only new

@@ -7,7 +7,6 @@ import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.claim.ClaimStreams;
 import dev.mallard.family.model.claim.Claimable;
 import dev.mallard.family.model.claim.EntryLog;
-import dev.mallard.family.model.claim.LoggedEntry;
 import dev.mallard.family.model.claim.Retry;
 import dev.mallard.family.model.claim.TransferEntry;
 import dev.mallard.family.model.connect.FirstSet;
@@ -58,11 +57,9 @@ public interface InboxPlanner {
    */
   Claimable messageClaim(MessageId id, int answeredBytesMax) throws IOException;
 
-  /** Returns the retry of an incoming message that the Inbox keeps after its failure. */
-  default Optional<Retry> retryMessage(LoggedEntry message) throws IOException {
-    return Optional.empty();
-  }
-
-  /** Returns the retry of the response to an outgoing message, if the Inbox keeps one. */
-  Optional<Retry> retryResponse(MessageId message, EntryLog incoming) throws IOException;
+  /**
+   * Returns the retry of the entry that the Inbox keeps for a message, if any: the failed message
+   * itself on its destination, and the response on its source.
+   */
+  Optional<Retry> retry(MessageId message, EntryLog incoming) throws IOException;
 }

@@ -2,7 +2,6 @@ package dev.mallard.family;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.family.model.audit.AuditReport;
-import dev.mallard.family.model.audit.OpenItem;
 import dev.mallard.family.model.audit.StreamFault;
 import dev.mallard.family.model.audit.TokenAccounts;
 import dev.mallard.family.model.audit.TokenAccounts.Escrow;
@@ -13,7 +12,6 @@ import dev.mallard.family.model.stream.StreamEnds.Certified;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -22,6 +20,17 @@ import java.util.function.Predicate;
  * block's state only briefly, so read the state before a long search. Not thread-safe.
  */
 public interface Snapshot {
+  /** What a snapshot must be able to read. */
+  enum Scope {
+    /** Only the streams, their entries and their certificates, which are quick to pin. */
+    STREAMS,
+    /**
+     * Also the summary and the tokens. A chain with range queries scans its logs for them, which
+     * may take longer than a node keeps a block's state: {@link Snapshot#advance} before reading.
+     */
+    TOKENS
+  }
+
   /**
    * Returns the ports, which need no closing. Their reads of contract state see the pinned block if
    * the chain's node can serve all of them there, and otherwise the newest one. The time and the
@@ -31,25 +40,11 @@ public interface Snapshot {
 
   StreamEnds streams();
 
-  /**
-   * Does the reads that may take longer than a node keeps a block's state, so that {@link #advance}
-   * is quick.
-   */
-  default void prepare() throws IOException {}
-
-  /**
-   * Pins the newest block, with all that the reads of tokens need. This snapshot must no longer be
-   * used.
-   */
+  /** Pins the newest block, with {@link Scope#TOKENS}. This snapshot must no longer be used. */
   Snapshot advance() throws IOException;
 
   /** Returns false if a reorg has replaced this block, or a block from which it has advanced. */
   boolean isCanonical() throws IOException;
-
-  /** Returns whether the node is known to be behind its chain. */
-  default boolean isCatchingUp() throws IOException {
-    return false;
-  }
 
   /** Returns the validators, roles and governance, which may be those of a later block. */
   AuditReport.Chain summary() throws IOException;
@@ -71,11 +66,8 @@ public interface Snapshot {
    */
   Lookup<StreamFault> findReorg(Snapshot destination) throws IOException;
 
-  /** Reads the token bridge's accounts with the remote chain. */
+  /** Reads the token bridge's accounts with the remote chain. This may search past blocks. */
   TokenAccounts accounts() throws IOException;
-
-  /** Returns what waits for a retry or a claim. This may search past blocks. */
-  List<OpenItem> openItems() throws IOException;
 
   /** Reads the balances of one of this chain's tokens, which need not be registered. */
   Escrow escrow(BridgeAddress token) throws IOException;

@@ -8,27 +8,26 @@ import dev.mallard.family.model.claim.Payout;
 import dev.mallard.family.model.claim.TransferEntry;
 import dev.mallard.family.model.guide.Quote;
 import dev.mallard.family.model.guide.TransferRequest;
+import dev.mallard.family.model.token.BridgePeer;
 import dev.mallard.family.model.token.LocalToken;
 import dev.mallard.family.model.token.RateLimit;
 import dev.mallard.family.model.token.TokenId;
+import dev.mallard.family.model.token.TokenInspection;
 import dev.mallard.family.model.token.TokenListing;
 import dev.mallard.family.model.token.TokenMetadata;
-import dev.mallard.family.model.token.TokenRules;
-import dev.mallard.family.model.token.TokenSupply;
 import dev.mallard.family.model.transfer.Inbound;
 import dev.mallard.family.model.transfer.Outbound;
 import dev.mallard.family.model.transfer.TransferPlan;
+import dev.mallard.family.model.transfer.TransferRecord;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
-import dev.mallard.store.index.TransferAccounts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * Reads the TokenBridge of a {@link Deployment}. Tokens have their 20-byte addresses on this chain,
@@ -38,9 +37,7 @@ public interface TokenBridgePort {
   BridgeAddress address() throws IOException;
 
   /** Returns the token bridge that this chain has bound for another. */
-  Optional<BridgeAddress> peer(RsmId remote) throws IOException;
-
-  TokenRules rules();
+  Optional<BridgePeer> peer(RsmId remote) throws IOException;
 
   /** Returns the native token, the chain file's tokens, and the registered original tokens. */
   List<BridgeAddress> originals() throws IOException;
@@ -48,17 +45,8 @@ public interface TokenBridgePort {
   /** Returns what a token reports, whether or not it is registered. */
   TokenMetadata metadata(BridgeAddress token) throws IOException;
 
-  /**
-   * Returns the supply of a token other than the native one, or empty if the chain has no contract
-   * or asset with this address.
-   */
-  Optional<TokenSupply> supply(BridgeAddress token) throws IOException;
-
-  /** Fails with the reason if there is no token at an address other than zero. */
-  void requireToken(BridgeAddress token) throws IOException;
-
-  /** Describes the powers of a token's issuer over the escrow, as far as the chain shows them. */
-  List<String> issuerWarnings(BridgeAddress token) throws IOException;
+  /** Examines an address, whether or not it is registered. The native token needs no request. */
+  TokenInspection inspect(BridgeAddress token) throws IOException;
 
   /** Returns the token that an address wraps, or else the address as a token of this chain. */
   TokenId originOf(BridgeAddress token) throws IOException;
@@ -66,21 +54,14 @@ public interface TokenBridgePort {
   /** Returns a token's form on this chain, or empty if it is not registered here. */
   Optional<LocalToken> find(TokenId token) throws IOException;
 
-  /** Returns whether an original token is registered for deposits towards a remote chain. */
-  boolean isRegistered(BridgeAddress token, RsmId remote) throws IOException;
-
-  /** Returns the amount of an original token that is booked as escrow for a remote chain. */
-  BigInteger escrow(BridgeAddress token, RsmId remote) throws IOException;
+  /**
+   * Returns the amount of an original token that is booked as escrow for a remote chain, or empty
+   * if the token is not registered for deposits towards it.
+   */
+  Optional<BigInteger> escrow(BridgeAddress token, RsmId remote) throws IOException;
 
   /** Returns the rate limit on a token's payouts for transfers from a chain, if there is one. */
   Optional<RateLimit> limit(BridgeAddress token, RsmId from) throws IOException;
-
-  /**
-   * Returns how many more transfers from a bound chain can be delayed, if this chain limits that.
-   */
-  default OptionalLong freeSlots(RsmId from) throws IOException {
-    return OptionalLong.empty();
-  }
 
   /**
    * Returns whether a registered token's limit was ever set or removed, and fails if the chain's
@@ -124,26 +105,24 @@ public interface TokenBridgePort {
   /** Returns the transfer in an outgoing entry, if this chain's TokenBridge has sent it. */
   Optional<TransferEntry> transferIn(LoggedEntry entry) throws IOException;
 
-  /** Returns all waiting payouts. */
-  List<Payout> payouts() throws IOException;
-
   /**
-   * Returns a transfer's waiting refunds if this chain is its source, and otherwise its arrival. A
-   * chain that numbers its payouts also returns the others with the same remote chain and index.
+   * Returns the waiting payouts of a selection. They may be forged, and a forged transfer has the
+   * index of a genuine one, so a caller must check the owner before it attributes a payout to a
+   * transfer. A chain that numbers its payouts also returns those of the reverse stream with that
+   * index.
    */
-  List<Payout> payoutsOf(MessageId transfer) throws IOException;
-
-  /** Returns the amount and the token as text. */
-  String describeAmount(Payout payout) throws IOException;
+  List<Payout> payoutsOf(Payout.Selection selection) throws IOException;
 
   /** Returns why a third party cannot release the payout now at a bounded cost. */
   Optional<String> releaseObstacle(Payout payout) throws IOException;
 
   /**
-   * Returns the accounts behind the ticket of a transfer from this chain, or empty if it has no
-   * such record. Only families with long accounts keep records, which outlast their blocks.
+   * Returns the record behind the ticket of a transfer from this chain, or empty if it has no such
+   * record. Only families with long accounts keep records, which outlast their blocks.
+   *
+   * @param sentIn the transaction, which may be needed to name the sender
    */
-  default Optional<TransferAccounts> accounts(
+  default Optional<TransferRecord> recordOf(
       MessageId id, BridgeAddress ticket, Optional<Hash32> sentIn) throws IOException {
     return Optional.empty();
   }
@@ -155,14 +134,6 @@ public interface TokenBridgePort {
    * @param since the time of the block that delayed it
    */
   default Optional<TransferDelay> arrival(MessageId id, Instant since) throws IOException {
-    return Optional.empty();
-  }
-
-  /**
-   * Returns the recorded state of an outgoing transfer's refund, or empty if it has had none. A
-   * paid refund counts as released.
-   */
-  default Optional<TransferDelay> refund(MessageId id, BridgeAddress ticket) throws IOException {
     return Optional.empty();
   }
 }

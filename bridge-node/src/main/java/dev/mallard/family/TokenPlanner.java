@@ -5,11 +5,10 @@ import dev.mallard.family.model.Change;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.claim.Payout;
 import dev.mallard.family.model.claim.TransferEntry;
+import dev.mallard.family.model.token.BridgePeer;
 import dev.mallard.family.model.token.LocalToken;
 import dev.mallard.family.model.token.Rate;
 import dev.mallard.family.model.token.TokenId;
-import dev.mallard.family.model.token.TokenMetadata;
-import dev.mallard.family.model.token.TokenSupply;
 import dev.mallard.family.model.token.Wrapping;
 import dev.mallard.family.model.transfer.SentTransfer;
 import dev.mallard.family.model.transfer.TransferPlan;
@@ -25,9 +24,6 @@ public interface TokenPlanner {
 
   /** Plans the binding of a remote token bridge, as the administrator. */
   Plan bindPeer(RsmId remote, BridgeAddress bridge, String description) throws IOException;
-
-  /** Chooses the form of a new wrapped token, and fails if this chain can have none. */
-  Wrapping wrapping(TokenMetadata original, TokenSupply supply) throws IOException;
 
   /** Returns the call that creates a wrapped token. */
   Change registerWrapped(TokenId token, Wrapping wrapping, String description) throws IOException;
@@ -53,8 +49,8 @@ public interface TokenPlanner {
       throws IOException;
 
   /**
-   * Returns the payment that raises the {@link TokenBridgePort#freeSlots} to a number, or empty if
-   * there are none to raise.
+   * Returns the payment that raises the {@link BridgePeer#freeSlots} to a number, or empty if there
+   * are none to raise.
    */
   default Optional<Change> provideSlots(RsmId from, long free) throws IOException {
     return Optional.empty();

@@ -4,6 +4,7 @@ import dev.mallard.bridge.node.WatchedChain;
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TransferDelay;
+import dev.mallard.family.model.transfer.TransferRecord;
 import dev.mallard.limit.BoundedMap;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
@@ -11,7 +12,6 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageRecord;
-import dev.mallard.store.index.TransferAccounts;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -145,13 +145,13 @@ final class TransferWatch implements AutoCloseable {
 
   private void lookUp(MessageRecord message) throws IOException {
     MessageId id = new MessageId(message.stream(), message.index());
-    Optional<TransferAccounts> found =
+    Optional<TransferRecord> found =
         feed.read(contracts ->
             contracts
                 .tokenBridge()
-                .accounts(id, message.ticket().orElseThrow(), message.sourceTransaction()));
+                .recordOf(id, message.ticket().orElseThrow(), message.sourceTransaction()));
     if (found.isPresent()) {
-      index.onAccounts(id.stream(), id.index(), found.get());
+      index.onAccounts(id.stream(), id.index(), found.get().accounts());
       synchronized (this) {
         done.put(id, message.sourceTransaction());
       }
@@ -179,7 +179,9 @@ final class TransferWatch implements AutoCloseable {
           index.find(id.stream(), id.index()).flatMap(MessageRecord::ticket);
       return ticket.isEmpty()
           ? Optional.empty()
-          : feed.read(contracts -> contracts.tokenBridge().refund(id, ticket.get()));
+          : feed.read(
+                  contracts -> contracts.tokenBridge().recordOf(id, ticket.get(), Optional.empty()))
+              .flatMap(TransferRecord::refund);
     }
     List<EntryFact> execution = index.facts(id.stream(), id.index());
     return execution.isEmpty()

@@ -22,6 +22,7 @@ import dev.mallard.chain.algorand.internal.token.TestPeer;
 import dev.mallard.chain.algorand.internal.token.Tickets;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.FakePorts;
+import dev.mallard.family.model.transfer.TransferRecord;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
@@ -81,17 +82,15 @@ final class TransferWatchTest {
       return APPLICATION;
     }
 
-    public Optional<TransferAccounts> accounts(
+    public Optional<TransferRecord> recordOf(
         MessageId id, BridgeAddress ticket, Optional<Hash32> sentIn) throws IOException {
       if (id.index() == unreadable) {
         throw new IOException("unreadable");
       }
       lookups++;
-      return Optional.of(new TransferAccounts(sender, Bytes.EMPTY, ALICE.bytes()));
-    }
-
-    public Optional<TransferDelay> refund(MessageId id, BridgeAddress ticket) {
-      return Optional.empty();
+      return Optional.of(
+          new TransferRecord(
+              new TransferAccounts(sender, Bytes.EMPTY, ALICE.bytes()), Optional.empty()));
     }
 
     public Optional<TransferDelay> arrival(MessageId id, Instant since) {

@@ -70,7 +70,7 @@ final class AlgorandStreams {
             .toList();
   }
 
-  StreamEnds ends() {
+  StreamEnds ends(boolean isCatchingUp) {
     return new StreamEnds(
         new StreamId(chain.id(), remote),
         outbox
@@ -79,7 +79,8 @@ final class AlgorandStreams {
         inbox
             .map(box -> new StreamPosition(BigInteger.valueOf(box.count()), box.acc()))
             .orElse(StreamPosition.START),
-        pending);
+        pending,
+        isCatchingUp);
   }
 
   Optional<Instant> remoteSetExpiry() {

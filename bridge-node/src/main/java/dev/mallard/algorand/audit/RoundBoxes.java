@@ -23,10 +23,6 @@ record RoundBoxes(AlgorandChain chain, long round) {
     T run() throws IOException;
   }
 
-  static RoundBoxes newest(AlgorandChain chain) throws IOException {
-    return new RoundBoxes(chain, chain.algod().status().lastRound());
-  }
-
   /** Repeats reads, which choose their round, if algod drops that round's state before they end. */
   static <T> T retry(RsmId chain, Read<T> read) throws IOException {
     for (int attempt = 1; ; attempt++) {

@@ -2,7 +2,7 @@ package dev.mallard.algorand.claim;
 
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.bridge.token.TokenText;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
@@ -15,7 +15,6 @@ import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.Step;
 import dev.mallard.family.model.claim.Payout;
-import dev.mallard.family.model.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -24,7 +23,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import org.bouncycastle.util.BigIntegers;
 
 /**
@@ -34,23 +32,14 @@ import org.bouncycastle.util.BigIntegers;
 public record AlgorandPayouts(Claimant claimant) {
   private static final String GONE = "it has just been paid or cancelled";
 
-  public List<Payout> waiting() throws IOException {
-    return read(claimant.tokens().payouts());
-  }
-
-  /** Returns the amount and the token as text. */
-  public String describeAmount(Payout payout) throws IOException {
-    long asset = ShortAddresses.applicationId(payout.token()).orElse(0);
-    if (asset == 0) {
-      return AlgorandChain.ALGO.exact(payout.amount());
+  /** A payout's name does not show its remote chain, so all are read unless a transfer is named. */
+  public List<Payout> waiting(Payout.Selection selection) throws IOException {
+    if (selection.transfer().isPresent()) {
+      return named(selection.transfer().get());
     }
-    return claimant
-        .chain()
-        .algod()
-        .asset(asset)
-        .map(found -> new TokenMetadata("", found.symbol(), OptionalInt.of(found.decimals())))
-        .orElse(TokenMetadata.UNKNOWN)
-        .format(payout.amount(), "asset " + Long.toUnsignedString(asset));
+    return read(claimant.tokens().payouts()).stream()
+        .filter(payout -> selection.remote().stream().allMatch(id -> id.value() == payout.remote()))
+        .toList();
   }
 
   /** Returns why a payout cannot be released now, to its owner or to another account. */
@@ -106,10 +95,10 @@ public record AlgorandPayouts(Claimant claimant) {
   }
 
   /** The step is never skipped: a payout that is gone may have been paid as well as cancelled. */
-  private Step step(String verb, Payout payout, Address receiver, Step.Task task)
-      throws IOException {
+  private Step step(String verb, Payout payout, Address receiver, Step.Task task) {
+    String amount = TokenText.amount(claimant.deployment(), payout.token(), payout.amount());
     return new Step(
-        verb + " payout " + payout.name() + " to " + receiver + ": " + describeAmount(payout),
+        verb + " payout " + payout.name() + " to " + receiver + ": " + amount,
         Claimant.CALL_MICROALGOS,
         () -> false,
         task);
@@ -134,10 +123,12 @@ public record AlgorandPayouts(Claimant claimant) {
   }
 
   /** Returns a transfer's arrival or refund, if it waits. */
-  public List<Payout> named(MessageId id) throws IOException {
+  private List<Payout> named(MessageId id) throws IOException {
     boolean isArrival = id.stream().destination().equals(claimant.chain().id());
     List<Payout> candidates =
-        isArrival ? read(List.of(Tickets.ofArrival(id.stream().source(), id.index()))) : waiting();
+        isArrival
+            ? read(List.of(Tickets.ofArrival(id.stream().source(), id.index())))
+            : read(claimant.tokens().payouts());
     return candidates.stream().filter(payout -> payout.transfer().equals(Optional.of(id))).toList();
   }
 

@@ -14,6 +14,7 @@ import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.chain.algorand.internal.token.TransferBox;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.Step;
 import dev.mallard.family.model.claim.LoggedEntry;
@@ -30,7 +31,11 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /** A deployment, and the account that pays for claims and releases there. Reads need no account. */
-public record Claimant(AlgorandChain chain, TokenReader tokens, Optional<AlgorandWallet> payer) {
+public record Claimant(
+    Deployment deployment,
+    AlgorandChain chain,
+    TokenReader tokens,
+    Optional<AlgorandWallet> payer) {
   /** An estimate of the fee of one call with its inner transactions. */
   static final long CALL_MICROALGOS = 15_000;
 

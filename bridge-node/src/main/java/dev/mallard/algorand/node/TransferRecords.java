@@ -8,6 +8,7 @@ import dev.mallard.chain.algorand.internal.token.PayoutDelays;
 import dev.mallard.chain.algorand.internal.token.Tickets;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.chain.algorand.internal.token.TransferBox;
+import dev.mallard.family.model.transfer.TransferRecord;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -25,9 +26,10 @@ public record TransferRecords(ConnectionReader access, TokenReader tokens) {
   private static final Duration BLOCK_STEP_MAX = Duration.ofSeconds(25);
 
   /** The record names the refund's owner. Another sender appears only in the transaction. */
-  public Optional<TransferAccounts> accounts(
+  public Optional<TransferRecord> recordOf(
       MessageId id, BridgeAddress ticket, Optional<Hash32> sentIn) throws IOException {
-    Optional<Address> owner = sent(id, ticket).map(TransferBox::account);
+    Optional<TransferBox> sent = sent(id, ticket);
+    Optional<Address> owner = sent.map(TransferBox::account);
     Predicate<Address> isSender =
         account -> TransferAccounts.isTicketOf(ticket, ShortAddresses.ofAccount(account));
     Optional<Address> sender =
@@ -35,7 +37,9 @@ public record TransferRecords(ConnectionReader access, TokenReader tokens) {
             ? new MessageTransactions(access.chain(), id).transferSender(sentIn.get())
             : owner;
     Bytes known = sender.filter(isSender).<Bytes>map(Address::bytes).orElse(Bytes.EMPTY);
-    return owner.map(account -> new TransferAccounts(known, Bytes.EMPTY, account.bytes()));
+    return sent.map(box ->
+        new TransferRecord(
+            new TransferAccounts(known, Bytes.EMPTY, box.account().bytes()), refundOf(box)));
   }
 
   /**
@@ -58,11 +62,6 @@ public record TransferRecords(ConnectionReader access, TokenReader tokens) {
             ConnectionState.time(state.outgoing().disturbedUntil())
                 .isBefore(since.minus(BLOCK_STEP_MAX)))
         .map(_ -> PayoutDelays.of(id.index(), false, 0).ended(TransferDelay.State.RELEASED));
-  }
-
-  /** Returns the state of an outgoing transfer's refund, or empty if it has had none. */
-  public Optional<TransferDelay> refund(MessageId id, BridgeAddress ticket) throws IOException {
-    return sent(id, ticket).flatMap(TransferRecords::refundOf);
   }
 
   private static Optional<TransferDelay> refundOf(TransferBox box) {

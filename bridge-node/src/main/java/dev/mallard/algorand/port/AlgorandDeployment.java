@@ -1,8 +1,11 @@
 package dev.mallard.algorand.port;
 
 import dev.mallard.algorand.audit.AlgorandSnapshot;
+import dev.mallard.algorand.claim.AlgorandPayouts;
+import dev.mallard.algorand.claim.Claimant;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.algorand.connect.AppCheck;
 import dev.mallard.algorand.node.AssetDirectory;
 import dev.mallard.algorand.node.ConnectionReader;
@@ -32,6 +35,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -95,6 +99,14 @@ public final class AlgorandDeployment implements Deployment {
     return Objects.requireNonNullElse(connections.compareAndExchange(null, created), created);
   }
 
+  Claimant claimant(Optional<AlgorandWallet> payer) throws IOException {
+    return new Claimant(this, chain(), tokens(), payer);
+  }
+
+  AlgorandPayouts payouts(Optional<AlgorandWallet> payer) throws IOException {
+    return new AlgorandPayouts(claimant(payer));
+  }
+
   Access access() {
     return access;
   }
@@ -139,8 +151,8 @@ public final class AlgorandDeployment implements Deployment {
   }
 
   @Override
-  public Snapshot pin(RsmId remote) throws IOException {
-    return AlgorandSnapshot.pin(this, chain(), remote);
+  public Snapshot pin(RsmId remote, Snapshot.Scope scope) throws IOException {
+    return AlgorandSnapshot.pin(this, chain(), remote, scope);
   }
 
   @Override

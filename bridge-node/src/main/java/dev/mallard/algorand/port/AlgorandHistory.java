@@ -9,11 +9,12 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.family.Access;
 import dev.mallard.family.History;
 import dev.mallard.family.RegistryPort;
-import dev.mallard.family.model.claim.LoggedEntry;
+import dev.mallard.family.model.claim.EntryLog;
 import dev.mallard.family.model.guide.MessageDetails;
 import dev.mallard.family.model.guide.Quote;
 import dev.mallard.family.model.message.Arrival;
 import dev.mallard.family.model.message.ChainLocation;
+import dev.mallard.family.model.message.Departure;
 import dev.mallard.family.model.message.Lookup;
 import dev.mallard.family.model.price.DeliveryCosts;
 import dev.mallard.family.model.transfer.PayoutStatus;
@@ -26,24 +27,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** Reads the logs and past blocks of an Algorand network. */
 record AlgorandHistory(AlgorandDeployment deployment) implements History {
-  @Override
-  public Optional<Hash32> accumulatorAt(RsmId destination, long count) throws IOException {
-    MessageId entry = new MessageId(new StreamId(deployment.id(), destination), count);
-    return new EventSearch(deployment.chain())
-        .sent(entry, Optional.empty(), (_, sent) -> sent.acc())
-        .found();
-  }
 
   @Override
-  public Lookup<ChainLocation> departure(MessageId id, Optional<Instant> near) throws IOException {
+  public Lookup<Departure> departure(MessageId id, Optional<Instant> near) throws IOException {
     if (id.index() > deployment.outbox().stream(id.stream().destination()).last()) {
       return new Lookup.NotYet<>();
     }
-    return new EventSearch(deployment.chain()).sent(id, near, (location, _) -> location);
+    return new EventSearch(deployment.chain())
+        .sent(id, near, (mark, sent) -> new Departure(mark, sent.acc()));
   }
 
   @Override
@@ -96,13 +90,15 @@ record AlgorandHistory(AlgorandDeployment deployment) implements History {
   }
 
   @Override
-  public Optional<LoggedEntry> newestSent(
-      RsmId destination, long last, Predicate<LoggedEntry> match) throws IOException {
-    return deployment.outbox().stream(destination).last() == 0
-        ? Optional.empty()
-        : new EventSearch(deployment.chain())
-            .newestSent(
-                new StreamId(deployment.id(), destination),
-                entry -> entry.index() <= last && match.test(entry));
+  public EntryLog entries(StreamId stream) {
+    return (last, match) -> {
+      if (!stream.source().equals(deployment.id())) {
+        throw new IOException(deployment.label() + " does not store incoming entries");
+      }
+      return deployment.outbox().stream(stream.destination()).last() == 0
+          ? Optional.empty()
+          : new EventSearch(deployment.chain())
+              .newestSent(stream, entry -> entry.index() <= last && match.test(entry));
+    };
   }
 }

@@ -1,6 +1,5 @@
 package dev.mallard.algorand.port;
 
-import dev.mallard.algorand.claim.Claimant;
 import dev.mallard.algorand.claim.KeptEntries;
 import dev.mallard.algorand.claim.OpenClaims;
 import dev.mallard.algorand.client.AlgorandWallet;
@@ -25,6 +24,7 @@ import dev.mallard.family.model.claim.Retry;
 import dev.mallard.family.model.claim.TransferEntry;
 import dev.mallard.family.model.connect.FirstSet;
 import dev.mallard.family.model.deliver.SelfDelivery;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
@@ -88,7 +88,7 @@ record AlgorandInboxPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
       throws IOException {
     return deployment.inbox().stream(streams.remote()).accepted().last() == 0
         ? List.of()
-        : new OpenClaims(claimant(), streams, only).find();
+        : new OpenClaims(deployment.claimant(Optional.of(wallet)), streams, only).find();
   }
 
   @Override
@@ -97,13 +97,14 @@ record AlgorandInboxPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
         "Message " + id + " has no open claim: a message from Algorand is never cancelled.");
   }
 
+  /** The Inbox keeps no failed message ([AVM-4]). */
   @Override
-  public Optional<Retry> retryResponse(MessageId message, EntryLog incoming) throws IOException {
-    return new KeptEntries(claimant(), message.stream().destination()).response(message, incoming);
-  }
-
-  private Claimant claimant() throws IOException {
-    return new Claimant(deployment.chain(), deployment.tokens(), Optional.of(wallet));
+  public Optional<Retry> retry(MessageId message, EntryLog incoming) throws IOException {
+    RsmId remote = message.stream().destination();
+    return remote.equals(deployment.id())
+        ? Optional.empty()
+        : new KeptEntries(deployment.claimant(Optional.of(wallet)), remote)
+            .response(message, incoming);
   }
 
   private static IOException refusal(NamedTable ledger) {

@@ -3,15 +3,11 @@ package dev.mallard.algorand.port;
 import static dev.mallard.algorand.token.Assets.assetOf;
 import static dev.mallard.algorand.token.Assets.origin;
 
-import dev.mallard.algorand.claim.AlgorandPayouts;
-import dev.mallard.algorand.claim.Claimant;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.node.AlgorandTransferTerms;
 import dev.mallard.algorand.node.AssetDirectory;
 import dev.mallard.algorand.node.TransferRecords;
 import dev.mallard.algorand.token.Assets;
-import dev.mallard.algorand.token.WrappedAssets;
-import dev.mallard.bridge.token.TokenText;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.chain.algorand.internal.algod.Asset;
@@ -19,7 +15,6 @@ import dev.mallard.chain.algorand.internal.algod.Holding;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.Origin;
-import dev.mallard.chain.algorand.internal.token.PeerBox;
 import dev.mallard.chain.algorand.internal.token.RouteBox;
 import dev.mallard.chain.algorand.internal.token.TokenBox;
 import dev.mallard.family.TokenBridgePort;
@@ -30,20 +25,21 @@ import dev.mallard.family.model.claim.Payout;
 import dev.mallard.family.model.claim.TransferEntry;
 import dev.mallard.family.model.guide.Quote;
 import dev.mallard.family.model.guide.TransferRequest;
+import dev.mallard.family.model.token.BridgePeer;
 import dev.mallard.family.model.token.LocalToken;
 import dev.mallard.family.model.token.RateLimit;
 import dev.mallard.family.model.token.TokenId;
+import dev.mallard.family.model.token.TokenInspection;
 import dev.mallard.family.model.token.TokenListing;
 import dev.mallard.family.model.token.TokenMetadata;
-import dev.mallard.family.model.token.TokenRules;
 import dev.mallard.family.model.token.TokenSupply;
 import dev.mallard.family.model.transfer.Inbound;
 import dev.mallard.family.model.transfer.Outbound;
 import dev.mallard.family.model.transfer.TransferPlan;
+import dev.mallard.family.model.transfer.TransferRecord;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
-import dev.mallard.store.index.TransferAccounts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -63,13 +59,11 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
   }
 
   @Override
-  public Optional<BridgeAddress> peer(RsmId remote) throws IOException {
-    return deployment.tokens().peer(remote).map(PeerBox::bridge);
-  }
-
-  @Override
-  public TokenRules rules() {
-    return WrappedAssets.RULES;
+  public Optional<BridgePeer> peer(RsmId remote) throws IOException {
+    return deployment
+        .tokens()
+        .peer(remote)
+        .map(box -> new BridgePeer(box.bridge(), OptionalLong.of(box.freeSlots())));
   }
 
   @Override
@@ -83,16 +77,6 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
   }
 
   @Override
-  public List<String> issuerWarnings(BridgeAddress token) throws IOException {
-    Address escrow = deployment.tokens().client().address();
-    return token.equals(BridgeAddress.ZERO)
-        ? List.of()
-        : asset(token)
-            .map(asset -> Assets.issuerWarnings(asset, escrow))
-            .orElse(List.of("it does not exist, or its manager has destroyed it"));
-  }
-
-  @Override
   public TokenId originOf(BridgeAddress token) throws IOException {
     return deployment
         .tokens()
@@ -102,17 +86,11 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
   }
 
   @Override
-  public boolean isRegistered(BridgeAddress token, RsmId remote) throws IOException {
-    return deployment.tokens().route(new Origin(deployment.id(), token), remote).isPresent();
-  }
-
-  @Override
-  public BigInteger escrow(BridgeAddress token, RsmId remote) throws IOException {
+  public Optional<BigInteger> escrow(BridgeAddress token, RsmId remote) throws IOException {
     return deployment
         .tokens()
         .route(new Origin(deployment.id(), token), remote)
-        .map(RouteBox::available)
-        .orElse(BigInteger.ZERO);
+        .map(RouteBox::available);
   }
 
   @Override
@@ -125,11 +103,6 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
     return route.isEmpty()
         ? Optional.empty()
         : Optional.of(Assets.limitAt(route.get(), deployment.time().getEpochSecond()));
-  }
-
-  @Override
-  public OptionalLong freeSlots(RsmId from) throws IOException {
-    return deployment.tokens().peer(from).stream().mapToLong(PeerBox::freeSlots).findFirst();
   }
 
   @Override
@@ -162,29 +135,29 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
   }
 
   @Override
-  public void requireToken(BridgeAddress token) throws IOException {
-    if (asset(token).isEmpty()) {
-      throw new IOException(TokenText.label(deployment, token) + " does not exist");
+  public TokenInspection inspect(BridgeAddress token) throws IOException {
+    if (token.equals(BridgeAddress.ZERO)) {
+      return TokenInspection.NATIVE;
     }
-  }
-
-  /** Many issuers create the largest total, and keep the unissued units in the reserve account. */
-  @Override
-  public Optional<TokenSupply> supply(BridgeAddress token) throws IOException {
-    Optional<Asset> asset = asset(token);
-    if (asset.isEmpty()) {
-      return Optional.empty();
+    Asset asset = asset(token).orElse(null);
+    if (asset == null) {
+      return new TokenInspection(
+          Optional.empty(),
+          Optional.of("does not exist"),
+          List.of("it does not exist, or its manager has destroyed it"));
     }
-    Optional<Address> reserve = asset.get().reserve();
+    // Many issuers create the largest total, and keep the unissued units in the reserve account.
+    Optional<Address> reserve = asset.reserve();
     Optional<Holding> unissued =
         reserve.isEmpty()
             ? Optional.empty()
             : deployment.chain().algod().holding(reserve.get(), assetOf(token).orElseThrow());
-    BigInteger total = asset.get().total();
-    return Optional.of(
-        new TokenSupply(
-            total.subtract(unissued.map(Holding::amount).orElse(BigInteger.ZERO)),
-            Optional.of(total)));
+    BigInteger issued =
+        asset.total().subtract(unissued.map(Holding::amount).orElse(BigInteger.ZERO));
+    return new TokenInspection(
+        Optional.of(new TokenSupply(issued, Optional.of(asset.total()))),
+        Optional.empty(),
+        Assets.issuerWarnings(asset, deployment.tokens().client().address()));
   }
 
   /**
@@ -241,31 +214,17 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
 
   @Override
   public Optional<TransferEntry> transferIn(LoggedEntry entry) throws IOException {
-    return claimant().transferIn(entry);
+    return deployment.claimant(Optional.empty()).transferIn(entry);
   }
 
   @Override
-  public List<Payout> payouts() throws IOException {
-    return new AlgorandPayouts(claimant()).waiting();
-  }
-
-  @Override
-  public List<Payout> payoutsOf(MessageId transfer) throws IOException {
-    return new AlgorandPayouts(claimant()).named(transfer);
-  }
-
-  @Override
-  public String describeAmount(Payout payout) throws IOException {
-    return new AlgorandPayouts(claimant()).describeAmount(payout);
+  public List<Payout> payoutsOf(Payout.Selection selection) throws IOException {
+    return deployment.payouts(Optional.empty()).waiting(selection);
   }
 
   @Override
   public Optional<String> releaseObstacle(Payout payout) throws IOException {
-    return new AlgorandPayouts(claimant()).obstacle(payout, Optional.empty());
-  }
-
-  private Claimant claimant() throws IOException {
-    return new Claimant(deployment.chain(), deployment.tokens(), Optional.empty());
+    return deployment.payouts(Optional.empty()).obstacle(payout, Optional.empty());
   }
 
   private AlgorandTransferTerms terms() throws IOException {
@@ -274,19 +233,14 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
   }
 
   @Override
-  public Optional<TransferAccounts> accounts(
+  public Optional<TransferRecord> recordOf(
       MessageId id, BridgeAddress ticket, Optional<Hash32> sentIn) throws IOException {
-    return records().accounts(id, ticket, sentIn);
+    return records().recordOf(id, ticket, sentIn);
   }
 
   @Override
   public Optional<TransferDelay> arrival(MessageId id, Instant since) throws IOException {
     return records().arrival(id, since);
-  }
-
-  @Override
-  public Optional<TransferDelay> refund(MessageId id, BridgeAddress ticket) throws IOException {
-    return records().refund(id, ticket);
   }
 
   private TransferRecords records() throws IOException {

@@ -5,16 +5,14 @@ import static dev.mallard.algorand.token.Assets.origin;
 import static dev.mallard.algorand.token.WrappedAssets.FIRST_SLOTS;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.algorand.claim.AlgorandPayouts;
-import dev.mallard.algorand.claim.Claimant;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChange;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.algorand.pause.AlgorandHolds;
-import dev.mallard.algorand.token.WrappedAssets;
 import dev.mallard.algorand.transfer.AssetSender;
 import dev.mallard.bridge.register.PermanentEffects;
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.algorand.internal.token.PeerBox;
 import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.family.TokenPlanner;
@@ -27,7 +25,6 @@ import dev.mallard.family.model.token.LocalToken;
 import dev.mallard.family.model.token.Rate;
 import dev.mallard.family.model.token.TokenId;
 import dev.mallard.family.model.token.TokenMetadata;
-import dev.mallard.family.model.token.TokenSupply;
 import dev.mallard.family.model.token.Wrapping;
 import dev.mallard.family.model.transfer.SentTransfer;
 import dev.mallard.family.model.transfer.TransferPlan;
@@ -38,7 +35,6 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /** Plans calls of the TokenBridge of an Algorand network. */
@@ -68,11 +64,6 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
   }
 
   @Override
-  public Wrapping wrapping(TokenMetadata original, TokenSupply supply) throws IOException {
-    return WrappedAssets.of(original, supply);
-  }
-
-  @Override
   public Change registerWrapped(TokenId token, Wrapping wrapping, String description)
       throws IOException {
     TokenMetadata metadata = wrapping.metadata();
@@ -96,7 +87,7 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
     return byAdmin(
         step(
                 description + ", towards " + chainLabel(remote),
-                () -> deployment.tokenBridge().isRegistered(token, remote),
+                () -> deployment.tokenBridge().escrow(token, remote).isPresent(),
                 client().registerHome(wallet.signer(), assetOf(token).orElseThrow(), remote))
             .permanent(PermanentEffects.DEPOSITS));
   }
@@ -145,20 +136,20 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
 
   @Override
   public Optional<Change> provideSlots(RsmId from, long free) throws IOException {
-    OptionalLong present = deployment.tokenBridge().freeSlots(from);
+    Optional<Long> present = deployment.tokens().peer(from).map(PeerBox::freeSlots);
     if (present.isEmpty()) {
       return Optional.empty();
     }
-    long missing = Math.max(0, free - present.getAsLong());
+    long missing = Math.max(0, free - present.get());
     Step payment =
         step(
                 describeSlots(missing)
                     + " from "
                     + chainLabel(from)
                     + ", beside the "
-                    + present.getAsLong()
+                    + present.get()
                     + " that are free",
-                () -> deployment.tokenBridge().freeSlots(from).orElse(0) >= free,
+                () -> deployment.tokens().peer(from).map(PeerBox::freeSlots).orElse(0L) >= free,
                 client().addSlots(wallet.signer(), from, missing))
             .permanent(PermanentEffects.SLOTS);
     return Optional.of(
@@ -219,26 +210,24 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
 
   @Override
   public Optional<String> releaseObstacle(Payout payout, Optional<String> to) throws IOException {
-    return new AlgorandPayouts(claimant()).obstacle(payout, to);
+    return deployment.payouts(Optional.of(wallet)).obstacle(payout, to);
   }
 
   @Override
   public Plan release(List<Payout> payouts, Optional<String> to) throws IOException {
-    return new AlgorandPayouts(claimant()).planRelease(payouts, to);
+    return deployment.payouts(Optional.of(wallet)).planRelease(payouts, to);
   }
 
   @Override
   public Plan cancelPayout(String name) throws IOException {
-    return new AlgorandPayouts(claimant()).planCancellation(name);
+    return deployment.payouts(Optional.of(wallet)).planCancellation(name);
   }
 
   @Override
   public Optional<TransferEntry> ownTransfer(MessageId id) throws IOException {
-    return claimant().ownTransfers().stream().filter(own -> own.id().equals(id)).findFirst();
-  }
-
-  private Claimant claimant() throws IOException {
-    return new Claimant(deployment.chain(), deployment.tokens(), Optional.of(wallet));
+    return deployment.claimant(Optional.of(wallet)).ownTransfers().stream()
+        .filter(own -> own.id().equals(id))
+        .findFirst();
   }
 
   @Override

@@ -50,15 +50,24 @@ public final class Audit {
     throw new IOException("a reorg interrupted each of " + ATTEMPTS_MAX + " attempts");
   }
 
-  private static Snapshot prepare(Deployment chain, Deployment remote) throws IOException {
-    Snapshot start = chain.pin(remote.id());
-    start.prepare();
-    return start;
+  /** Scans a chain's logs, if it can. Both scans must end before either block is chosen. */
+  private static Optional<Snapshot> scan(Deployment chain, Deployment remote) throws IOException {
+    return chain.family().capabilities().hasRangeQueries()
+        ? Optional.of(chain.pin(remote.id(), Snapshot.Scope.TOKENS))
+        : Optional.empty();
+  }
+
+  private static ConsistentCut cut(Deployment a, Deployment b) throws IOException {
+    Optional<Snapshot> first = scan(a, b);
+    Optional<Snapshot> second = scan(b, a);
+    return ConsistentCut.of(
+        first.isPresent() ? first.get().advance() : a.pin(b.id(), Snapshot.Scope.TOKENS),
+        second.isPresent() ? second.get().advance() : b.pin(a.id(), Snapshot.Scope.TOKENS));
   }
 
   /** Runs the audit once; returns empty if a reorg has replaced a block that was read. */
   private Optional<AuditReport> attempt(Deployment a, Deployment b) throws IOException {
-    ConsistentCut cut = ConsistentCut.of(prepare(a, b), prepare(b, a));
+    ConsistentCut cut = cut(a, b);
     List<AuditReport.Chain> chains = List.of(cut.first().summary(), cut.second().summary());
     for (AuditReport.Chain chain : chains) {
       StakeCoverage coverage = chain.validatorSource().coverage();

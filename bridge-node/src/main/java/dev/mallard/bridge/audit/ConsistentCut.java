@@ -26,11 +26,11 @@ record ConsistentCut(Snapshot first, Snapshot second) {
   private static final Duration POLL = Duration.ofMillis(250);
 
   /**
-   * Finds a consistent pair of blocks, starting from the newest ones. A chain is moved to a newer
-   * block only if the other chain has executed more of its entries than it shows as sent.
+   * Finds a consistent pair of blocks, starting from two that were just pinned. A chain is moved to
+   * a newer block only if the other chain has executed more of its entries than it shows as sent.
    */
   static ConsistentCut of(Snapshot first, Snapshot second) throws IOException {
-    Snapshot[] sides = {first.advance(), second.advance()};
+    Snapshot[] sides = {first, second};
     boolean[] isStuck = {false, false};
     for (int round = 0; round < ROUNDS_MAX; round++) {
       boolean hasMoved = false;
@@ -61,7 +61,7 @@ record ConsistentCut(Snapshot first, Snapshot second) {
   static Snapshot catchUp(Deployment source, Snapshot destination) throws IOException {
     RsmId remote = destination.streams().outgoing().source();
     BigInteger needed = destination.streams().accepted().count();
-    Snapshot newest = source.pin(remote);
+    Snapshot newest = source.pin(remote, Snapshot.Scope.STREAMS);
     for (int poll = 0; poll < POLLS_MAX && isBehind(newest, needed); poll++) {
       try {
         Thread.sleep(POLL);
@@ -69,9 +69,9 @@ record ConsistentCut(Snapshot first, Snapshot second) {
         Thread.currentThread().interrupt();
         throw new InterruptedIOException("interrupted");
       }
-      newest = source.pin(remote);
+      newest = source.pin(remote, Snapshot.Scope.STREAMS);
     }
-    if (isBehind(newest, needed) && newest.isCatchingUp()) {
+    if (isBehind(newest, needed) && newest.streams().isCatchingUp()) {
       throw new IOException(
           "the node of " + source.label() + " is still catching up: try again later");
     }

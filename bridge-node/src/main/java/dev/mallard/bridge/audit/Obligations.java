@@ -91,7 +91,7 @@ final class Obligations {
     }
     for (Side side : sides) {
       all.readUndelivered(side);
-      for (OpenItem item : side.state.openItems()) {
+      for (OpenItem item : side.accounts.openItems()) {
         all.readOpen(side, item);
       }
     }

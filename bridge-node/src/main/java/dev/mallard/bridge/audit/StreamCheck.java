@@ -22,7 +22,7 @@ public final class StreamCheck {
    */
   public static Optional<StreamFault> run(Deployment source, Deployment destination)
       throws IOException {
-    Snapshot executing = destination.pin(source.id());
+    Snapshot executing = destination.pin(source.id(), Snapshot.Scope.STREAMS);
     Snapshot sending = ConsistentCut.catchUp(source, executing);
     SentLog log = new SentLog(sending, executing.streams(), (_, _) -> {});
     StreamProgress progress = log.compare();

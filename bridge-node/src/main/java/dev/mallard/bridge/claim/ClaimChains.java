@@ -6,13 +6,11 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.family.Chains;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
-import dev.mallard.family.History;
 import dev.mallard.family.Planner;
 import dev.mallard.family.TokenBridgePort;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.family.model.claim.EntryLog;
-import dev.mallard.family.model.claim.LoggedEntry;
 import dev.mallard.family.model.claim.Payout;
 import dev.mallard.family.model.claim.TransferEntry;
 import dev.mallard.family.model.stream.InboxStream;
@@ -24,7 +22,6 @@ import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Finds entries, transfers and their payouts across a bridge's chains, each opened at its first
@@ -58,12 +55,13 @@ public final class ClaimChains {
     TokenBridgePort bridge = get(chain).tokenBridge();
     return capabilities(chain).numbersPayouts()
         ? payouts(chain, transfer(id))
-        : bridge.payoutsOf(id);
+        : bridge.payoutsOf(Payout.Selection.of(chain, id));
   }
 
   /** Returns a transfer's waiting refunds if the chain is its source, and otherwise its arrival. */
   public List<Payout> payouts(RsmId chain, TransferEntry transfer) throws IOException {
-    List<Payout> found = get(chain).tokenBridge().payoutsOf(transfer.id());
+    List<Payout> found =
+        get(chain).tokenBridge().payoutsOf(Payout.Selection.of(chain, transfer.id()));
     Optional<BridgeAddress> owner =
         chain.equals(transfer.id().stream().source())
             ? Optional.of(transfer.refundTo())
@@ -121,13 +119,12 @@ public final class ClaimChains {
 
   /** Returns a stream's entries, from whichever of its chains has them. */
   public EntryLog log(StreamId stream) throws IOException {
-    EntryLog originals = new Originals(get(stream.source()).history(), stream);
+    EntryLog originals = get(stream.source()).history().entries(stream);
     if (!capabilities(stream.source()).prunesEntries()
         || capabilities(stream.destination()).prunesEntries()) {
       return originals;
     }
-    History destination = get(stream.destination()).history();
-    EntryLog copies = (last, match) -> destination.newestReceived(stream.source(), last, match);
+    EntryLog copies = get(stream.destination()).history().entries(stream);
     return (last, match) ->
         new CombinedLog(originals, sent(stream), copies, received(stream).accepted().last())
             .newest(last, match);
@@ -163,19 +160,5 @@ public final class ClaimChains {
     return payer.isEmpty()
         ? Optional.empty()
         : planner(id.stream().source()).tokenBridge().ownTransfer(id);
-  }
-
-  /** A stream's entries as its source has them. */
-  private record Originals(History source, StreamId stream) implements EntryLog {
-    @Override
-    public Optional<LoggedEntry> newest(long last, Predicate<LoggedEntry> match)
-        throws IOException {
-      return source.newestSent(stream.destination(), last, match);
-    }
-
-    @Override
-    public LoggedEntry at(long index) throws IOException {
-      return source.sent(new MessageId(stream, index));
-    }
   }
 }

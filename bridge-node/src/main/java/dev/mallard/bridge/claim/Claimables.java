@@ -2,6 +2,7 @@ package dev.mallard.bridge.claim;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.family.Planner;
+import dev.mallard.family.TokenBridgePort;
 import dev.mallard.family.TokenPlanner;
 import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.family.model.claim.ClaimStreams;
@@ -120,8 +121,8 @@ public record Claimables(ClaimChains chains) {
     if (payer.isEmpty()) {
       return List.of();
     }
-    return chains.get(outgoing.source()).tokenBridge().payouts().stream()
-        .filter(payout -> payout.remote() == outgoing.destination().value())
+    TokenBridgePort bridge = chains.get(outgoing.source()).tokenBridge();
+    return bridge.payoutsOf(Payout.Selection.from(outgoing.destination())).stream()
         .filter(payout -> payout.owner().equalsIgnoreCase(payer.get().text()))
         .toList();
   }

@@ -4,6 +4,7 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.model.Plan;
+import dev.mallard.family.model.claim.EntryLog;
 import dev.mallard.family.model.claim.LoggedEntry;
 import dev.mallard.family.model.claim.Retry;
 import dev.mallard.family.model.message.Arrival;
@@ -32,8 +33,8 @@ public record MessageRetry(ClaimChains chains, MessageId id) {
     if (id.index() > chains.received(id.stream()).accepted().last()) {
       throw undelivered();
     }
-    LoggedEntry sent = chains.log(id.stream()).at(id.index());
-    Optional<Retry> message = chains.planner(destination.id()).inbox().retryMessage(sent);
+    EntryLog sent = chains.log(id.stream());
+    Optional<Retry> message = chains.planner(destination.id()).inbox().retry(id, sent);
     if (message.isPresent() && message.get().obstacle().isEmpty()) {
       return Optional.of(message.get().plan());
     }
@@ -44,7 +45,7 @@ public record MessageRetry(ClaimChains chains, MessageId id) {
     if (kept.isPresent()) {
       return Optional.of(kept.get().orThrow());
     }
-    requireExecuted(sent, destination);
+    requireExecuted(sent.at(id.index()), destination);
     return Optional.empty();
   }
 
@@ -65,7 +66,7 @@ public record MessageRetry(ClaimChains chains, MessageId id) {
     return chains
         .planner(id.stream().source())
         .inbox()
-        .retryResponse(id, chains.log(id.stream().reverse()));
+        .retry(id, chains.log(id.stream().reverse()));
   }
 
   private IOException undelivered() {

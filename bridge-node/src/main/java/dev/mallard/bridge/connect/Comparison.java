@@ -1,15 +1,19 @@
 package dev.mallard.bridge.connect;
 
+import dev.mallard.chain.MessageId;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.model.Finding;
 import dev.mallard.family.model.Finding.Code;
 import dev.mallard.family.model.Refusal;
 import dev.mallard.family.model.Severity;
+import dev.mallard.family.model.message.Departure;
 import dev.mallard.family.model.stream.Opening;
 import dev.mallard.family.model.stream.StreamPosition;
+import dev.mallard.family.model.token.BridgePeer;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -148,7 +152,12 @@ public final class Comparison {
   }
 
   private void compareBridge() throws IOException {
-    BridgeAddress peer = source.tokenBridge().peer(destination.id()).orElse(BridgeAddress.ZERO);
+    BridgeAddress peer =
+        source
+            .tokenBridge()
+            .peer(destination.id())
+            .map(BridgePeer::bridge)
+            .orElse(BridgeAddress.ZERO);
     if (peer.equals(BridgeAddress.ZERO)) {
       add(
           Code.CONNECT_UNFINISHED,
@@ -263,10 +272,11 @@ public final class Comparison {
           FORGED);
       return;
     }
+    MessageId last = new MessageId(new StreamId(source.id(), destination.id()), count.longValue());
     Optional<Hash32> genuine =
         count.equals(sent.count())
             ? Optional.of(sent.acc())
-            : source.history().accumulatorAt(destination.id(), count.longValue());
+            : source.history().departure(last, Optional.empty()).found().map(Departure::acc);
     if (genuine.isEmpty()) {
       add(
           Code.ACCUMULATOR,

@@ -4,7 +4,9 @@ import dev.mallard.family.Planner;
 import dev.mallard.family.model.Change;
 import dev.mallard.family.model.token.LocalToken;
 import dev.mallard.family.model.token.TokenId;
+import dev.mallard.family.model.token.TokenInspection;
 import dev.mallard.family.model.token.TokenMetadata;
+import dev.mallard.family.model.token.TokenRules;
 import dev.mallard.family.model.token.TokenSupply;
 import dev.mallard.family.model.token.Wrapping;
 import dev.mallard.stake.BridgeAddress;
@@ -22,17 +24,8 @@ public record BridgedAsset(
     Planner origin, OriginToken token, TokenMetadata metadata, TokenSupply supply) {
   static BridgedAsset read(Planner origin, OriginToken token, TokenMetadata metadata)
       throws IOException {
-    return new BridgedAsset(
-        origin,
-        token,
-        metadata,
-        token.id().isNative()
-            ? TokenSupply.UNKNOWN
-            : origin
-                .deployment()
-                .tokenBridge()
-                .supply(token.address())
-                .orElse(TokenSupply.UNKNOWN));
+    TokenInspection found = origin.deployment().tokenBridge().inspect(token.address());
+    return new BridgedAsset(origin, token, metadata, found.supply().orElse(TokenSupply.UNKNOWN));
   }
 
   public TokenId id() {
@@ -53,15 +46,13 @@ public record BridgedAsset(
 
   /** Returns the form of the wrapped token on a chain. An existing one keeps its unit. */
   Wrapping formOn(Planner destination) throws IOException {
+    TokenRules rules = destination.deployment().family().capabilities().tokenRules();
     Optional<LocalToken> existing = destination.deployment().tokenBridge().find(id());
     if (existing.isEmpty()) {
-      return destination.tokenBridge().wrapping(metadata, supply);
+      return rules.wrap(metadata, supply);
     }
     int dropped = existing.get().droppedDecimals();
-    return new Wrapping(
-        destination.deployment().tokenBridge().rules().shorten(metadata.dropDecimals(dropped)),
-        dropped,
-        Optional.empty());
+    return new Wrapping(rules.shorten(metadata.dropDecimals(dropped)), dropped, Optional.empty());
   }
 
   Change registerWrapped(Planner destination) throws IOException {

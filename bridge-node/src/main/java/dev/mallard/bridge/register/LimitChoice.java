@@ -1,6 +1,7 @@
 package dev.mallard.bridge.register;
 
 import dev.mallard.family.model.token.Rate;
+import dev.mallard.family.model.token.TokenRules;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import java.util.function.Function;
  */
 public record LimitChoice(Optional<BigInteger> capacity, Duration refill) {
   /** The number of bits in which the TokenBridge stores a capacity or a rate. */
-  public static final int BITS_MAX = 128;
+  public static final int BITS_MAX = TokenRules.EVM.limitBits();
 
   private static final long MINUTE_SECONDS = 60;
   private static final long HOUR_SECONDS = 3_600;

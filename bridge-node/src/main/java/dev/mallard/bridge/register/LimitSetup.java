@@ -55,13 +55,9 @@ public final class LimitSetup {
     }
 
     boolean isInUse() throws IOException {
-      return asset
-              .origin()
-              .deployment()
-              .tokenBridge()
-              .escrow(asset.address(), (isReturn() ? from : to).id())
-              .signum()
-          > 0;
+      TokenBridgePort origin = asset.origin().deployment().tokenBridge();
+      RsmId remote = (isReturn() ? from : to).id();
+      return origin.escrow(asset.address(), remote).orElse(BigInteger.ZERO).signum() > 0;
     }
 
     String label() {
@@ -83,7 +79,7 @@ public final class LimitSetup {
     }
 
     boolean canStore(Rate rate) {
-      return to.deployment().tokenBridge().rules().canStore(rate);
+      return to.deployment().family().capabilities().tokenRules().canStore(rate);
     }
 
     /** Converts the user's capacity, if any. It must not round to zero, which means no limit. */

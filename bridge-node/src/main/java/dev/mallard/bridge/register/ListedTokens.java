@@ -80,7 +80,7 @@ final class ListedTokens {
     List<Plan> plans = new ArrayList<>();
     for (OriginToken token : tokens) {
       boolean isRegistered =
-          origin.deployment().tokenBridge().isRegistered(token.address(), destination.id());
+          origin.deployment().tokenBridge().escrow(token.address(), destination.id()).isPresent();
       if (!isBound || !isRegistered) {
         requireSameDecimals(token);
       }

@@ -41,7 +41,10 @@ public record OriginToken(Deployment chain, BridgeAddress address, TokenMetadata
     if (id().isNative()) {
       return;
     }
-    chain.tokenBridge().requireToken(address);
+    Optional<String> defect = chain.tokenBridge().inspect(address).defect();
+    if (defect.isPresent()) {
+      throw new IOException(label() + " " + defect.get());
+    }
     TokenId home = chain.tokenBridge().originOf(address);
     if (!home.equals(id())) {
       throw new IOException(
@@ -55,7 +58,7 @@ public record OriginToken(Deployment chain, BridgeAddress address, TokenMetadata
 
   /** Describes the powers of the token's issuer over the escrow. */
   public List<String> warnings() throws IOException {
-    return chain.tokenBridge().issuerWarnings(address).stream()
+    return chain.tokenBridge().inspect(address).issuerWarnings().stream()
         .map(warning -> label() + ": " + warning)
         .toList();
   }

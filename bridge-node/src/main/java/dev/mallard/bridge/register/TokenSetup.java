@@ -102,7 +102,12 @@ public final class TokenSetup {
         token
             .decimalsMismatch(wrapped.get())
             .or(() ->
-                destination.tokenBridge().rules().shorten(given).mismatch(found, "this command"));
+                destination
+                    .family()
+                    .capabilities()
+                    .tokenRules()
+                    .shorten(given)
+                    .mismatch(found, "this command"));
     if (mismatch.isPresent()) {
       throw new IOException(
           ("the wrapped token on " + destination.label() + " permanently has ") + mismatch.get());

@@ -16,9 +16,9 @@ public record Slots(RsmId from, RsmId to, long free) {
     List<Slots> slots = new ArrayList<>();
     for (Deployment to : catalog.chains()) {
       for (Deployment from : catalog.chains()) {
-        to.tokenBridge()
-            .freeSlots(from.id())
-            .ifPresent(free -> slots.add(new Slots(from.id(), to.id(), free)));
+        to.tokenBridge().peer(from.id()).stream()
+            .flatMapToLong(peer -> peer.freeSlots().stream())
+            .forEach(free -> slots.add(new Slots(from.id(), to.id(), free)));
       }
     }
     return slots;

@@ -52,8 +52,9 @@ public final class TokenCatalog {
           || wrapped.stream()
               .anyMatch(form ->
                   form.chain()
-                      .tokenBridge()
-                      .rules()
+                      .family()
+                      .capabilities()
+                      .tokenRules()
                       .shorten(metadata())
                       .symbol()
                       .equalsIgnoreCase(symbol));
@@ -93,8 +94,9 @@ public final class TokenCatalog {
         String subject = "the wrapped token on " + form.chain().label() + " has ";
         TokenMetadata shown = form.token().unscaled();
         form.chain()
-            .tokenBridge()
-            .rules()
+            .family()
+            .capabilities()
+            .tokenRules()
             .shorten(reported)
             .mismatch(shown, "the original")
             .or(() -> shown.missing().stream().findFirst().map(value -> "no " + value))

@@ -2,7 +2,10 @@ package dev.mallard.bridge.token;
 
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.family.Deployment;
+import dev.mallard.family.model.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
 
 /** Writes tokens in their chain's notation. */
 public final class TokenText {
@@ -18,10 +21,28 @@ public final class TokenText {
 
   /** Returns a label such as "token 0x… of chain 1" or "the native token of chain 1". */
   public static String label(Deployment chain, BridgeAddress token) {
-    String name =
-        token.equals(BridgeAddress.ZERO)
-            ? "the native token"
-            : chain.tokenBridge().rules().noun() + " " + write(chain, token);
-    return name + " of " + chain.label();
+    return name(chain, token) + " of " + chain.label();
+  }
+
+  /**
+   * Formats an amount with its symbol and, unless it is the native token, its token's address or
+   * ID.
+   */
+  public static String amount(Deployment chain, BridgeAddress token, BigInteger units) {
+    if (token.equals(BridgeAddress.ZERO)) {
+      return chain.family().currency(chain.file()).exact(units);
+    }
+    try {
+      return chain.tokenBridge().metadata(token).format(units, name(chain, token));
+    } catch (IOException unreadable) {
+      // A faulty token must not block a payout.
+      return TokenMetadata.UNKNOWN.format(units, name(chain, token));
+    }
+  }
+
+  private static String name(Deployment chain, BridgeAddress token) {
+    return token.equals(BridgeAddress.ZERO)
+        ? "the native token"
+        : chain.family().capabilities().tokenRules().noun() + " " + write(chain, token);
   }
 }

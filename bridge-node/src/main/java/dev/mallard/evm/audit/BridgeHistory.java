@@ -143,6 +143,7 @@ final class BridgeHistory {
         List.copyOf(originTokens),
         List.copyOf(wrappedTokens),
         delayedPayouts(pinned),
+        openItems(pinned),
         List.of(),
         Map.copyOf(claims),
         PayloadHash.KECCAK,
@@ -177,8 +178,7 @@ final class BridgeHistory {
     return payouts;
   }
 
-  List<OpenItem> openItems(PinnedChain pinned) throws IOException {
-    extend(pinned);
+  private List<OpenItem> openItems(PinnedChain pinned) throws IOException {
     List<OpenItem> items = new ArrayList<>();
     refusedAnswers.forEach(
         (entry, message) -> items.add(new OpenItem.FailedAnswer(entry, message)));

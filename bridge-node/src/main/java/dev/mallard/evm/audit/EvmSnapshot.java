@@ -15,7 +15,6 @@ import dev.mallard.evm.recovery.DeliveryCalldata;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Snapshot;
 import dev.mallard.family.model.audit.AuditReport;
-import dev.mallard.family.model.audit.OpenItem;
 import dev.mallard.family.model.audit.StreamFault;
 import dev.mallard.family.model.audit.TokenAccounts;
 import dev.mallard.family.model.audit.TokenAccounts.Escrow;
@@ -69,17 +68,23 @@ public final class EvmSnapshot implements Snapshot {
             new StreamId(pinned.id(), other),
             deployment.outbox().stream(other),
             deployment.inbox().stream(other).accepted(),
-            List.of());
+            List.of(),
+            /* isCatchingUp= */ false);
     series.blocks().add(pinned);
   }
 
   /** Pins the newest block. {@code ports} creates the ports that read a pinned block. */
   public static Snapshot pin(
-      DeployedChain chain, RsmId remote, Function<PinnedChain, Deployment> ports)
+      DeployedChain chain, RsmId remote, Scope scope, Function<PinnedChain, Deployment> ports)
       throws IOException {
-    return new EvmSnapshot(
-        PinnedChain.newest(chain.file(), chain.chain(), chain.version()),
-        new Series(remote, ports, new BridgeHistory(chain.file(), remote), new ArrayList<>()));
+    PinnedChain newest = PinnedChain.newest(chain.file(), chain.chain(), chain.version());
+    BridgeHistory history = new BridgeHistory(chain.file(), remote);
+    Snapshot snapshot =
+        new EvmSnapshot(newest, new Series(remote, ports, history, new ArrayList<>()));
+    if (scope == Scope.TOKENS) {
+      history.extend(newest);
+    }
+    return snapshot;
   }
 
   @Override
@@ -90,11 +95,6 @@ public final class EvmSnapshot implements Snapshot {
   @Override
   public StreamEnds streams() {
     return streams;
-  }
-
-  @Override
-  public void prepare() throws IOException {
-    series.history().extend(pinned);
   }
 
   @Override
@@ -198,11 +198,6 @@ public final class EvmSnapshot implements Snapshot {
   @Override
   public TokenAccounts accounts() throws IOException {
     return series.history().accounts(pinned);
-  }
-
-  @Override
-  public List<OpenItem> openItems() throws IOException {
-    return series.history().openItems(pinned);
   }
 
   @Override

@@ -3,11 +3,12 @@ package dev.mallard.evm.claim;
 import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.PayloadHash;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
 import dev.mallard.evm.client.WritableChain;
-import dev.mallard.evm.message.SentEntries;
+import dev.mallard.family.model.audit.TokenAccounts;
 import dev.mallard.family.model.claim.ClaimStreams;
 import dev.mallard.family.model.claim.ClaimText;
 import dev.mallard.family.model.claim.Claimable;
@@ -125,6 +126,8 @@ public final class ClaimSearch {
     if (sent.transfer(deployment.file()).isEmpty()) {
       return List.of();
     }
-    return List.of(sent.hash(), SentEntries.refundOf(entry.index(), entry.payload()));
+    return List.of(
+        sent.hash(),
+        TokenAccounts.refundId(entry.index(), PayloadHash.KECCAK.digest(entry.payload())));
   }
 }

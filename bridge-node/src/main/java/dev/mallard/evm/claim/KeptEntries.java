@@ -36,15 +36,14 @@ public record KeptEntries(WritableChain deployment) {
   /** The gas estimate includes {@code Inbox.RETRY_GAS}, which must be available. */
   private static final long GAS = 2_300_000;
 
-  /** Returns the retry of an incoming message, if it is kept. */
-  public Optional<Retry> message(LoggedEntry message) throws IOException {
-    return isKept(message)
-        ? Optional.of(retry("message " + message.id(), message, _ -> {}))
-        : Optional.empty();
-  }
-
-  /** Returns the retry of the response to an outgoing message, if it is kept. */
-  public Optional<Retry> response(MessageId id, EntryLog incoming) throws IOException {
+  /** Returns the retry of an incoming message, or of the response to an outgoing one, if kept. */
+  public Optional<Retry> find(MessageId id, EntryLog incoming) throws IOException {
+    if (id.stream().destination().equals(deployment.id())) {
+      LoggedEntry message = incoming.at(id.index());
+      return isKept(message)
+          ? Optional.of(retry("message " + id, message, _ -> {}))
+          : Optional.empty();
+    }
     Optional<LoggedEntry> kept = keptResponse(id, incoming);
     return kept.isEmpty()
         ? Optional.empty()

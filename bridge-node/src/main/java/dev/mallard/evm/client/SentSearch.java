@@ -2,7 +2,6 @@ package dev.mallard.evm.client;
 
 import static dev.mallard.evm.client.ContractViews.callView;
 
-import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.TokenTransfer;
@@ -28,7 +27,6 @@ import org.web3j.utils.Numeric;
 
 /** Finds the entries of one stream in its Outbox's {@code Sent} logs. It caches nothing. */
 public record SentSearch(DeployedChain source, BigInteger destination) {
-  private static final KeccakAccumulator ACCUMULATOR = new KeccakAccumulator();
 
   /**
    * An entry that the Outbox has sent.
@@ -41,7 +39,7 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
      * Returns the entry's hash, which is the value that the stream's accumulator chains ([OUT-1]).
      */
     public Hash32 hash() {
-      return ACCUMULATOR.entryHash(stream, entry);
+      return logged().hash();
     }
 
     /** Returns the token transfer that the entry carries, if the source's TokenBridge sent it. */
@@ -76,13 +74,6 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
         FunctionEncoder.encodeConstructor(
             List.of(new Uint64(source.value()), InboxCalls.entry(entry)));
     return callView(inbox.kept(Hash.sha3(Numeric.hexStringToByteArray(arguments))));
-  }
-
-  /** Finds the entry with a user-supplied message ID, or throws if it has not been sent. */
-  public static Sent of(MessageId id, DeployedChain source) throws IOException {
-    return new SentSearch(source, BigInteger.valueOf(id.stream().destination().value()))
-        .at(id.index())
-        .orElseThrow(() -> new IOException("message " + id + " has not been sent: check the ID"));
   }
 
   /**

@@ -120,8 +120,8 @@ public final class EvmDeployment implements OpenedChain {
   }
 
   @Override
-  public Snapshot pin(RsmId remote) throws IOException {
-    return EvmSnapshot.pin(chain, remote, EvmDeployment::new);
+  public Snapshot pin(RsmId remote, Snapshot.Scope scope) throws IOException {
+    return EvmSnapshot.pin(chain, remote, scope, EvmDeployment::new);
   }
 
   @Override

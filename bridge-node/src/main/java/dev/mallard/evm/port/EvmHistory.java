@@ -19,11 +19,13 @@ import dev.mallard.evm.transfer.OverdueCheck;
 import dev.mallard.evm.transfer.TokenSender;
 import dev.mallard.evm.transfer.TransferPayout;
 import dev.mallard.family.History;
+import dev.mallard.family.model.claim.EntryLog;
 import dev.mallard.family.model.claim.LoggedEntry;
 import dev.mallard.family.model.guide.MessageDetails;
 import dev.mallard.family.model.message.Arrival;
 import dev.mallard.family.model.message.ChainLocation;
 import dev.mallard.family.model.message.ClaimState;
+import dev.mallard.family.model.message.Departure;
 import dev.mallard.family.model.message.Lookup;
 import dev.mallard.family.model.price.DeliveryCosts;
 import dev.mallard.family.model.price.DeliveryTotals;
@@ -31,6 +33,7 @@ import dev.mallard.family.model.transfer.PayoutStatus;
 import dev.mallard.family.model.transfer.SentTransfer;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,19 +45,9 @@ import org.web3j.protocol.core.methods.response.EthGasPrice;
 
 /** Reads the logs and past blocks of an EVM chain. */
 record EvmHistory(DeployedChain chain, PolledChain polled) implements History {
-  @Override
-  public Optional<Hash32> accumulatorAt(RsmId destination, long count) throws IOException {
-    try {
-      return new SentSearch(chain, number(destination)).at(count).map(SentSearch.Sent::acc);
-    } catch (IOException pruned) {
-      // Tell pruned logs from an unreachable chain: this call throws only for the latter.
-      long _ = chain.chain().latestBlock();
-      return Optional.empty();
-    }
-  }
 
   @Override
-  public Lookup<ChainLocation> departure(MessageId id, Optional<Instant> near) throws IOException {
+  public Lookup<Departure> departure(MessageId id, Optional<Instant> near) throws IOException {
     return new MessageLogs(chain).departure(id);
   }
 
@@ -118,22 +111,25 @@ record EvmHistory(DeployedChain chain, PolledChain polled) implements History {
   }
 
   @Override
-  public Optional<LoggedEntry> newestSent(
-      RsmId destination, long last, Predicate<LoggedEntry> match) throws IOException {
-    return new SentSearch(chain, number(destination))
-        .newest(sent -> sent.entry().index() <= last && match.test(sent.logged()))
-        .map(SentSearch.Sent::logged);
+  public EntryLog entries(StreamId stream) {
+    return stream.source().equals(chain.id())
+        ? new SentLogs(new SentSearch(chain, number(stream.destination())))
+        : (last, match) -> new DeliverySearch(chain, stream.source(), last, match).run();
   }
 
-  @Override
-  public LoggedEntry sent(MessageId id) throws IOException {
-    return new SentSearch(chain, number(id.stream().destination())).require(id.index()).logged();
-  }
+  private record SentLogs(SentSearch search) implements EntryLog {
+    @Override
+    public Optional<LoggedEntry> newest(long last, Predicate<LoggedEntry> match)
+        throws IOException {
+      return search
+          .newest(sent -> sent.entry().index() <= last && match.test(sent.logged()))
+          .map(SentSearch.Sent::logged);
+    }
 
-  @Override
-  public Optional<LoggedEntry> newestReceived(RsmId source, long last, Predicate<LoggedEntry> match)
-      throws IOException {
-    return new DeliverySearch(chain, source, last, match).run();
+    @Override
+    public LoggedEntry at(long index) throws IOException {
+      return search.require(index).logged();
+    }
   }
 
   @Override

@@ -19,7 +19,6 @@ import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.claim.ClaimStreams;
 import dev.mallard.family.model.claim.Claimable;
 import dev.mallard.family.model.claim.EntryLog;
-import dev.mallard.family.model.claim.LoggedEntry;
 import dev.mallard.family.model.claim.Retry;
 import dev.mallard.family.model.claim.TransferEntry;
 import dev.mallard.family.model.connect.FirstSet;
@@ -79,12 +78,7 @@ record EvmInboxPlanner(WritableChain chain) implements InboxPlanner {
   }
 
   @Override
-  public Optional<Retry> retryMessage(LoggedEntry message) throws IOException {
-    return new KeptEntries(chain).message(message);
-  }
-
-  @Override
-  public Optional<Retry> retryResponse(MessageId message, EntryLog incoming) throws IOException {
-    return new KeptEntries(chain).response(message, incoming);
+  public Optional<Retry> retry(MessageId message, EntryLog incoming) throws IOException {
+    return new KeptEntries(chain).find(message, incoming);
   }
 }

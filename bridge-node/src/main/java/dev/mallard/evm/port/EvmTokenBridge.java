@@ -3,8 +3,6 @@ package dev.mallard.evm.port;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.port.EvmDeployment.number;
 
-import dev.mallard.bridge.register.LimitChoice;
-import dev.mallard.chain.MessageId;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.admin.EvmFirstLimit;
 import dev.mallard.evm.client.ContractState;
@@ -21,12 +19,13 @@ import dev.mallard.family.model.claim.Payout;
 import dev.mallard.family.model.claim.TransferEntry;
 import dev.mallard.family.model.guide.Quote;
 import dev.mallard.family.model.guide.TransferRequest;
+import dev.mallard.family.model.token.BridgePeer;
 import dev.mallard.family.model.token.LocalToken;
 import dev.mallard.family.model.token.RateLimit;
 import dev.mallard.family.model.token.TokenId;
+import dev.mallard.family.model.token.TokenInspection;
 import dev.mallard.family.model.token.TokenListing;
 import dev.mallard.family.model.token.TokenMetadata;
-import dev.mallard.family.model.token.TokenRules;
 import dev.mallard.family.model.token.TokenSupply;
 import dev.mallard.family.model.transfer.Inbound;
 import dev.mallard.family.model.transfer.Outbound;
@@ -34,28 +33,20 @@ import dev.mallard.family.model.transfer.TransferPlan;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
-import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
-import org.apache.tuweni.bytes.Bytes;
+import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.Log;
 
 /** Reads the TokenBridge of an EVM chain. */
 record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tokens)
     implements TokenBridgePort {
-  private static final TokenRules RULES =
-      new TokenRules(
-          "token",
-          TokenMetadata.TEXT_BYTES_MAX,
-          TokenMetadata.TEXT_BYTES_MAX,
-          LimitChoice.BITS_MAX,
-          Duration.ZERO);
 
   @Override
   public BridgeAddress address() {
@@ -63,13 +54,10 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
   }
 
   @Override
-  public Optional<BridgeAddress> peer(RsmId remote) throws IOException {
-    return Optional.of(chain.peer(number(remote))).filter(peer -> !peer.equals(BridgeAddress.ZERO));
-  }
-
-  @Override
-  public TokenRules rules() {
-    return RULES;
+  public Optional<BridgePeer> peer(RsmId remote) throws IOException {
+    return Optional.of(chain.peer(number(remote)))
+        .filter(peer -> !peer.equals(BridgeAddress.ZERO))
+        .map(peer -> new BridgePeer(peer, OptionalLong.empty()));
   }
 
   @Override
@@ -87,42 +75,40 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
     return Erc20Metadata.read(chain, token);
   }
 
-  @Override
-  public Optional<TokenSupply> supply(BridgeAddress token) throws IOException {
-    if (!chain.chain().hasCode(token.toHex())) {
-      return Optional.empty();
-    }
-    Bytes response = Erc20Metadata.callRaw(chain.chain(), token, chain.token(token).totalSupply());
-    return Optional.of(
-        response.size() < Hash32.HASH_BYTES
-            ? TokenSupply.UNKNOWN
-            : new TokenSupply(
-                response.slice(0, Hash32.HASH_BYTES).toUnsignedBigInteger(), Optional.empty()));
-  }
-
-  @Override
-  public void requireToken(BridgeAddress token) throws IOException {
-    if (!chain.chain().hasCode(token.toHex())) {
-      throw new IOException(describe(token) + " has no contract code");
-    }
-    var balanceOf = chain.token(token).balanceOf(address().toHex());
-    if (Erc20Metadata.callRaw(chain.chain(), token, balanceOf).size() < Hash32.HASH_BYTES) {
-      throw new IOException(
-          describe(token) + " is not an ERC-20 token: it does not implement balanceOf");
-    }
-  }
-
   /** ERC-20 has no standard way to show an issuer's powers. */
   @Override
-  public List<String> issuerWarnings(BridgeAddress token) {
-    return List.of();
+  public TokenInspection inspect(BridgeAddress token) throws IOException {
+    if (token.equals(BridgeAddress.ZERO)) {
+      return TokenInspection.NATIVE;
+    }
+    if (!chain.chain().hasCode(token.toHex())) {
+      return new TokenInspection(Optional.empty(), Optional.of("has no contract code"), List.of());
+    }
+    TokenSupply supply =
+        word(token, chain.token(token).totalSupply())
+            .map(total -> new TokenSupply(total, Optional.empty()))
+            .orElse(TokenSupply.UNKNOWN);
+    Optional<String> defect =
+        word(token, chain.token(token).balanceOf(address().toHex())).isPresent()
+            ? Optional.empty()
+            : Optional.of("is not an ERC-20 token: it does not implement balanceOf");
+    return new TokenInspection(Optional.of(supply), defect, List.of());
+  }
+
+  private Optional<BigInteger> word(BridgeAddress token, RemoteFunctionCall<?> view)
+      throws IOException {
+    return Optional.of(Erc20Metadata.callRaw(chain.chain(), token, view))
+        .filter(response -> response.size() >= Hash32.HASH_BYTES)
+        .map(response -> response.slice(0, Hash32.HASH_BYTES).toUnsignedBigInteger());
   }
 
   @Override
   public TokenId originOf(BridgeAddress token) throws IOException {
     var home = ContractState.homeOf(chain.bridge(), token.toHex());
     if (home.chain().longValue() <= 0) {
-      throw new IOException(describe(token) + " names an invalid origin chain: " + home.chain());
+      throw new IOException(
+          ("token " + token.toHex() + " of " + chain.file().label())
+              + (" names an invalid origin chain: " + home.chain()));
     }
     return new TokenId(new RsmId(home.chain().longValue()), BridgeAddress.fromHex(home.token()));
   }
@@ -130,7 +116,8 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
   @Override
   public Optional<LocalToken> find(TokenId token) throws IOException {
     Optional<BridgeAddress> address = chain.wrapped(number(token.chain()), token.address());
-    if (token.chain().equals(chain.id()) && isHome(token.address())) {
+    if (token.chain().equals(chain.id())
+        && callView(chain.bridge().isHome(token.address().toHex()))) {
       address = Optional.of(token.address());
     }
     return address.isEmpty()
@@ -138,19 +125,13 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
         : Optional.of(new LocalToken(token, address.get(), metadata(address.get()), 0));
   }
 
-  /** One registration serves all remote chains. */
+  /** One registration serves all remote chains, and only a registered token can have escrow. */
   @Override
-  public boolean isRegistered(BridgeAddress token, RsmId remote) throws IOException {
-    return isHome(token);
-  }
-
-  private boolean isHome(BridgeAddress token) throws IOException {
-    return callView(chain.bridge().isHome(token.toHex()));
-  }
-
-  @Override
-  public BigInteger escrow(BridgeAddress token, RsmId remote) throws IOException {
-    return callView(chain.bridge().escrowed(token.toHex(), number(remote)));
+  public Optional<BigInteger> escrow(BridgeAddress token, RsmId remote) throws IOException {
+    BigInteger amount = callView(chain.bridge().escrowed(token.toHex(), number(remote)));
+    return amount.signum() > 0 || callView(chain.bridge().isHome(token.toHex()))
+        ? Optional.of(amount)
+        : Optional.empty();
   }
 
   @Override
@@ -196,34 +177,12 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
   }
 
   @Override
-  public List<Payout> payouts() throws IOException {
-    return new DelayedPayouts(chain).waiting();
-  }
-
-  @Override
-  public List<Payout> payoutsOf(MessageId transfer) throws IOException {
-    StreamId stream = transfer.stream();
-    RsmId remote = chain.id().equals(stream.source()) ? stream.destination() : stream.source();
-    return new DelayedPayouts(chain)
-        .waiting(
-            remote,
-            chain.file().deploymentBlock(),
-            event -> event.index.longValue() == transfer.index());
-  }
-
-  @Override
-  public String describeAmount(Payout payout) {
-    return new DelayedPayouts(chain).describeAmount(payout);
+  public List<Payout> payoutsOf(Payout.Selection selection) throws IOException {
+    return new DelayedPayouts(chain).waiting(selection);
   }
 
   @Override
   public Optional<String> releaseObstacle(Payout payout) throws IOException {
     return new DelayedPayouts(chain).obstacle(payout);
-  }
-
-  private String describe(BridgeAddress token) {
-    return (token.equals(BridgeAddress.ZERO) ? "the native token" : "token " + token.toHex())
-        + " of "
-        + chain.file().label();
   }
 }

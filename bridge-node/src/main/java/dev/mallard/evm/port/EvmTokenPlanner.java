@@ -21,7 +21,6 @@ import dev.mallard.family.model.token.LocalToken;
 import dev.mallard.family.model.token.Rate;
 import dev.mallard.family.model.token.TokenId;
 import dev.mallard.family.model.token.TokenMetadata;
-import dev.mallard.family.model.token.TokenSupply;
 import dev.mallard.family.model.token.Wrapping;
 import dev.mallard.family.model.transfer.SentTransfer;
 import dev.mallard.family.model.transfer.TransferPlan;
@@ -50,11 +49,6 @@ record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
                     () -> !chain.peer(EvmDeployment.number(remote)).equals(BridgeAddress.ZERO),
                     chain.transaction(chain.bridge(), call))
                 .permanent(PermanentEffects.PEER)));
-  }
-
-  @Override
-  public Wrapping wrapping(TokenMetadata original, TokenSupply supply) {
-    return Wrapping.exact(original);
   }
 
   @Override

@@ -5,13 +5,14 @@ import static dev.mallard.chain.evm.ContractsFeature.RECORDED_TRANSFERS;
 import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.PayloadHash;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
-import dev.mallard.evm.message.SentEntries;
 import dev.mallard.evm.recovery.AcceptedHistory.Delivery;
 import dev.mallard.evm.transfer.DelayedPayouts;
+import dev.mallard.family.model.audit.TokenAccounts;
 import dev.mallard.family.model.claim.Payout;
 import dev.mallard.family.model.guide.AnswerPayload;
 import dev.mallard.stake.Hash32;
@@ -102,7 +103,8 @@ public record ProvokedRefunds(int inFlight, List<Payout> waiting) {
   private static boolean isRefundable(Divergence divergence, OutboxEntry entry) throws IOException {
     DeployedChain source = divergence.source();
     AnswerPayload answer = new AnswerPayload(entry.payload());
-    byte[] refund = SentEntries.refundOf(answer.index(), answer.echo()).toBytes();
+    byte[] refund =
+        TokenAccounts.refundId(answer.index(), PayloadHash.KECCAK.digest(answer.echo())).toBytes();
     return !source.version().has(RECORDED_TRANSFERS)
         || callView(source.bridge().isSent(divergence.destination().number(), refund));
   }

@@ -55,9 +55,15 @@ public final class DelayedPayouts {
     this.bridge = deployment.bridge();
   }
 
-  /** Returns all pending payouts, oldest first. */
-  public List<Payout> waiting() throws IOException {
-    return waiting(deployment.events(bridge, TokenBridge.TRANSFERDELAYED_EVENT), delayed -> true);
+  /** Returns the pending payouts of a selection, oldest first. */
+  public List<Payout> waiting(Payout.Selection selection) throws IOException {
+    List<BigInteger> topics = new ArrayList<>();
+    selection.remote().ifPresent(remote -> topics.add(BigInteger.valueOf(remote.value())));
+    return waiting(
+        deployment.events(
+            bridge, TokenBridge.TRANSFERDELAYED_EVENT, topics.toArray(BigInteger[]::new)),
+        event ->
+            selection.transfer().stream().allMatch(id -> id.index() == event.index.longValue()));
   }
 
   /**

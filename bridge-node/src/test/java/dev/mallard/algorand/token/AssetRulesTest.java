@@ -52,7 +52,8 @@ final class AssetRulesTest {
   void aHundredTimesTheSupplyFitsIfAnyDecimalsAllowIt(int decimals, BigDecimal supply, int kept)
       throws IOException {
     Wrapping form =
-        WrappedAssets.of(token(decimals), new TokenSupply(supply.toBigInteger(), Optional.empty()));
+        WrappedAssets.RULES.wrap(
+            token(decimals), new TokenSupply(supply.toBigInteger(), Optional.empty()));
     assertEquals(token(kept), form.metadata());
     assertEquals(decimals - kept, form.droppedDecimals());
   }
@@ -60,12 +61,12 @@ final class AssetRulesTest {
   @Test
   void aCappedSupplyNeedsNoHeadroom() throws IOException {
     var supply = new TokenSupply(TokenBox.WRAPPED_TOTAL, Optional.of(TokenBox.WRAPPED_TOTAL));
-    assertEquals(0, WrappedAssets.of(token(6), supply).droppedDecimals());
+    assertEquals(0, WrappedAssets.RULES.wrap(token(6), supply).droppedDecimals());
   }
 
   @Test
   void tooManyDecimalsAreRefused() {
-    assertThrows(IOException.class, () -> WrappedAssets.of(token(47), TokenSupply.UNKNOWN));
+    assertThrows(IOException.class, () -> WrappedAssets.RULES.wrap(token(47), TokenSupply.UNKNOWN));
   }
 
   @Test

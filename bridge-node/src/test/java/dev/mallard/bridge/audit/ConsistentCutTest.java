@@ -38,6 +38,6 @@ final class ConsistentCutTest {
     for (FakeSnapshot node : nodes) {
       node.newest = () -> nodes[reads.getAndIncrement() % nodes.length];
     }
-    return nodes[0];
+    return nodes[0].advance();
   }
 }

@@ -115,7 +115,7 @@ final class FakeSnapshot implements Snapshot {
 
   @Override
   public StreamEnds streams() {
-    return new StreamEnds(outgoing, sent, accepted, pending);
+    return new StreamEnds(outgoing, sent, accepted, pending, /* isCatchingUp= */ false);
   }
 
   @Override
@@ -149,6 +149,7 @@ final class FakeSnapshot implements Snapshot {
         isOrigin() ? List.of(BridgeAddress.ZERO) : List.of(),
         List.of(),
         List.of(),
+        open,
         records,
         refundsByCause,
         PayloadHash.KECCAK,
@@ -185,11 +186,6 @@ final class FakeSnapshot implements Snapshot {
 
   BridgeAddress bridge() {
     return BridgeAddress.of(BRIDGE.toArray());
-  }
-
-  @Override
-  public List<OpenItem> openItems() {
-    return open;
   }
 
   @Override

@@ -9,13 +9,14 @@ import dev.mallard.family.Planner;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.Change;
 import dev.mallard.family.model.Plan;
+import dev.mallard.family.model.token.BridgePeer;
 import dev.mallard.family.model.token.LocalToken;
 import dev.mallard.family.model.token.Rate;
 import dev.mallard.family.model.token.RateLimit;
 import dev.mallard.family.model.token.TokenId;
+import dev.mallard.family.model.token.TokenInspection;
 import dev.mallard.family.model.token.TokenMetadata;
 import dev.mallard.family.model.token.TokenRules;
-import dev.mallard.family.model.token.TokenSupply;
 import dev.mallard.family.model.token.Wrapping;
 import dev.mallard.family.model.traits.Capabilities;
 import dev.mallard.stake.BridgeAddress;
@@ -71,8 +72,8 @@ public final class FakeTokens {
     return id.asAddress();
   }
 
-  public Optional<BridgeAddress> peer(RsmId remote) {
-    return peer;
+  public Optional<BridgePeer> peer(RsmId remote) {
+    return peer.map(bridge -> new BridgePeer(bridge, OptionalLong.empty()));
   }
 
   public List<BridgeAddress> originals() {
@@ -95,12 +96,8 @@ public final class FakeTokens {
     return Optional.ofNullable(registered.get(token));
   }
 
-  public boolean isRegistered(BridgeAddress token, RsmId remote) {
-    return registered.containsKey(new TokenId(id, token));
-  }
-
-  public BigInteger escrow(BridgeAddress token, RsmId remote) {
-    return BigInteger.ZERO;
+  public Optional<BigInteger> escrow(BridgeAddress token, RsmId remote) {
+    return find(new TokenId(id, token)).map(_ -> BigInteger.ZERO);
   }
 
   public Optional<RateLimit> limit(BridgeAddress token, RsmId from) {
@@ -109,8 +106,8 @@ public final class FakeTokens {
         .map(rate -> new RateLimit(rate.capacity(), rate.perSecond(), rate.capacity()));
   }
 
-  public List<String> issuerWarnings(BridgeAddress token) {
-    return issuerWarnings;
+  public TokenInspection inspect(BridgeAddress token) {
+    return new TokenInspection(Optional.empty(), Optional.empty(), issuerWarnings);
   }
 
   public BigInteger epoch() {
@@ -125,17 +122,22 @@ public final class FakeTokens {
     return Notation.HEX;
   }
 
-  /** Like Algorand, this chain registers tokens only for a bound peer. */
   public Capabilities capabilities() {
-    return Families.named("algorand").orElseThrow().capabilities();
+    var range = new TokenRules.Range("a fake", BigInteger.TWO.pow(64), 18 - droppedDecimals, 18);
+    var rules =
+        new TokenRules(
+            "token",
+            64,
+            64,
+            limitBits,
+            Duration.ZERO,
+            Optional.of(range).filter(_ -> droppedDecimals > 0));
+    return FakePorts.with(
+        Families.named("algorand").orElseThrow().capabilities(), Map.of("tokenRules", rules));
   }
 
   public Plan bindPeer(RsmId remote, BridgeAddress bridge, String description) {
     return FakePlan.of(description, () -> peer.isPresent(), () -> peer = Optional.of(bridge));
-  }
-
-  public Wrapping wrapping(TokenMetadata original, TokenSupply supply) {
-    return new Wrapping(original.dropDecimals(droppedDecimals), droppedDecimals, Optional.empty());
   }
 
   public Change registerWrapped(TokenId token, Wrapping form, String description) {
@@ -150,10 +152,6 @@ public final class FakeTokens {
 
   public Change allowDeposits(BridgeAddress token, RsmId remote, String description) {
     return registerWrapped(new TokenId(id, token), Wrapping.exact(metadata(token)), description);
-  }
-
-  public TokenRules rules() {
-    return new TokenRules("token", 64, 64, limitBits, Duration.ZERO);
   }
 
   public Change setLimit(LocalToken token, RsmId from, Rate rate, String description) {

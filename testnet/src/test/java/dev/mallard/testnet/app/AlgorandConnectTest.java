@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.bridge.connect.Comparison;
+import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
@@ -22,11 +23,13 @@ import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.model.Finding;
 import dev.mallard.family.model.Severity;
+import dev.mallard.family.model.message.Departure;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.Ed25519Key;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
@@ -122,8 +125,7 @@ final class AlgorandConnectTest {
     assertEquals(
         BigInteger.valueOf(50_000_000_000L), evm.outbox().priceBounds(NUMBER).send().component2());
     assertEquals(algorand.view.tokenBridge().address(), evm.deployed().peer(NUMBER));
-    assertEquals(
-        evm.file().bridge(), algorand.view.tokenBridge().peer(EVM).orElse(BridgeAddress.ZERO));
+    assertEquals(evm.file().bridge(), algorand.view.tokenBridge().peer(EVM).orElseThrow().bridge());
     List<Long> blocks = blocks();
     assertContains(TestCli.run(connect()), CONNECTED);
     assertEquals(blocks, blocks());
@@ -488,7 +490,13 @@ final class AlgorandConnectTest {
       accumulators.add(algorand.view.outbox().stream(EVM).acc());
     }
     assertEquals(
-        Optional.of(accumulators.getFirst()), algorand.view.history().accumulatorAt(EVM, 1));
+        Optional.of(accumulators.getFirst()),
+        algorand
+            .view
+            .history()
+            .departure(new MessageId(new StreamId(algorand.view.id(), EVM), 1), Optional.empty())
+            .found()
+            .map(Departure::acc));
   }
 
   @Test

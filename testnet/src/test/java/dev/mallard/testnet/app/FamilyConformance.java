@@ -53,6 +53,7 @@ import dev.mallard.family.model.pause.Part;
 import dev.mallard.family.model.stream.InboxStream;
 import dev.mallard.family.model.stream.Opening;
 import dev.mallard.family.model.stream.StreamPosition;
+import dev.mallard.family.model.token.BridgePeer;
 import dev.mallard.family.model.token.LocalToken;
 import dev.mallard.family.model.token.Rate;
 import dev.mallard.family.model.token.TokenId;
@@ -230,7 +231,7 @@ abstract class FamilyConformance {
     assertEquals(Optional.empty(), bridge.peer(UNKNOWN));
     assertEquals(Optional.empty(), bridge.find(new TokenId(UNKNOWN, NATIVE)));
     assertEquals(Optional.empty(), bridge.limit(NATIVE, UNKNOWN));
-    assertEquals(BigInteger.ZERO, bridge.escrow(NATIVE, UNKNOWN));
+    assertEquals(Optional.empty(), bridge.escrow(NATIVE, UNKNOWN));
     TransferRequest request = TransferRequest.of(a.id(), UNKNOWN, NATIVE, coin);
     assertEquals(
         Optional.empty(), bridge.quoteSending(request, family.capabilities().accountBytes()));
@@ -289,7 +290,8 @@ abstract class FamilyConformance {
               .orElseThrow()
               .matches(firstSet(remote).table()));
       assertFalse(local.chain.inbox().trust(remote.id()).isExpired());
-      assertEquals(Optional.of(peer), local.chain.tokenBridge().peer(remote.id()));
+      assertEquals(
+          Optional.of(peer), local.chain.tokenBridge().peer(remote.id()).map(BridgePeer::bridge));
     }
   }
 
@@ -299,7 +301,7 @@ abstract class FamilyConformance {
     TokenId token = new TokenId(a.id(), NATIVE);
     TokenMetadata metadata =
         new TokenMetadata("Coin", "COIN", OptionalInt.of(family.currency().decimals()));
-    Wrapping form = b.admin().tokenBridge().wrapping(metadata, TokenSupply.UNKNOWN);
+    Wrapping form = family.capabilities().tokenRules().wrap(metadata, TokenSupply.UNKNOWN);
     Change refused = b.chain.as(a.key).tokenBridge().registerWrapped(token, form, "wrap");
     assertFalse(refused.hasRole());
     assertEquals(Change.State.OPEN, refused.status().state());
@@ -310,7 +312,7 @@ abstract class FamilyConformance {
     assertEquals(Change.State.DONE, refused.status().state());
     assertEquals(form.metadata(), wrapped().metadata());
     assertEquals(token, b.chain.tokenBridge().originOf(wrapped().address()));
-    assertTrue(a.chain.tokenBridge().isRegistered(NATIVE, b.id()));
+    assertTrue(a.chain.tokenBridge().escrow(NATIVE, b.id()).isPresent());
     assertEquals(List.of(NATIVE), b.chain.tokenBridge().originals());
   }
 
@@ -338,8 +340,8 @@ abstract class FamilyConformance {
     transfer = sent.id();
 
     History history = a.chain.history();
-    LoggedEntry entry = history.sent(transfer);
-    assertEquals(coin, a.chain.tokenBridge().escrow(NATIVE, b.id()));
+    LoggedEntry entry = history.entries(transfer.stream()).at(transfer.index());
+    assertEquals(coin, a.chain.tokenBridge().escrow(NATIVE, b.id()).orElseThrow());
     assertEquals(
         new StreamPosition(BigInteger.valueOf(transfer.index()), entry.acc()),
         a.chain.outbox().stream(b.id()));
@@ -347,7 +349,9 @@ abstract class FamilyConformance {
     assertEquals(Optional.of(List.of(sent)), history.transfers(sent.transaction()).found());
     assertEquals(
         sent.transaction(),
-        history.departure(transfer, Optional.empty()).found().orElseThrow().transaction());
+        history.departure(transfer, Optional.empty()).found().orElseThrow().mark().transaction());
+    assertEquals(
+        entry.acc(), history.departure(transfer, Optional.empty()).found().orElseThrow().acc());
     MessageId unsent = new MessageId(transfer.stream(), transfer.index() + 1);
     assertInstanceOf(Lookup.NotYet.class, history.departure(unsent, Optional.empty()));
     assertInstanceOf(Lookup.NotYet.class, b.chain.history().arrival(transfer, Optional.empty()));
@@ -360,8 +364,9 @@ abstract class FamilyConformance {
 
     assertEquals(a.chain.outbox().stream(b.id()), b.chain.inbox().stream(a.id()).accepted());
     assertEquals(
-        coin, b.chain.tokenBridge().supply(wrapped().address()).orElseThrow().circulating());
-    assertEquals(List.of(), b.chain.tokenBridge().payouts());
+        coin,
+        b.chain.tokenBridge().inspect(wrapped().address()).supply().orElseThrow().circulating());
+    assertEquals(List.of(), b.chain.tokenBridge().payoutsOf(Payout.Selection.ALL));
   }
 
   @Test
@@ -375,8 +380,11 @@ abstract class FamilyConformance {
 
     assertEquals(PayoutStatus.State.DELAYED, deliver(delayed));
 
-    Payout payout = b.chain.tokenBridge().payoutsOf(delayed).getFirst();
-    assertEquals(List.of(payout), b.chain.tokenBridge().payouts());
+    Payout payout =
+        b.chain.tokenBridge().payoutsOf(Payout.Selection.of(b.id(), delayed)).getFirst();
+    assertEquals(List.of(payout), b.chain.tokenBridge().payoutsOf(Payout.Selection.from(a.id())));
+    assertEquals(List.of(), b.chain.tokenBridge().payoutsOf(Payout.Selection.from(UNKNOWN)));
+    assertEquals(List.of(payout), b.chain.tokenBridge().payoutsOf(Payout.Selection.ALL));
     assertEquals(coin, payout.amount());
     assertTrue(b.admin().tokenBridge().releaseObstacle(payout, Optional.empty()).isPresent());
   }
@@ -385,8 +393,8 @@ abstract class FamilyConformance {
   @Order(14)
   void aSnapshotStaysAtItsBlock() throws IOException {
     StreamPosition sent = a.chain.outbox().stream(b.id());
-    BigInteger escrow = a.chain.tokenBridge().escrow(NATIVE, b.id());
-    Snapshot pinned = a.chain.pin(b.id()).advance();
+    BigInteger escrow = a.chain.tokenBridge().escrow(NATIVE, b.id()).orElseThrow();
+    Snapshot pinned = a.chain.pin(b.id(), Snapshot.Scope.TOKENS);
 
     MessageId later = send().id();
 
@@ -429,7 +437,7 @@ abstract class FamilyConformance {
     assertTrue(
         third
             .chain
-            .pin(a.id())
+            .pin(a.id(), Snapshot.Scope.STREAMS)
             .deployment()
             .inbox()
             .trustedSet(a.id())
@@ -548,7 +556,7 @@ abstract class FamilyConformance {
       Hash32 before = Hash32.ZERO;
       long last = source.outbox().stream(destination.id()).last();
       for (long index = 1; index <= last; index++) {
-        LoggedEntry entry = source.history().sent(new MessageId(stream, index));
+        LoggedEntry entry = source.history().entries(stream).at(index);
         if (index >= from) {
           bundles.add(certify(entry, before));
         }

@@ -219,14 +219,11 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
 
   @Test
   void trafficBetweenRequestsCausesNoMismatch() throws IOException {
-    // The first three scans read the streams, before the audit chooses its round.
-    AtomicInteger bursts = new AtomicInteger(-3);
+    AtomicInteger bursts = new AtomicInteger();
     proxy.hook =
         request -> {
           if (request.contains("/v2/accounts/")
-              || (request.contains("include=values")
-                  && bursts.incrementAndGet() > 0
-                  && bursts.get() <= 8)) {
+              || (request.contains("include=values") && bursts.incrementAndGet() <= 8)) {
             toEvm(ALGO, 1, Fate.ARRIVES);
             toAlgorand(ETHER, 1, Fate.ARRIVES);
             deliverAll();

@@ -153,7 +153,7 @@ final class TokenAddCommand extends BaseCommand {
     }
     List<Planner> found = new ArrayList<>();
     for (Planner end : candidates) {
-      if (end.deployment().tokenBridge().supply(address).isPresent()) {
+      if (end.deployment().tokenBridge().inspect(address).supply().isPresent()) {
         found.add(end);
       }
     }

@@ -132,14 +132,14 @@ final class TokenListCommand extends BaseCommand {
     for (Wrapped wrapped : entry.wrapped()) {
       RsmId remote = wrapped.chain().id();
       if (entry.isRegistered()
-          && !entry.origin().tokenBridge().isRegistered(entry.address(), remote)) {
+          && entry.origin().tokenBridge().escrow(entry.address(), remote).isEmpty()) {
         warnings.add(
             "its origin chain has not registered it for "
                 + wrapped.chain().label()
                 + " yet: see `mallard token add`");
       }
     }
-    warnings.addAll(entry.origin().tokenBridge().issuerWarnings(entry.address()));
+    warnings.addAll(entry.origin().tokenBridge().inspect(entry.address()).issuerWarnings());
     return warnings;
   }
 
@@ -153,7 +153,13 @@ final class TokenListCommand extends BaseCommand {
           "  wrapped  "
               + location(wrapped.chain(), wrapped.token().address())
               + (wrapped.token().droppedDecimals() == 0
-                      && wrapped.chain().tokenBridge().rules().shorten(token).equals(token)
+                      && wrapped
+                          .chain()
+                          .family()
+                          .capabilities()
+                          .tokenRules()
+                          .shorten(token)
+                          .equals(token)
                   ? ""
                   : ", with " + wrapped.token().metadata().describe()));
       json.printText(

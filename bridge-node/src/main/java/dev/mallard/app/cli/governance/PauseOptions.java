@@ -189,7 +189,7 @@ final class PauseOptions extends CommandSupport {
         ". Once the pause ends, any account can release those that are due. After a forgery,"
             + " cancel the forged ones first: see `mallard release --list` and docs/SECURITY.md";
     try {
-      List<Payout> waiting = openChains().open(file).tokenBridge().payouts();
+      List<Payout> waiting = openChains().open(file).tokenBridge().payoutsOf(Payout.Selection.ALL);
       for (PauseSwitch pauseSwitch : resumed) {
         long count =
             waiting.stream()

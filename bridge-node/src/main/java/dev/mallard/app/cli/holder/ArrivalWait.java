@@ -9,7 +9,6 @@ import dev.mallard.family.Families;
 import dev.mallard.family.History;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.message.Arrival;
-import dev.mallard.family.model.message.ChainLocation;
 import dev.mallard.family.model.message.Lookup;
 import dev.mallard.family.model.transfer.PayoutStatus;
 import java.io.IOException;
@@ -124,7 +123,7 @@ final class ArrivalWait {
         .history()
         .departure(id, Optional.empty())
         .found()
-        .map(ChainLocation::at);
+        .map(sent -> sent.mark().at());
   }
 
   private Result reportArrival(ChainDescriptor destination, MessageId id, Arrival arrival)

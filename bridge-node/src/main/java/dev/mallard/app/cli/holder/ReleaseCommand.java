@@ -8,6 +8,7 @@ import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.bridge.claim.ClaimChains;
+import dev.mallard.bridge.token.TokenText;
 import dev.mallard.chain.MessageId;
 import dev.mallard.config.input.PastedText;
 import dev.mallard.family.Deployment;
@@ -187,7 +188,7 @@ public final class ReleaseCommand extends BaseCommand {
     if (transfer.isPresent()) {
       return chains.payouts(chain.id(), transfer.get());
     }
-    return chain.tokenBridge().payouts().stream()
+    return chain.tokenBridge().payoutsOf(Payout.Selection.ALL).stream()
         .filter(payout -> number.isEmpty() || number.equals(payout.number()))
         .toList();
   }
@@ -227,7 +228,7 @@ public final class ReleaseCommand extends BaseCommand {
               + ", from "
               + chains.label(payout.remote())
               + ": "
-              + chain.tokenBridge().describeAmount(payout)
+              + TokenText.amount(chain, payout.token(), payout.amount())
               + " to "
               + payout.owner());
       json.printText("  " + obstacle.map(why -> "waits: " + why).orElse("ready"));

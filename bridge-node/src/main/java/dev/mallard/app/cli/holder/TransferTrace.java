@@ -24,6 +24,7 @@ import dev.mallard.family.model.token.TokenId;
 import dev.mallard.family.model.token.TokenMetadata;
 import dev.mallard.family.model.traits.BridgeTraits;
 import dev.mallard.family.model.transfer.PayoutStatus;
+import dev.mallard.family.model.transfer.TransferRecord;
 import dev.mallard.stake.Hash32;
 import dev.mallard.store.index.TransferAccounts;
 import java.io.IOException;
@@ -154,7 +155,11 @@ record TransferTrace(
     Optional<Hash32> sentIn =
         trace.departure().found().map(mark -> Hash32.fromHex(mark.transaction()));
     Optional<TransferAccounts> accounts =
-        opened.open(source).tokenBridge().accounts(id, transfer.refundTo(), sentIn);
+        opened
+            .open(source)
+            .tokenBridge()
+            .recordOf(id, transfer.refundTo(), sentIn)
+            .map(TransferRecord::accounts);
     BridgeTraits traits =
         new BridgeTraits(
             Map.of(
@@ -204,7 +209,8 @@ record TransferTrace(
     return opened
         .open(source)
         .tokenBridge()
-        .refund(id, sent.refundTo())
+        .recordOf(id, sent.refundTo(), Optional.empty())
+        .flatMap(TransferRecord::refund)
         .map(refund ->
             switch (refund.state()) {
               case RELEASED -> PAID;

@@ -20,6 +20,7 @@ import org.apache.tuweni.bytes.Bytes;
  * @param wrappedTokens the origin addresses of the remote chain's tokens that are wrapped here
  * @param delayedPayouts the payouts that wait, from all chains; they are already deducted from the
  *     escrow
+ * @param openItems what waits for a retry or a claim
  * @param recordedTransfers the sent transfers that the state records, and that are therefore known
  *     without blocks
  * @param refundsByCause the refunds that may have been cancelled, by the incoming entry that caused
@@ -34,6 +35,7 @@ public record TokenAccounts(
     List<BridgeAddress> originTokens,
     List<BridgeAddress> wrappedTokens,
     List<Payout> delayedPayouts,
+    List<OpenItem> openItems,
     List<TokenEntry.Transfer> recordedTransfers,
     Map<Hash32, Hash32> refundsByCause,
     PayloadHash payloadHash,

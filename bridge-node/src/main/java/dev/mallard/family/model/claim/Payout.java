@@ -3,6 +3,7 @@ package dev.mallard.family.model.claim;
 import dev.mallard.chain.MessageId;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.Optional;
@@ -46,5 +47,21 @@ public record Payout(
 
   public String describeObstacle(String chainLabel, String obstacle) {
     return "Payout " + name() + " on " + chainLabel + " cannot be released yet: " + obstacle + ".";
+  }
+
+  /** Restricts a search to the payouts that one remote chain, or one transfer, has caused. */
+  public record Selection(Optional<RsmId> remote, Optional<MessageId> transfer) {
+    public static final Selection ALL = new Selection(Optional.empty(), Optional.empty());
+
+    public static Selection from(RsmId remote) {
+      return new Selection(Optional.of(remote), Optional.empty());
+    }
+
+    /** Selects a transfer's refunds if the chain is its source, and otherwise its arrival. */
+    public static Selection of(RsmId chain, MessageId transfer) {
+      StreamId stream = transfer.stream();
+      RsmId remote = chain.equals(stream.source()) ? stream.destination() : stream.source();
+      return new Selection(Optional.of(remote), Optional.of(transfer));
+    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.mallard.family.model.message;
 
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The result of a search for an event on a chain.
@@ -25,5 +26,14 @@ public sealed interface Lookup<T> {
   /** Returns why an event that has happened could not be read. */
   default Optional<String> obstacle() {
     return this instanceof Unavailable<T>(String why) ? Optional.of(why) : Optional.empty();
+  }
+
+  /** Converts the event, if it was found. */
+  default <U> Lookup<U> map(Function<T, U> convert) {
+    return switch (this) {
+      case Found<T>(T value) -> new Found<>(convert.apply(value));
+      case NotYet<T> _ -> new NotYet<>();
+      case Unavailable<T>(String why) -> new Unavailable<>(why);
+    };
   }
 }

@@ -9,9 +9,14 @@ import java.util.List;
  *
  * @param outgoing the stream that leaves this chain
  * @param pending the indexes of the accepted entries that are not executed yet ([AVM-3])
+ * @param isCatchingUp whether the node that served them is known to be behind its chain
  */
 public record StreamEnds(
-    StreamId outgoing, StreamPosition sent, StreamPosition accepted, List<Long> pending) {
+    StreamId outgoing,
+    StreamPosition sent,
+    StreamPosition accepted,
+    List<Long> pending,
+    boolean isCatchingUp) {
   /**
    * The fields of a certificate that identify a bundle.
    *

@@ -1,6 +1,7 @@
 package dev.mallard.family.model.traits;
 
 import dev.mallard.family.model.price.PriceRules;
+import dev.mallard.family.model.token.TokenRules;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigDecimal;
 
@@ -63,6 +64,7 @@ public record Capabilities(
     int answeredBytesMax,
     int accountBytes,
     BigDecimal minimumBalance,
+    TokenRules tokenRules,
     PriceRules priceRules) {
   /** The capabilities of EVM chains, which also serve for ledgers and plug-ins. */
   public static final Capabilities DEFAULT =
@@ -90,6 +92,7 @@ public record Capabilities(
           /* answeredBytesMax= */ Integer.MAX_VALUE,
           /* accountBytes= */ BridgeAddress.ADDRESS_BYTES,
           /* minimumBalance= */ BigDecimal.ZERO,
+          TokenRules.EVM,
           PriceRules.EVM);
 
   /**

@@ -1,0 +1,17 @@
+package dev.mallard.family.model.token;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a chain shows of an address that is to be bridged as a token.
+ *
+ * @param supply empty if the chain has no contract or asset with this address
+ * @param defect why it is no token, as in "does not exist"
+ * @param issuerWarnings the issuer's powers over the escrow, as far as the chain shows them
+ */
+public record TokenInspection(
+    Optional<TokenSupply> supply, Optional<String> defect, List<String> issuerWarnings) {
+  public static final TokenInspection NATIVE =
+      new TokenInspection(Optional.empty(), Optional.empty(), List.of());
+}
