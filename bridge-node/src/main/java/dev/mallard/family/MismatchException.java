@@ -1,5 +1,7 @@
 package dev.mallard.family;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import java.io.IOException;
 
 /** Signals that an endpoint responded, but does not have the expected deployment. */
@@ -37,7 +39,7 @@ public sealed class MismatchException extends IOException {
     private final long chain;
 
     public TooNew(long chain, String problem) {
-      super("chain " + chain + ": " + problem);
+      super(chainLabel(chain) + ": " + problem);
       this.chain = chain;
     }
 

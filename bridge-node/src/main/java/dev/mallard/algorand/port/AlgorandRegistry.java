@@ -40,7 +40,7 @@ record AlgorandRegistry(AlgorandDeployment deployment) implements RegistryPort {
   @Override
   public StakeTable finalSet() throws IOException {
     return validatorSet(epoch())
-        .orElseThrow(() -> new IOException("chain " + deployment.id() + " has no epoch yet"))
+        .orElseThrow(() -> new IOException(deployment.label() + " has no epoch yet"))
         .table();
   }
 

@@ -510,7 +510,7 @@ public final class Connection {
     for (Finding finding : findings) {
       if (finding.severity() == Severity.WARNING
           && finding.code() != Finding.Code.CONNECT_UNFINISHED) {
-        dialog.println("Warning: " + finding.part() + ": " + finding.detail() + ".");
+        dialog.println("Warning: " + finding.title() + ": " + finding.detail() + ".");
       }
     }
   }

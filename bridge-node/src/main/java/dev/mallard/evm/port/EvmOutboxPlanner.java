@@ -2,6 +2,7 @@ package dev.mallard.evm.port;
 
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.port.EvmDeployment.number;
+import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.contracts.Outbox;
@@ -114,7 +115,8 @@ record EvmOutboxPlanner(WritableChain chain) implements OutboxPlanner {
     if (!chain.version().has(ContractsFeature.DEFERRED_CANCELLATIONS) || isSent.holds()) {
       return Optional.empty();
     }
-    String description = "report the cancelled payout of " + transfer.id() + " to chain " + source;
+    String description =
+        "report the cancelled payout of " + transfer.id() + " to " + chainLabel(source);
     if (chain.wallet().isReadOnly()) {
       return Optional.of(Claimable.Blocked.byKey(transfer.id(), chain.file().label()));
     }
