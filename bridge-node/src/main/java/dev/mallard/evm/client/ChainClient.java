@@ -1,5 +1,7 @@
 package dev.mallard.evm.client;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.bridge.send.Runner;
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.evm.ChainProfile;
@@ -387,7 +389,7 @@ public final class ChainClient implements AutoCloseable {
     TimedWait wait = receiptWait();
     Optional<TransactionReceipt> found = Optional.empty();
     while (found.isEmpty()) {
-      String status = "waiting for its receipt on chain " + chainId;
+      String status = "waiting for its receipt on " + chainLabel(chainId);
       try {
         found = receipt(hash);
       } catch (IOException unreachable) {
@@ -400,7 +402,7 @@ public final class ChainClient implements AutoCloseable {
     if (!found.get().isStatusOK()) {
       String reason =
           replayFailure(hash).map(call -> Reverts.reason(call, currency)).orElse("unknown");
-      throw new IOException("chain " + chainId + ": transaction " + hash + " reverted: " + reason);
+      throw new IOException(chainLabel(chainId) + ": transaction " + hash + " reverted: " + reason);
     }
     return found.get();
   }
@@ -546,7 +548,8 @@ public final class ChainClient implements AutoCloseable {
     var which = DefaultBlockParameter.valueOf(BigInteger.valueOf(number));
     EthBlock response = requireSuccess(web3j.ethGetBlockByNumber(which, true).send());
     return Optional.ofNullable(response.getBlock())
-        .orElseThrow(() -> new IOException("chain " + chainId + " did not return block " + number));
+        .orElseThrow(
+            () -> new IOException(chainLabel(chainId) + " did not return block " + number));
   }
 
   /** Returns a contract's logs of one event from the given block on, oldest first. */
@@ -586,7 +589,7 @@ public final class ChainClient implements AutoCloseable {
 
   private <T extends Response<?>> T requireSuccess(T response) throws IOException {
     if (response.hasError()) {
-      throw new IOException("chain " + chainId + " refused: " + response.getError().getMessage());
+      throw new IOException(chainLabel(chainId) + " refused: " + response.getError().getMessage());
     }
     return response;
   }
