@@ -3,10 +3,10 @@ package dev.mallard.algorand.claim;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.token.Assets;
 import dev.mallard.chain.algorand.internal.algod.Account;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.Holding;
-import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.Origin;
@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.stream.LongStream;
 
 /**
  * Explains why the TokenBridge would refuse to release a payout ([AVM-8]). It only reads, so it
@@ -54,11 +53,7 @@ record ReleaseCheck(Claimant claimant, TransferBox payout) {
   }
 
   private Optional<String> routeObstacle() throws IOException {
-    Origin origin =
-        claimant
-            .tokens()
-            .wrappedBy(payout.asset())
-            .orElse(Origin.ofAsset(claimant.chain().id(), payout.asset()));
+    Origin origin = Assets.originOf(claimant.tokens(), claimant.chain().id(), payout.asset());
     RouteBox route = claimant.tokens().route(origin, payout.chain()).orElseThrow();
     if (payout.state() == TransferBox.State.UNFUNDED_REFUND
         && route.available().compareTo(payout.amount()) < 0) {
@@ -90,14 +85,7 @@ record ReleaseCheck(Claimant claimant, TransferBox payout) {
   }
 
   private Optional<String> receiverObstacle(Address receiver) throws IOException {
-    BridgeApps apps = claimant.chain().apps();
-    if (LongStream.of(
-            apps.outbox().id(),
-            apps.inbox().id(),
-            apps.registry().id(),
-            claimant.tokens().client().id())
-        .mapToObj(Address::ofApplication)
-        .anyMatch(receiver::equals)) {
+    if (Assets.isBridgeAccount(claimant.tokens(), receiver)) {
       return Optional.of("belongs to the bridge, and could never spend the tokens");
     }
     if (payout.asset() == 0) {

@@ -4,10 +4,10 @@ import static dev.mallard.family.chain.ChainNames.chainLabel;
 import static dev.mallard.family.chain.ChainNames.chainTitle;
 
 import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.token.Assets;
 import dev.mallard.chain.algorand.internal.algod.Account;
 import dev.mallard.chain.algorand.internal.algod.Asset;
 import dev.mallard.chain.algorand.internal.algod.Holding;
-import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;
@@ -30,11 +30,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /** Predicts why the TokenBridge would reject or delay a transfer to Algorand ([AVM-7], [AVM-8]). */
-record AlgorandInbound(AssetRoute route) {
-  Inbound quote(TransferRequest transfer, Outbound sent, SetTrust trust) throws IOException {
+public record AlgorandInbound(AssetRoute route) {
+  /** Returns the destination's part of a quote. */
+  public Inbound quote(TransferRequest transfer, Outbound sent, SetTrust trust) throws IOException {
     BigInteger amount = sent.originUnits().divide(route.token().scale());
     Payment recipient = checkRecipient(transfer, amount);
     List<Warning> warnings = new ArrayList<>();
@@ -142,7 +142,8 @@ record AlgorandInbound(AssetRoute route) {
           chainTitle(transfer.to()) + " cannot pay a 20-byte address or an application id.",
           "Name the recipient by its Algorand address of 58 characters.");
     }
-    if (!canSpend(recipient.get())) {
+    if (recipient.get().equals(Address.ZERO)
+        || Assets.isBridgeAccount(route.reader(), recipient.get())) {
       return refused(
           "recipient-not-allowed",
           recipient.get() + " is the zero address or an account of the bridge.",
@@ -155,18 +156,6 @@ record AlgorandInbound(AssetRoute route) {
 
   private static Payment refused(String code, String text, String remedy) {
     return new Payment(Optional.empty(), List.of(new Warning(code, text, remedy, true)));
-  }
-
-  private boolean canSpend(Address account) {
-    BridgeApps apps = route.reader().deployment().apps();
-    return !account.equals(Address.ZERO)
-        && Stream.of(
-                apps.outbox().id(),
-                apps.inbox().id(),
-                apps.registry().id(),
-                route.reader().client().id())
-            .map(Address::ofApplication)
-            .noneMatch(account::equals);
   }
 
   private Payment checkMinimum(Address recipient, BigInteger amount) throws IOException {

@@ -27,12 +27,14 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Applies the rules of the TokenBridge's {@code send} to a transfer from Algorand ([AVM-6]). */
-record AlgorandOutbound(AssetRoute route) {
+public record AlgorandOutbound(AssetRoute route) {
   // These must match arrivals.py.
   private static final int EVM_PAYLOAD_BYTES = 100;
   private static final int ALGORAND_PAYLOAD_BYTES = 152;
 
-  Outbound quote(TransferRequest transfer, int accountBytes, SetTrust trust) throws IOException {
+  /** Returns the source's part of a quote. */
+  public Outbound quote(TransferRequest transfer, int accountBytes, SetTrust trust)
+      throws IOException {
     return new Outbound(
         AlgorandProvider.FAMILY,
         new TokenId(route.origin().chain(), route.origin().token()),

@@ -11,6 +11,7 @@ import dev.mallard.chain.algorand.internal.token.TokenBox;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.family.model.guide.Quote.Warning;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Optional;
@@ -21,7 +22,7 @@ import org.apache.tuweni.bytes.Bytes32;
  *
  * @param asset empty for ALGO, and for an asset that its issuer has destroyed
  */
-record AssetRoute(
+public record AssetRoute(
     TokenReader reader,
     Origin origin,
     TokenBox token,
@@ -61,5 +62,24 @@ record AssetRoute(
         "The issuer of asset " + token.asset() + " has frozen the bridge's escrow.",
         "Ask the issuer to unfreeze it.",
         true);
+  }
+
+  /** Reads the state, or returns empty if the token has no route to a connected chain. */
+  public static Optional<AssetRoute> read(
+      ConnectionReader access, TokenReader tokens, Origin origin, RsmId remote) throws IOException {
+    Optional<RouteBox> route = tokens.route(origin, remote);
+    if (route.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<TokenBox> token = tokens.token(origin);
+    Optional<PeerBox> peer = tokens.peer(remote);
+    Optional<ConnectionState> state = access.connection(remote);
+    if (token.isEmpty() || peer.isEmpty() || state.isEmpty()) {
+      return Optional.empty();
+    }
+    long id = token.get().asset();
+    Optional<Asset> asset = id == 0 ? Optional.empty() : access.chain().algod().asset(id);
+    return Optional.of(
+        new AssetRoute(tokens, origin, token.get(), asset, route.get(), peer.get(), state.get()));
   }
 }

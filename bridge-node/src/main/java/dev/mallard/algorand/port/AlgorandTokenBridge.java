@@ -4,8 +4,10 @@ import static dev.mallard.algorand.token.Assets.assetOf;
 import static dev.mallard.algorand.token.Assets.origin;
 
 import dev.mallard.algorand.client.AlgorandChain;
-import dev.mallard.algorand.node.AlgorandTransferTerms;
+import dev.mallard.algorand.node.AlgorandInbound;
+import dev.mallard.algorand.node.AlgorandOutbound;
 import dev.mallard.algorand.node.AssetDirectory;
+import dev.mallard.algorand.node.AssetRoute;
 import dev.mallard.algorand.node.TransferRecords;
 import dev.mallard.algorand.token.Assets;
 import dev.mallard.chain.MessageId;
@@ -37,6 +39,7 @@ import dev.mallard.family.model.transfer.Inbound;
 import dev.mallard.family.model.transfer.Outbound;
 import dev.mallard.family.model.transfer.TransferPlan;
 import dev.mallard.family.model.transfer.TransferRecord;
+import dev.mallard.family.model.trust.SetTrust;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -180,12 +183,25 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
   @Override
   public Optional<Outbound> quoteSending(TransferRequest request, int accountBytes)
       throws IOException {
-    return terms().outbound(request, accountBytes);
+    Optional<AssetRoute> route =
+        assetOf(request.token()).isEmpty()
+            ? Optional.empty()
+            : route(origin(originOf(request.token())), request.to());
+    if (route.isEmpty()) {
+      return Optional.empty();
+    }
+    SetTrust trust = deployment.inbox().trust(request.to());
+    return Optional.of(new AlgorandOutbound(route.get()).quote(request, accountBytes, trust));
   }
 
   @Override
   public Optional<Inbound> quoteArrival(TransferRequest request, Outbound sent) throws IOException {
-    return terms().inbound(request, sent);
+    Optional<AssetRoute> route = route(origin(sent.origin()), request.from());
+    if (route.isEmpty() || !route.get().peer().bridge().equals(sent.bridge())) {
+      return Optional.empty();
+    }
+    SetTrust trust = deployment.inbox().trust(request.from());
+    return Optional.of(new AlgorandInbound(route.get()).quote(request, sent, trust));
   }
 
   @Override
@@ -227,9 +243,8 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
     return deployment.payouts(Optional.empty()).obstacle(payout, Optional.empty());
   }
 
-  private AlgorandTransferTerms terms() throws IOException {
-    return new AlgorandTransferTerms(
-        deployment.connections(), deployment.tokens(), deployment.inbox());
+  private Optional<AssetRoute> route(Origin origin, RsmId remote) throws IOException {
+    return AssetRoute.read(deployment.connections(), deployment.tokens(), origin, remote);
   }
 
   @Override

@@ -1,18 +1,23 @@
 package dev.mallard.algorand.token;
 
 import dev.mallard.chain.algorand.internal.algod.Asset;
+import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.Origin;
 import dev.mallard.chain.algorand.internal.token.RouteBox;
+import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.family.model.token.RateLimit;
 import dev.mallard.family.model.token.TokenId;
 import dev.mallard.family.model.transfer.LimitBucket;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /** Interprets Algorand's assets as tokens. An asset's address is its id, padded with zeros. */
 public final class Assets {
@@ -67,5 +72,19 @@ public final class Assets {
               + escrow);
     }
     return warnings;
+  }
+
+  /** Returns the token that an asset wraps, or else the asset as a token of its own chain. */
+  public static Origin originOf(TokenReader tokens, RsmId chain, long asset) throws IOException {
+    return tokens.wrappedBy(asset).orElse(Origin.ofAsset(chain, asset));
+  }
+
+  /** Returns whether an account belongs to one of the bridge's applications. */
+  public static boolean isBridgeAccount(TokenReader tokens, Address account) {
+    BridgeApps apps = tokens.deployment().apps();
+    return Stream.of(
+            apps.outbox().id(), apps.inbox().id(), apps.registry().id(), tokens.client().id())
+        .map(Address::ofApplication)
+        .anyMatch(account::equals);
   }
 }

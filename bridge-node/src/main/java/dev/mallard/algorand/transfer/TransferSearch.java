@@ -2,6 +2,7 @@ package dev.mallard.algorand.transfer;
 
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.message.EventSearch;
+import dev.mallard.algorand.token.Assets;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.AlgorandNotation;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
@@ -25,6 +26,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.store.index.TransferAccounts;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -119,9 +121,7 @@ public record TransferSearch(AlgorandChain chain, TokenReader tokens) {
             .orElse("");
     // The record names the refund's owner. If that is not the sender, only the ticket is known.
     Address owner = record.get().account();
-    boolean isSender =
-        Tickets.prefixOf(owner).commonPrefixLength(Bytes.wrap(ticket.toBytes()))
-            == Tickets.prefixOf(owner).size();
+    boolean isSender = TransferAccounts.isTicketOf(ticket, ShortAddresses.ofAccount(owner));
     return Optional.of(
         new SentTransfer(
             id,
@@ -179,8 +179,7 @@ public record TransferSearch(AlgorandChain chain, TokenReader tokens) {
         .isPresent()) {
       return "until the pause ends";
     }
-    Origin origin =
-        tokens.wrappedBy(payout.asset()).orElse(Origin.ofAsset(chain.id(), payout.asset()));
+    Origin origin = Assets.originOf(tokens, chain.id(), payout.asset());
     boolean isLimited =
         tokens
             .route(origin, payout.chain())

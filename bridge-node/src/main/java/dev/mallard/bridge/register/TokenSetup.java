@@ -7,6 +7,7 @@ import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.Change;
 import dev.mallard.family.model.token.LocalToken;
 import dev.mallard.family.model.token.Rate;
+import dev.mallard.family.model.token.RateLimit;
 import dev.mallard.family.model.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -151,5 +152,15 @@ public final class TokenSetup {
         + (shown.equals(perDay) ? "" : "about ")
         + token.format(shown)
         + " a day";
+  }
+
+  /** Describes a rate limit with its unused capacity, or its absence. */
+  public static String describe(TokenMetadata token, Optional<RateLimit> limit) {
+    if (limit.isEmpty()) {
+      return "none";
+    }
+    RateLimit set = limit.get();
+    return describe(token, set.capacity(), set.perSecond())
+        + ("; " + token.brief(set.room()) + " available");
   }
 }

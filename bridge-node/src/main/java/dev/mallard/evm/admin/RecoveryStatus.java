@@ -11,6 +11,7 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.evm.client.OpenedChain;
 import dev.mallard.evm.client.TrustReader;
 import dev.mallard.evm.recovery.AcceptedHistory;
@@ -20,7 +21,6 @@ import dev.mallard.evm.recovery.FalseCertificates;
 import dev.mallard.evm.recovery.ForgedPayouts;
 import dev.mallard.evm.recovery.ProvokedRefunds;
 import dev.mallard.evm.recovery.Rewind;
-import dev.mallard.evm.transfer.DelayedPayouts;
 import dev.mallard.family.model.claim.Payout;
 import dev.mallard.family.model.trust.ReplacementNotice;
 import dev.mallard.family.model.trust.ReplacementText;
@@ -107,14 +107,12 @@ public final class RecoveryStatus {
       long accepted,
       long sequence,
       long refundsInFlight,
-      Optional<Position> anchor,
+      Optional<Divergence.RewindTarget> anchor,
       List<ForgedEntry> forgedEntries,
       List<ForgedPayout> forgedPayouts,
       List<ForgedPayout> forgedRefunds,
       List<BridgeAddress> slashable,
       Optional<String> next) {}
-
-  record Position(long count, long sequence) {}
 
   record ForgedEntry(long index, String transaction) {}
 
@@ -125,8 +123,7 @@ public final class RecoveryStatus {
       String recipient,
       Optional<String> readyAt) {
     static ForgedPayout of(Payout payout) {
-      var readyAt =
-          Optional.of(payout.readySeconds()).filter(at -> at.signum() != 0).map(at -> time(at));
+      var readyAt = payout.readyAt().map(Instant::toString);
       return new ForgedPayout(
           payout.key(), payout.token().toHex(), payout.amount(), payout.owner(), readyAt);
     }
@@ -145,11 +142,7 @@ public final class RecoveryStatus {
         state.count(),
         state.sequence(),
         refunds.inFlight(),
-        divergence.hasDiverged()
-            ? Optional.of(
-                new Position(
-                    divergence.rewindTarget().count(), divergence.rewindTarget().sequence()))
-            : Optional.empty(),
+        divergence.hasDiverged() ? Optional.of(divergence.rewindTarget()) : Optional.empty(),
         forged.stream()
             .map(held -> new ForgedEntry(held.entry().index(), held.delivery().transaction()))
             .toList(),
@@ -406,25 +399,24 @@ public final class RecoveryStatus {
 
   private static List<String> describe(DeployedChain chain, List<Payout> payouts)
       throws IOException {
-    DelayedPayouts delayed = new DelayedPayouts(chain);
+
     List<String> lines = new ArrayList<>();
     for (Payout payout : payouts) {
       // The rest are only counted, so their tokens need not be read.
-      lines.add(lines.size() < LISTED_MAX ? describe(payout, delayed.describeAmount(payout)) : "");
+      lines.add(lines.size() < LISTED_MAX ? describe(chain, payout) : "");
     }
     return lines;
   }
 
-  private static String describe(Payout payout, String amount) {
+  private static String describe(DeployedChain chain, Payout payout) {
+    String amount = Erc20Metadata.describe(chain, payout.token(), payout.amount());
     return "forged payout "
         + payout.key()
         + ": "
         + amount
         + " to "
         + payout.owner()
-        + (payout.readySeconds().signum() == 0
-            ? ""
-            : ", delayed until " + time(payout.readySeconds()));
+        + payout.readyAt().map(end -> ", delayed until " + end).orElse("");
   }
 
   /** The next step. The texts of holding and resuming include any advice on stored forgeries. */

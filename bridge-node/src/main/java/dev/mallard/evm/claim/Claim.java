@@ -14,6 +14,7 @@ import dev.mallard.evm.client.WritableChain;
 import dev.mallard.family.model.Step;
 import dev.mallard.family.model.claim.ClaimText;
 import dev.mallard.family.model.claim.Claimable;
+import dev.mallard.family.model.claim.TransferEntry;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -80,7 +81,8 @@ final class Claim {
     if (isForRefund) {
       return "ask " + chainLabel(remote) + " to confirm the cancelled refund of " + sent.id();
     }
-    if (!sent.entry().has(OutboxEntry.SYSTEM) && sent.transfer(deployment.file()).isEmpty()) {
+    if (!sent.entry().has(OutboxEntry.SYSTEM)
+        && TransferEntry.in(sent.logged(), deployment.file().bridge()).isEmpty()) {
       return "tell the sender of " + sent.id() + " that it failed on " + chainLabel(remote);
     }
     return sent.entry().has(OutboxEntry.SYSTEM)

@@ -123,7 +123,7 @@ public final class ClaimSearch {
           ? List.of(sent.hash())
           : List.of();
     }
-    if (sent.transfer(deployment.file()).isEmpty()) {
+    if (TransferEntry.in(sent.logged(), deployment.file().bridge()).isEmpty()) {
       return List.of();
     }
     return List.of(

@@ -4,13 +4,13 @@ import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.EventQuery;
 import dev.mallard.evm.recovery.DeliveryCalldata;
 import dev.mallard.family.model.claim.LoggedEntry;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,39 +48,29 @@ public final class DeliverySearch {
   /** Returns the newest entry that matches. */
   public Optional<LoggedEntry> run() throws IOException {
     BigInteger source = BigInteger.valueOf(stream.source().value());
-    try {
-      if (destination
-          .events(destination.inbox(), Inbox.DELIVERED_EVENT, source)
-          .newest(this::endsAt)
-          .isEmpty()) {
-        throw lacks("the logs of earlier deliveries");
-      }
-    } catch (UncheckedIOException failure) {
-      throw failure.getCause();
+    EventQuery deliveries = destination.events(destination.inbox(), Inbox.DELIVERED_EVENT, source);
+    if (deliveries.readBackUntil(this::endsAt).isEmpty()) {
+      throw lacks("the logs of earlier deliveries");
     }
     return found;
   }
 
-  private boolean endsAt(Log log) {
+  private boolean endsAt(Log log) throws IOException {
     Inbox.DeliveredEventResponse delivery = Inbox.getDeliveredEventFromLog(log);
     long wanted = next.map(later -> later.firstIndex.longValue() - 1).orElse(last);
     // This also skips the deliveries that a rewind has undone.
     if (delivery.firstIndex.longValue() > wanted) {
       return false;
     }
-    try {
-      if (next.isPresent()) {
-        search(next.get(), Hash32.of(delivery.acc));
-      }
-      next = Optional.of(delivery);
-      if (found.isEmpty() && delivery.firstIndex.equals(BigInteger.ONE)) {
-        search(delivery, Hash32.ZERO);
-        return true;
-      }
-      return found.isPresent();
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
+    if (next.isPresent()) {
+      search(next.get(), Hash32.of(delivery.acc));
     }
+    next = Optional.of(delivery);
+    if (found.isEmpty() && delivery.firstIndex.equals(BigInteger.ONE)) {
+      search(delivery, Hash32.ZERO);
+      return true;
+    }
+    return found.isPresent();
   }
 
   private void search(Inbox.DeliveredEventResponse delivery, Hash32 accBefore) throws IOException {

@@ -3,6 +3,7 @@ package dev.mallard.evm.client;
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.evm.LogSearch;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -58,5 +59,22 @@ public record EventQuery(ChainClient chain, LogSearch search, long fromBlock) {
   public Optional<Log> newest(Predicate<Log> filter) throws IOException {
     TimedWait wait = new TimedWait(SEARCH_TIMEOUT, LOG::info, InstantSource.system());
     return search.newest(fromBlock, chain.latestBlock(), filter, wait);
+  }
+
+  /**
+   * Like {@link #newest(Predicate)}, with a test that sends requests. Its failure ends the search.
+   */
+  public Optional<Log> readBackUntil(IoFunction<Log, Boolean> isLast) throws IOException {
+    try {
+      return newest(log -> {
+        try {
+          return isLast.apply(log);
+        } catch (IOException failure) {
+          throw new UncheckedIOException(failure);
+        }
+      });
+    } catch (UncheckedIOException failure) {
+      throw failure.getCause();
+    }
   }
 }

@@ -4,7 +4,6 @@ import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.chain.TokenTransfer;
 import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
@@ -40,12 +39,6 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
      */
     public Hash32 hash() {
       return logged().hash();
-    }
-
-    /** Returns the token transfer that the entry carries, if the source's TokenBridge sent it. */
-    public Optional<TokenTransfer> transfer(ChainFile source) {
-      boolean isFromBridge = entry.sender().equals(Bytes.wrap(source.bridge().toBytes()));
-      return isFromBridge ? TokenTransfer.read(entry.payload()) : Optional.empty();
     }
 
     /** Converts the entry to the struct that the Inbox's functions take. */

@@ -19,7 +19,6 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -277,19 +276,11 @@ public final class GatewayMessages {
   private static <T> List<T> newest(EventQuery logs, int count, IoFunction<Log, Optional<T>> reader)
       throws IOException {
     List<T> found = new ArrayList<>();
-    try {
-      Optional<Log> _ =
-          logs.newest(log -> {
-            try {
-              reader.apply(log).ifPresent(found::add);
-            } catch (IOException e) {
-              throw new UncheckedIOException(e.getMessage(), e);
-            }
-            return found.size() == count;
-          });
-    } catch (UncheckedIOException unread) {
-      throw new IOException(unread.getMessage(), unread);
-    }
+    Optional<Log> _ =
+        logs.readBackUntil(log -> {
+          reader.apply(log).ifPresent(found::add);
+          return found.size() == count;
+        });
     return found;
   }
 

@@ -28,16 +28,7 @@ public record CancelledMessage(Sent sent, Optional<Hash32> cause, boolean isOpen
     if (id.index() > new SentSearch(source, remote).count()) {
       throw new IOException("message " + id + " has not been sent: check the ID");
     }
-    Sent sent =
-        new SentSearch(source, remote)
-            .at(id.index())
-            .orElseThrow(() ->
-                new IOException(
-                    "the RPC of "
-                        + source.file().label()
-                        + " lacks the log of "
-                        + id
-                        + ": use an archive RPC"));
+    Sent sent = new SentSearch(source, remote).require(id.index());
     Hash32 hash = sent.hash();
     Optional<byte[]> cause =
         source

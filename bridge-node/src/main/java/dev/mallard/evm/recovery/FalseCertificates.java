@@ -224,9 +224,7 @@ public final class FalseCertificates {
       return Optional.empty();
     }
     SentSearch.Sent genuine =
-        new SentSearch(source, divergence.destination().number())
-            .at(delivery.count())
-            .orElseThrow(() -> new IOException("the source's RPC lacks entry " + delivery.count()));
+        new SentSearch(source, divergence.destination().number()).require(delivery.count());
     WritableChain end = new WritableChain(source.file(), source.chain(), reporter);
     return Optional.of(new EntryProof(end, genuine).step());
   }

@@ -110,14 +110,6 @@ public final class DelayedPayouts {
   }
 
   /**
-   * Returns the payout's amount and token as text. The amount is in whole tokens if the token
-   * reports its decimals.
-   */
-  public String describeAmount(Payout payout) {
-    return Erc20Metadata.describe(deployment, payout.token(), payout.amount());
-  }
-
-  /**
    * Returns why a third party cannot release the payout now within {@link #UNSELECTED_GAS_MAX} gas,
    * or empty if it can.
    */
@@ -189,7 +181,7 @@ public final class DelayedPayouts {
                   + " to "
                   + to.map(BridgeAddress::toHex).orElse(payout.owner())
                   + ": "
-                  + describeAmount(payout),
+                  + Erc20Metadata.describe(deployment, payout.token(), payout.amount()),
               GAS,
               () -> isReleasedOrCancelled(payout),
               payer

@@ -184,11 +184,7 @@ final class TokenListCommand extends BaseCommand {
   private static String limit(
       Deployment from, Deployment to, Optional<RateLimit> limit, TokenMetadata token) {
     return ("    limit from " + nameOrId(from.id()) + " to " + nameOrId(to.id()) + ": ")
-        + limit
-            .map(set ->
-                TokenSetup.describe(token, set.capacity(), set.perSecond())
-                    + ("; " + token.brief(set.room()) + " available"))
-            .orElse("none");
+        + TokenSetup.describe(token, limit);
   }
 
   private static Token describe(Entry entry, List<String> warnings) {

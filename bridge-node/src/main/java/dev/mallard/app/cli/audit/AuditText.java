@@ -173,13 +173,7 @@ final class AuditText {
         "  rate limit on "
             + report.label(chain)
             + ": "
-            + limit
-                .map(set ->
-                    TokenSetup.describe(token.metadata(), set.capacity(), set.perSecond())
-                        + "; "
-                        + token.metadata().brief(set.room())
-                        + " available")
-                .orElse("none"));
+            + TokenSetup.describe(token.metadata(), limit));
   }
 
   private void chainWithoutStatus(RsmId chain) {
