@@ -2,6 +2,7 @@ package dev.mallard.app;
 
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.app.cli.UserPath;
+import dev.mallard.app.cli.governance.PauseCommand;
 import dev.mallard.bridge.send.Invocation;
 import dev.mallard.bridge.send.Runner;
 import java.io.IOException;
@@ -82,6 +83,7 @@ public final class SendingCommand {
         new Invocation(
             request(command),
             payment.isPresent(),
+            command.getCommand() instanceof PauseCommand,
             key,
             options.get().isDryRun(),
             new User(options.get()));

@@ -55,7 +55,17 @@ final class AlgorandTransactions implements TransactionPort<AlgorandTransactions
   }
 
   @Override
-  public SignedTransaction sign(Unsigned unsigned) {
+  public long firstOpenSlot() throws IOException {
+    return algod.status().lastRound() + 1;
+  }
+
+  @Override
+  public SignedTransaction sign(
+      Unsigned unsigned, Optional<TransactionRecord> earlier, boolean isVaried) {
+    String calls = unsigned.group().callsDigest().toHexString();
+    if (earlier.isPresent() && earlier.get().signed().get("calls").equals(calls)) {
+      return earlier.get().signed();
+    }
     SignedGroup group = unsigned.group().sign();
     List<String> ids = group.ids().stream().map(TransactionId::toString).toList();
     String id = ids.get(unsigned.main());
@@ -64,9 +74,14 @@ final class AlgorandTransactions implements TransactionPort<AlgorandTransactions
         List.of(id),
         unsigned.ticket().orElse(id),
         Map.of(
-            "firstValid", Long.toString(unsigned.group().params().firstValid()),
-            "members", String.join(" ", ids),
-            "bytes", group.encoded().toBase64String()));
+            "firstValid",
+            Long.toString(unsigned.group().params().firstValid()),
+            "calls",
+            calls,
+            "members",
+            String.join(" ", ids),
+            "bytes",
+            group.encoded().toBase64String()));
   }
 
   @Override
@@ -118,6 +133,9 @@ final class AlgorandTransactions implements TransactionPort<AlgorandTransactions
     long round = algod.status().lastRound();
     if (round < firstValid(transaction.signed())) {
       return transaction.with(Status.UNKNOWN);
+    }
+    if (transaction.label().isEmpty() && round >= transaction.signed().slot()) {
+      return transaction.with(Status.LAPSED);
     }
     // Blocks are final, so an execution that was seen needs no history.
     return transaction.status() == Status.EXECUTED

@@ -207,6 +207,7 @@ public final class TransactionOptions extends CommandSupport {
     if (open.isEmpty()) {
       return Result.DONE;
     }
+    runner.announceBlockers(open);
     if (dryRun) {
       return Result.ONLY_SHOWN;
     }

@@ -8,10 +8,16 @@ import java.util.Optional;
  *
  * @param request the command and the arguments that decide what it sends; a repeat has the same
  * @param isPayment whether the command pays again when it is repeated without a key
+ * @param isUrgent whether it must send promptly, whatever earlier runs have left
  * @param key the idempotency key
  */
 public record Invocation(
-    String request, boolean isPayment, Optional<String> key, boolean isDryRun, User user) {
+    String request,
+    boolean isPayment,
+    boolean isUrgent,
+    Optional<String> key,
+    boolean isDryRun,
+    User user) {
   /** The person or script that runs the command. */
   public interface User {
     /** Prints a line of progress. */

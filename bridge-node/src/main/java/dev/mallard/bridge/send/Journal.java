@@ -1,6 +1,5 @@
 package dev.mallard.bridge.send;
 
-import dev.mallard.bridge.send.TransactionRecord.Status;
 import dev.mallard.chain.TimedWait;
 import java.io.IOException;
 import java.nio.channels.FileLock;
@@ -189,6 +188,31 @@ final class Journal {
     throw new IOException("another command is still paying from " + sender.address());
   }
 
+  /**
+   * Gives a transaction's newest id to a run, and returns whether that run may count it. Equal
+   * transactions with one nonce have one id, which must not count as two payments. Other steps work
+   * towards a state, whoever sends them.
+   */
+  synchronized boolean claim(RunRecord run, TransactionRecord transaction) throws IOException {
+    if (!transaction.sender().hasNonces()) {
+      return true;
+    }
+    boolean isPayment = transaction.kind() == TransactionRecord.Kind.PAYMENT;
+    String id = transaction.signed().ids().getLast();
+    try {
+      String owner =
+          invocation.isDryRun() || !holds(run.key())
+              ? folder.owner(id).orElse(run.key())
+              : folder.claim(id, run);
+      return !isPayment || owner.equals(run.key());
+    } catch (IOException failure) {
+      if (isPayment && (invocation.key().isPresent() || !run.key().equals(ownKey))) {
+        throw new IOException(unwritable(failure), failure);
+      }
+      return true; // A command without a key also sends without a record.
+    }
+  }
+
   /** Records a new transaction of this run. It must not be sent if this fails. */
   synchronized Place append(TransactionRecord transaction) throws IOException {
     List<TransactionRecord> kept = new ArrayList<>(own().transactions());
@@ -204,8 +228,8 @@ final class Journal {
   }
 
   /** Records a transaction's fate. If that fails, a repeat learns it from the chain. */
-  synchronized void settle(Place place, Status status, String id) {
-    RunRecord run = changed(place, get(place).with(status, id));
+  synchronized void settle(Place place, TransactionRecord found) {
+    RunRecord run = changed(place, found);
     if (run.equals(held.put(place.key(), run)) || invocation.isDryRun() || isStopped) {
       return;
     }

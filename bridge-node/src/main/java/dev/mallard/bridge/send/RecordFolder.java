@@ -120,6 +120,26 @@ final class RecordFolder implements AutoCloseable {
     return Stream.concat(Stream.of(id), recorded).distinct().toList();
   }
 
+  /** Returns the key of the run to which a transaction's id belongs. */
+  Optional<String> owner(String id) throws IOException {
+    return find(alias(id)).map(RunRecord::key);
+  }
+
+  /** Atomically gives an id to a run unless it has an owner, and returns its owner's key. */
+  String claim(String id, RunRecord run) throws IOException {
+    try (FileLock _ =
+        tryLock(alias(id))
+            .orElseThrow(() -> new IOException("another command is recording transaction " + id))) {
+      Optional<String> owner = owner(id);
+      if (owner.isEmpty()) {
+        Path file = done(RunRecord.digest(alias(id)));
+        deleteExpired(parent(file));
+        write(file, run.with(List.of()));
+      }
+      return owner.orElse(run.key());
+    }
+  }
+
   /** Writes a run as unfinished, and returns once it is on the disk. */
   void save(RunRecord run) throws IOException {
     write(open(RunRecord.digest(run.key())), run);
@@ -128,7 +148,8 @@ final class RecordFolder implements AutoCloseable {
   /** Marks a run as finished. Its key and its replaced transactions can still be found. */
   void archive(RunRecord run) throws IOException {
     for (TransactionRecord transaction : run.transactions()) {
-      if (transaction.signed().ids().size() > 1) {
+      if (transaction.kind() == TransactionRecord.Kind.PAYMENT
+          && transaction.signed().ids().size() > 1) {
         for (String id : transaction.signed().ids()) {
           write(done(RunRecord.digest(alias(id))), run.with(List.of(transaction)));
         }
@@ -169,13 +190,17 @@ final class RecordFolder implements AutoCloseable {
     }
     Path shard = parent(done(name));
     create(shard);
+    deleteExpired(shard);
+    Files.move(open(name), done(name), StandardCopyOption.ATOMIC_MOVE);
+    sync(shard);
+  }
+
+  private void deleteExpired(Path shard) throws IOException {
     for (Path file : list(shard)) {
       if (modified(file).plus(DONE_LIFETIME).isBefore(clock.instant())) {
         Files.deleteIfExists(file);
       }
     }
-    Files.move(open(name), done(name), StandardCopyOption.ATOMIC_MOVE);
-    sync(shard);
   }
 
   private Instant modified(Path file) throws IOException {

@@ -2,6 +2,7 @@ package dev.mallard.bridge.send;
 
 import dev.mallard.bridge.send.Journal.Place;
 import dev.mallard.bridge.send.TransactionPort.Sender;
+import dev.mallard.bridge.send.TransactionRecord.Kind;
 import dev.mallard.bridge.send.TransactionRecord.Status;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.Step;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * Sends the transactions of one run of a command: it builds, signs, records and only then sends
@@ -36,14 +36,27 @@ public final class Runner {
   /** After this time, an executed step that is no payment may be wanted again. */
   private static final Duration REUSE_AGE_MAX = Duration.ofHours(1);
 
+  private static final int VARIATIONS_MAX = 32;
+
+  private record CurrentStep(String description, Kind kind) {
+    static final CurrentStep NONE = new CurrentStep("", Kind.PLAIN);
+
+    static CurrentStep of(Plan plan, Step step) {
+      boolean isGuarded = plan.isGuarded() || !step.permanentEffects().isEmpty();
+      return new CurrentStep(step.description(), isGuarded ? Kind.GUARDED : Kind.PLAIN);
+    }
+  }
+
   private static final ScopedValue<Runner> CURRENT = ScopedValue.newInstance();
-  private static final ScopedValue<String> STEP = ScopedValue.newInstance();
+  private static final ScopedValue<CurrentStep> STEP = ScopedValue.newInstance();
   private static final ScopedValue<String> LABEL = ScopedValue.newInstance();
 
   private final Invocation invocation;
   private final Invocation.User user;
   private final InstantSource clock;
   private final Journal journal;
+  private final Tracker tracker;
+  private final Blockers blockers;
   private final Set<Sender> resumed = new HashSet<>();
 
   /** The keys of the interrupted runs that this one repeats. */
@@ -63,6 +76,8 @@ public final class Runner {
     this.user = invocation.user();
     this.clock = clock;
     this.journal = new Journal(folder, invocation, clock);
+    this.tracker = new Tracker(journal, user, clock);
+    this.blockers = new Blockers(invocation, tracker);
   }
 
   /** Returns the runner of this thread's command. Test networks also send outside commands. */
@@ -110,7 +125,21 @@ public final class Runner {
       return CURRENT.get().sendRecorded(port, builder);
     }
     try {
-      return port.send(newRecord(port, port.sign(builder.build()), Map.of()), _ -> {}).id();
+      SignedTransaction signed =
+          port.sign(builder.build(), Optional.empty(), /* isVaried= */ false);
+      return port.send(
+              new TransactionRecord(
+                  port.sender(),
+                  "",
+                  "",
+                  Kind.PLAIN,
+                  0,
+                  Map.of(),
+                  signed,
+                  Status.SIGNED,
+                  signed.ids().getLast()),
+              _ -> true)
+          .id();
     } catch (TransactionPort.Dropped dropped) {
       throw dropped.reason();
     }
@@ -135,22 +164,17 @@ public final class Runner {
     }
   }
 
-  /**
-   * Finishes the pooled transactions of interrupted runs, behind which a new one would wait. One
-   * that no pool holds is left alone, because the user may have meant to abort it.
-   */
+  /** Returns the slot of an earlier transaction whose place the account's next one takes. */
+  public static Optional<Long> supersededSlot(Sender sender) {
+    return current()
+        .flatMap(runner -> runner.blockers.superseded(sender))
+        .map(one -> one.signed().slot());
+  }
+
+  /** Finishes the pooled transactions of interrupted runs, behind which a new one would wait. */
   public static void unblock(TransactionPort<?> port) throws IOException {
-    if (CURRENT.isBound() && port.sender().hasNonces()) {
-      Runner runner = CURRENT.get();
-      runner.forOpenOfOthers(
-          port.sender(),
-          place -> {
-            TransactionRecord found = runner.lookUp(port, place);
-            if (found.status() == Status.POOLED) {
-              runner.user.tell("An earlier " + found.describe() + ", and must execute first.");
-              runner.finish(port, place);
-            }
-          });
+    if (CURRENT.isBound()) {
+      CURRENT.get().blockers.finish(port);
     }
   }
 
@@ -159,15 +183,14 @@ public final class Runner {
     if (invocation.isDryRun()) {
       throw new IllegalStateException("a dry run must not send");
     }
-    // Concurrent equal payments would otherwise sign the same bytes, and both count them as theirs.
+    // Concurrent payments would otherwise compete for one nonce.
     Optional<String> turn =
         invocation.isPayment() && port.sender().hasNonces()
             ? Optional.of(journal.awaitTurn(port.sender()))
             : Optional.empty();
     try {
-      unblock(port);
-      SignedTransaction signed = port.sign(builder.build());
-      return broadcast(port, journal.append(newRecord(port, signed, port.checkpoints(signed))));
+      blockers.finish(port);
+      return tracker.broadcast(port, journal.append(sign(port, builder.build())));
     } catch (TransactionPort.Dropped dropped) {
       throw dropped.reason();
     } finally {
@@ -177,105 +200,73 @@ public final class Runner {
     }
   }
 
-  private static TransactionRecord newRecord(
-      TransactionPort<?> port, SignedTransaction signed, Map<Long, String> checkpoints) {
-    return new TransactionRecord(
-        port.sender(),
-        STEP.orElse(""),
-        LABEL.orElse(""),
-        checkpoints,
-        signed,
-        Status.SIGNED,
-        signed.ids().getLast());
-  }
-
-  private String broadcast(TransactionPort<?> port, Place place) throws IOException {
-    try {
-      TransactionRecord included =
-          port.send(
-              journal.get(place),
-              replaced -> journal.put(place, journal.get(place).with(replaced)));
-      settle(port, place, included);
-      return included.id();
-    } catch (TransactionPort.Dropped dropped) {
-      journal.settle(place, Status.DROPPED, journal.get(place).id());
-      throw dropped;
-    }
-  }
-
-  private void finish(TransactionPort<?> port, Place place) throws IOException {
-    try {
-      String _ = broadcast(port, place);
-      user.tell("The earlier " + journal.get(place).describe() + ".");
-    } catch (TransactionPort.Dropped dropped) {
-      user.tell("The earlier " + journal.get(place).describe() + ": " + dropped.getMessage());
-    }
-  }
-
-  private TransactionRecord lookUp(TransactionPort<?> port, Place place) throws IOException {
-    TransactionRecord found = port.lookUp(journal.get(place));
-    // These two describe the node that was asked, and another node may know more.
-    if (found.status() != Status.UNKNOWN && found.status() != Status.OTHER_CHAIN) {
-      settle(port, place, found);
-    }
-    return found;
-  }
-
-  /**
-   * Records a transaction's status. If it has used its nonce, first drops its rivals in other
-   * records: an equal payment may even have the same hash, and only one of them has been made.
-   */
-  private void settle(TransactionPort<?> port, Place place, TransactionRecord found) {
-    boolean isIncluded = found.status() == Status.EXECUTED || found.status() == Status.REVERTED;
-    if (isIncluded && found.sender().hasNonces() && journal.get(place).status().isOpen()) {
-      try {
-        forOpenOfOthers(
-            found.sender(),
-            other -> {
-              TransactionRecord rival = journal.get(other);
-              if (!other.equals(place)
-                  && rival.signed().slot() == found.signed().slot()
-                  && port.lookUp(rival).status() != Status.OTHER_CHAIN) {
-                journal.settle(other, Status.DROPPED, rival.id());
-              }
-            });
-      } catch (IOException failure) {
-        user.warn("the record of an interrupted run was not updated: " + failure.getMessage());
+  private <U> TransactionRecord sign(TransactionPort<U> port, U unsigned) throws IOException {
+    CurrentStep step = STEP.orElse(CurrentStep.NONE);
+    Kind kind = invocation.isPayment() && isLabelled() ? Kind.PAYMENT : step.kind();
+    Optional<TransactionRecord> earlier = superseded(port);
+    for (int attempt = 0; attempt < VARIATIONS_MAX; attempt++) {
+      SignedTransaction signed = port.sign(unsigned, earlier, attempt > 0);
+      TransactionRecord next =
+          new TransactionRecord(
+              port.sender(),
+              step.description(),
+              LABEL.orElse(""),
+              kind,
+              clock.millis(),
+              port.checkpoints(signed),
+              signed,
+              Status.SIGNED,
+              signed.ids().getLast());
+      if (journal.claim(journal.own(), next)) {
+        if (port.sender().hasNonces()
+            || earlier.filter(one -> one.signed().equals(signed)).isPresent()) {
+          blockers.forgetSuperseded(port.sender());
+        }
+        return next;
       }
     }
-    journal.settle(place, found.status(), found.id());
+    throw new IOException("too many recorded payments equal this one, and have its nonce");
   }
 
-  @FunctionalInterface
-  private interface Visitor {
-    void visit(Place place) throws IOException;
-  }
-
-  private void forOpenOfOthers(Sender sender, Visitor visitor) throws IOException {
-    Predicate<TransactionRecord> isOpen =
-        one -> one.sender().equals(sender) && one.status().isOpen();
-    for (RunRecord run : journal.others(isOpen)) {
-      boolean wasHeld = journal.holds(run.key());
-      try {
-        if (wasHeld || journal.adopt(run.key())) {
-          for (Place place : journal.places(run.key(), isOpen)) {
-            visitor.visit(place);
-          }
-        }
-      } finally {
-        if (!wasHeld) {
-          journal.release(run.key());
-        }
-      }
+  /** Returns the transaction to supersede, whose state may have changed since the planning. */
+  private Optional<TransactionRecord> superseded(TransactionPort<?> port) throws IOException {
+    Optional<TransactionRecord> earlier = blockers.superseded(port.sender());
+    if (earlier.isEmpty() || earlier.get().signed().slot() >= port.firstOpenSlot()) {
+      return earlier;
     }
+    blockers.forgetSuperseded(port.sender());
+    if (invocation.isUrgent()) {
+      return Optional.empty();
+    }
+    resumed.remove(port.sender());
+    throw new IOException(
+        "the earlier transaction "
+            + earlier.get().id()
+            + " may have executed since this was planned: repeat the command");
   }
 
   // --- Repeats ---
 
   private void resumeOnce(TransactionPort<?> port) throws IOException {
-    if (resumed.contains(port.sender())) {
-      return;
+    if (!resumed.contains(port.sender())) {
+      warnIfUrgent(() -> resumeRuns(port));
+      resumed.add(port.sender());
     }
+  }
+
+  /** Runs work on earlier runs, whose failure must not stop an urgent command. */
+  private void warnIfUrgent(Step.Task work) throws IOException {
+    try {
+      work.execute();
+    } catch (IOException failure) {
+      if (!invocation.isUrgent()) {
+        throw failure;
+      }
+      user.warn("this command goes on despite an earlier one: " + failure.getMessage());
+    }
+  }
+
+  private void resumeRuns(TransactionPort<?> port) throws IOException {
     if (invocation.key().isPresent()) {
       continueRun(port, journal.own());
     }
@@ -289,49 +280,78 @@ public final class Runner {
         continueRun(port, run);
       }
     }
-    resumed.add(port.sender());
   }
 
   private void continueRun(TransactionPort<?> port, RunRecord run) throws IOException {
-    Duration age =
-        invocation.isPayment()
-            ? Duration.ZERO
-            : Duration.ofMillis(clock.millis() - run.startedMillis());
-    boolean isResent = age.compareTo(RESEND_AGE_MAX) < 0 || !port.sender().hasNonces();
     for (Place place :
         journal.places(
             run.key(),
             one -> one.sender().equals(port.sender()) && (one.counts() || one.status().isOpen()))) {
-      TransactionRecord found = lookUp(port, place);
+      boolean wasOpen = journal.get(place).status().isOpen();
+      TransactionRecord found = tracker.lookUp(port, place);
       if (found.status() == Status.UNKNOWN || found.status() == Status.OTHER_CHAIN) {
-        onUntraceable(found);
+        onUndecided(found);
         continue;
       }
       user.tell("An earlier run's " + found.describe() + ".");
-      if (found.status() == Status.POOLED || (found.status() == Status.MISSING && isResent)) {
-        if (invocation.isDryRun()) {
-          user.tell("Without --dry-run, this command finishes it, and does not repeat its step.");
-        } else if (user.confirms("Finish it?")) {
-          finish(port, place);
-        } else {
-          throw new IOException("cancelled: the earlier " + found.describe());
-        }
+      if (found.status().isOpen()) {
+        continueOpen(port, place);
       }
-      if (journal.get(place).status() == Status.EXECUTED
-          && (found.status().isOpen() || age.compareTo(REUSE_AGE_MAX) < 0)) {
-        executed.add(journal.get(place));
+      TransactionRecord result = journal.get(place);
+      if (result.status() == Status.REVERTING) {
+        onUndecided(result);
+      } else if (result.status() == Status.EXECUTED) {
+        if (wasOpen && result.kind() == Kind.GUARDED) {
+          user.warn(
+              "the earlier " + result.describe() + " after its command ended: check its result");
+        }
+        if (invocation.isPayment() || tracker.isYounger(result, REUSE_AGE_MAX)) {
+          executed.add(result);
+        }
       }
     }
   }
 
+  private void continueOpen(TransactionPort<?> port, Place place) throws IOException {
+    TransactionRecord open = journal.get(place);
+    boolean hasNonces = port.sender().hasNonces();
+    if (invocation.isUrgent() && hasNonces && open.signed().slot() > port.firstOpenSlot()) {
+      return; // It waits behind another transaction, whose nonce this run may take.
+    }
+    boolean isStale =
+        hasNonces
+            && !invocation.isPayment()
+            && open.status() == Status.MISSING
+            && !tracker.isYounger(open, RESEND_AGE_MAX);
+    if (open.kind() == Kind.GUARDED || isStale) {
+      if (!invocation.isDryRun()) {
+        tracker.await(port, place);
+      }
+      if (journal.get(place).status().isOpen()) {
+        user.tell("Its step is checked and planned again, and takes its place.");
+        blockers.supersede(journal.get(place));
+      }
+    } else if (invocation.isDryRun()) {
+      user.tell("Without --dry-run, this command finishes it, and does not repeat its step.");
+    } else if (user.confirms("Finish it?")) {
+      tracker.finish(port, place);
+    } else {
+      throw new IOException("cancelled: the earlier " + open.describe());
+    }
+  }
+
   /** Refuses to continue a payment. For any other step, the chain's state decides. */
-  private void onUntraceable(TransactionRecord found) throws IOException {
-    if (invocation.isPayment() && !found.label().isEmpty()) {
+  private void onUndecided(TransactionRecord found) throws IOException {
+    if (found.kind() == Kind.PAYMENT) {
+      String remedy =
+          switch (found.status()) {
+            case REVERTING -> "repeat this once that block is final";
+            case UNKNOWN ->
+                "repeat this later or with an archive node, or check the account and choose a new key";
+            default -> "choose a new key";
+          };
       throw new IOException(
-          ("the idempotency key's " + found.describe() + ". Nothing was sent: ")
-              + (found.status() == Status.UNKNOWN
-                  ? "repeat this later or with an archive node, or check the account and choose a new key"
-                  : "choose a new key"));
+          "the idempotency key's " + found.describe() + ". No new payment was sent: " + remedy);
     }
     if (found.status() == Status.UNKNOWN) {
       user.warn("an earlier run's " + found.describe());
@@ -346,7 +366,7 @@ public final class Runner {
       if (recorded.sender().equals(port.sender())
           && recorded.counts()
           && !duplicated.contains(recorded.id())) {
-        TransactionRecord found = port.lookUp(recorded);
+        TransactionRecord found = tracker.lookUp(port, run, recorded);
         if (found.counts()) {
           duplicated.add(recorded.id());
           repeated.add(run.key());
@@ -406,8 +426,7 @@ public final class Runner {
     return () -> runWith(LABEL, label, task);
   }
 
-  private static void runWith(ScopedValue<String> name, String value, Step.Task task)
-      throws IOException {
+  private static <T> void runWith(ScopedValue<T> name, T value, Step.Task task) throws IOException {
     boolean _ =
         ScopedValue.where(name, value)
             .call(() -> {
@@ -428,7 +447,7 @@ public final class Runner {
             warnOfDuplicate(wallet.port(), run);
           }
         } else if (journal.own().has(one -> one.status().isOpen())) {
-          continueRun(wallet.port(), journal.own());
+          warnIfUrgent(() -> continueRun(wallet.port(), journal.own()));
         }
       }
     }
@@ -438,6 +457,15 @@ public final class Runner {
           "the idempotency key "
               + journal.own().key()
               + " was used with another account or chain: choose a new key for a new payment");
+    }
+  }
+
+  /** Names the transactions behind which the plans would wait, before the plans are confirmed. */
+  public void announceBlockers(List<Plan> plans) throws IOException {
+    for (Plan plan : plans) {
+      if (plan.payer() instanceof TransactionPort.Payer wallet) {
+        warnIfUrgent(() -> blockers.announce(wallet.port()));
+      }
     }
   }
 
@@ -453,7 +481,8 @@ public final class Runner {
               plan.steps().stream()
                   .map(step ->
                       step.with(
-                          step.isDone(), () -> runWith(STEP, step.description(), step.task())))
+                          step.isDone(),
+                          () -> runWith(STEP, CurrentStep.of(plan, step), step.task())))
                   .toList())
           .run(progress);
     }

@@ -1,5 +1,6 @@
 package dev.mallard.bridge.send;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,6 +18,13 @@ public record SignedTransaction(
   public SignedTransaction {
     ids = List.copyOf(ids);
     content = Map.copyOf(content);
+  }
+
+  /** Returns this transaction with one more part of its content. */
+  public SignedTransaction with(String name, String value) {
+    Map<String, String> more = new HashMap<>(content);
+    more.put(name, value);
+    return new SignedTransaction(slot, ids, reference, more);
   }
 
   /** Returns a part of the content, which must exist. */

@@ -3,6 +3,7 @@ package dev.mallard.bridge.send;
 import dev.mallard.family.model.Plan;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Signs, sends and looks up the transactions of one account on one chain.
@@ -13,8 +14,18 @@ public interface TransactionPort<U> {
   /** Identifies the account and its network. */
   Sender sender();
 
-  /** Signs a transaction, and sends nothing. */
-  SignedTransaction sign(U unsigned) throws IOException;
+  /**
+   * Signs a transaction, and sends nothing.
+   *
+   * @param earlier a transaction that may still execute. With nonces, the result outbids it.
+   *     Without, the result is that transaction if it makes the same calls
+   * @param isVaried whether to change a detail at random, because the usual id is another record's
+   */
+  SignedTransaction sign(U unsigned, Optional<TransactionRecord> earlier, boolean isVaried)
+      throws IOException;
+
+  /** Returns the lowest slot in which a transaction can still execute. */
+  long firstOpenSlot() throws IOException;
 
   /**
    * Returns the hashes of some final blocks by their numbers, with which {@link #lookUp} recognizes
@@ -30,7 +41,10 @@ public interface TransactionPort<U> {
    */
   TransactionRecord send(TransactionRecord transaction, Recorder replacements) throws IOException;
 
-  /** Returns the transaction with its current status on chain. Sends nothing. */
+  /**
+   * Returns the transaction with its current status on chain. Sends nothing. An equal transaction
+   * that has finally used the nonce of a labelled one is returned as its newest version.
+   */
   TransactionRecord lookUp(TransactionRecord transaction) throws IOException;
 
   /**
@@ -49,7 +63,8 @@ public interface TransactionPort<U> {
   /** Durably records a transaction that has a new version. */
   @FunctionalInterface
   interface Recorder {
-    void record(SignedTransaction replaced) throws IOException;
+    /** Returns false, and records nothing, if that version belongs to another record. */
+    boolean record(SignedTransaction replaced) throws IOException;
   }
 
   /** A plan's payer that sends through the runner. */

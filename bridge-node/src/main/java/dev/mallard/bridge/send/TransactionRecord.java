@@ -8,6 +8,7 @@ import java.util.Map;
  * @param step the description of the plan's step that sent it
  * @param label identifies an action that must happen once, whatever bytes a repeat would sign;
  *     empty if the chain's state shows whether the step is done
+ * @param sentMillis when a run last began to send it
  * @param checkpoints see {@link TransactionPort#checkpoints}
  * @param id the id of the version that is in a block, or else of the newest one
  */
@@ -15,10 +16,24 @@ public record TransactionRecord(
     TransactionPort.Sender sender,
     String step,
     String label,
+    Kind kind,
+    long sentMillis,
     Map<Long, String> checkpoints,
     SignedTransaction signed,
     Status status,
     String id) {
+
+  /** What a later run may do with a transaction. */
+  public enum Kind {
+    /** It may be sent again, and its fees may rise. */
+    PLAIN,
+    /**
+     * Its step has permanent effects or guards, so only that step may send it, after its checks.
+     */
+    GUARDED,
+    /** Like {@link #PLAIN}, and no other record may count one of its ids. */
+    PAYMENT
+  }
 
   /** The fate of a transaction. */
   public enum Status {
@@ -30,6 +45,10 @@ public record TransactionRecord(
     MISSING("is unconfirmed, and may still execute"),
     /** It has taken effect. */
     EXECUTED("has executed"),
+    /** It is a payment without effect so far, which a reorg could still execute. */
+    REVERTING("has reverted in a block that is not final"),
+    /** It can no longer execute. It has no label, so the chain's state shows whether it has. */
+    LAPSED("is no longer pending"),
     /** It is in a block, without effect. */
     REVERTED("has reverted"),
     /** It was refused, it has expired, or another transaction has its nonce. */
@@ -61,12 +80,27 @@ public record TransactionRecord(
 
   /** Returns this transaction with the status of the given version. */
   public TransactionRecord with(Status next, String version) {
-    return new TransactionRecord(sender, step, label, checkpoints, signed, next, version);
+    return new TransactionRecord(
+        sender, step, label, kind, sentMillis, checkpoints, signed, next, version);
   }
 
-  TransactionRecord with(SignedTransaction replaced) {
+  TransactionRecord sentAt(long millis) {
     return new TransactionRecord(
-        sender, step, label, checkpoints, replaced, status, replaced.ids().getLast());
+        sender, step, label, kind, millis, checkpoints, signed, status, id);
+  }
+
+  /** Returns this transaction with other versions. */
+  public TransactionRecord with(SignedTransaction replaced) {
+    return new TransactionRecord(
+        sender,
+        step,
+        label,
+        kind,
+        sentMillis,
+        checkpoints,
+        replaced,
+        status,
+        replaced.ids().getLast());
   }
 
   /** Returns whether it must happen once, and may have happened or may still. */

@@ -3,9 +3,11 @@ package dev.mallard.evm.client;
 import dev.mallard.bridge.send.SignedTransaction;
 import dev.mallard.bridge.send.TransactionPort;
 import dev.mallard.bridge.send.TransactionRecord;
+import dev.mallard.bridge.send.TransactionRecord.Kind;
 import dev.mallard.bridge.send.TransactionRecord.Status;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.evm.NonceTakenException;
+import dev.mallard.chain.evm.TransactionClient.NonceUse;
 import dev.mallard.chain.evm.TransactionClient.Progress;
 import dev.mallard.chain.evm.TransactionClient.Versions;
 import dev.mallard.chain.evm.TransactionTemplate;
@@ -14,10 +16,13 @@ import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 import org.web3j.protocol.core.DefaultBlockParameter;
 import org.web3j.protocol.core.DefaultBlockParameterName;
 import org.web3j.protocol.core.methods.response.EthBlock;
@@ -25,6 +30,9 @@ import org.web3j.protocol.core.methods.response.EthBlock;
 /** Signs, sends and looks up a wallet's transactions. A recorded transaction keeps its nonce. */
 record EvmTransactions(Wallet wallet, ChainClient chain)
     implements TransactionPort<TransactionTemplate> {
+  /** A varied gas limit is lower by less than this, which the estimate's margin covers. */
+  private static final int GAS_VARIATION = 2_048;
+
   @Override
   public TransactionPort.Sender sender() {
     return new TransactionPort.Sender(
@@ -32,9 +40,24 @@ record EvmTransactions(Wallet wallet, ChainClient chain)
   }
 
   @Override
-  public SignedTransaction sign(TransactionTemplate unsigned) throws IOException {
+  public SignedTransaction sign(
+      TransactionTemplate unsigned, Optional<TransactionRecord> earlier, boolean isVaried)
+      throws IOException {
+    long gas =
+        unsigned.gas() - (isVaried ? ThreadLocalRandom.current().nextInt(1, GAS_VARIATION) : 0);
+    TransactionTemplate call =
+        new TransactionTemplate(unsigned.to(), unsigned.value(), unsigned.data(), gas);
+    if (earlier.isPresent()) {
+      return encode(
+          chain.transactions().outbid(wallet.signer(), decode(earlier.get().signed()), call));
+    }
     return encode(
-        chain.transactions().sign(wallet.signer(), wallet.nonce().longValueExact(), unsigned));
+        chain.transactions().sign(wallet.signer(), wallet.nonce().longValueExact(), call));
+  }
+
+  @Override
+  public long firstOpenSlot() throws IOException {
+    return chain.minedNonce(wallet.address()).longValueExact();
   }
 
   @Override
@@ -56,33 +79,66 @@ record EvmTransactions(Wallet wallet, ChainClient chain)
           default -> Progress.IN_DOUBT;
         };
     chain.report("sending transaction " + transaction.id());
+    List<Versions> versions = new ArrayList<>(List.of(decode(transaction.signed())));
+    SubmissionStatus.Mined mined;
     try {
-      return included(
-          transaction,
+      mined =
           chain
               .transactions()
               .complete(
                   wallet.signer(),
-                  decode(transaction.signed()),
+                  versions.getFirst(),
                   progress,
-                  next -> replace(next, replacements),
-                  chain.receiptWait()));
+                  next -> {
+                    replace(next, replacements);
+                    versions.add(next);
+                  },
+                  chain.receiptWait());
     } catch (UncheckedIOException unrecorded) {
       throw new UnconfirmedException(transaction.id(), String.valueOf(unrecorded.getMessage()));
     } catch (UnconfirmedException pending) {
       throw pending;
     } catch (NonceTakenException taken) {
-      throw new TransactionPort.Dropped(taken);
+      return adoptCopy(transaction.with(encode(versions.getLast())), replacements, taken);
     } catch (IOException failure) {
       throw progress == Progress.UNSENT
           ? new TransactionPort.Dropped(failure)
           : new UnconfirmedException(transaction.id(), String.valueOf(failure.getMessage()));
     }
+    return included(transaction.with(encode(versions.getLast())), mined);
+  }
+
+  /** Returns the equal transaction that has taken the nonce, such as a wallet's faster copy. */
+  private TransactionRecord adoptCopy(
+      TransactionRecord transaction,
+      TransactionPort.Recorder replacements,
+      NonceTakenException taken)
+      throws IOException {
+    if (transaction.label().isEmpty()) {
+      throw new TransactionPort.Dropped(taken);
+    }
+    TransactionRecord found;
+    boolean isOwn;
+    try {
+      found = followNonce(transaction);
+      isOwn = found.status() != Status.DROPPED && replacements.record(found.signed());
+    } catch (IOException failure) {
+      throw new UnconfirmedException(transaction.id(), String.valueOf(failure.getMessage()));
+    }
+    if (!isOwn) {
+      throw new TransactionPort.Dropped(taken);
+    }
+    if (found.status() == Status.UNKNOWN) {
+      throw new UnconfirmedException(transaction.id(), "a copy of it may have used its nonce");
+    }
+    return found;
   }
 
   private void replace(Versions next, TransactionPort.Recorder replacements) {
     try {
-      replacements.record(encode(next));
+      if (!replacements.record(encode(next))) {
+        throw new IOException("with higher fees it would equal another recorded payment");
+      }
     } catch (IOException failure) {
       throw new UncheckedIOException(failure.getMessage(), failure);
     }
@@ -100,10 +156,16 @@ record EvmTransactions(Wallet wallet, ChainClient chain)
     }
     Versions signed = decode(transaction.signed());
     // Read first, so that a transaction that is mined meanwhile does not look like another's.
-    boolean isNonceUsed = chain.minedNonce(wallet.address()).longValueExact() > signed.nonce();
+    boolean isNonceUsed = firstOpenSlot() > signed.nonce();
     SubmissionStatus status = chain.transactions().status(signed);
     if (status instanceof SubmissionStatus.Mined mined) {
       return included(transaction, mined);
+    }
+    if (transaction.status() == Status.EXECUTED && isCanonical(transaction.signed())) {
+      return transaction; // The node has pruned the receipt.
+    }
+    if (transaction.status() == Status.REVERTING && isFinal(transaction.signed())) {
+      return transaction.with(Status.REVERTED);
     }
     if (chain.nonce(wallet.address()).longValueExact() < signed.nonce()) {
       return transaction.with(Status.UNKNOWN); // The node lacks even its predecessors.
@@ -112,17 +174,60 @@ record EvmTransactions(Wallet wallet, ChainClient chain)
       return transaction.with(
           status instanceof SubmissionStatus.Pending ? Status.POOLED : Status.MISSING);
     }
-    if (chain.transactions().isNonceTaken(wallet.signer().address(), signed)) {
+    return transaction.label().isEmpty()
+        ? transaction.with(Status.LAPSED)
+        : followNonce(transaction);
+  }
+
+  /** Decides a transaction's fate from the one that has its nonce in a final block. */
+  private TransactionRecord followNonce(TransactionRecord transaction) throws IOException {
+    Versions signed = decode(transaction.signed());
+    long checkpoint = transaction.checkpoints().keySet().stream().reduce(0L, Math::max);
+    Optional<NonceUse> use =
+        chain.transactions().findNonce(wallet.signer().address(), signed.nonce(), checkpoint);
+    if (use.isEmpty()) {
+      return transaction.with(Status.UNKNOWN);
+    }
+    if (!use.get().makes(signed.template())) {
       return transaction.with(Status.DROPPED);
     }
+    List<Hash32> hashes =
+        Stream.concat(signed.hashes().stream(), Stream.of(use.get().hash())).distinct().toList();
+    Versions all =
+        new Versions(
+            signed.nonce(), signed.template(), hashes, signed.priorityFee(), signed.feePerGas());
+    TransactionRecord copied = transaction.with(encode(all));
     // Nodes prune their index of old transactions, so a missing receipt proves nothing.
-    return transaction.with(Status.UNKNOWN);
+    return chain.transactions().status(all) instanceof SubmissionStatus.Mined mined
+        ? included(copied, mined)
+        : copied.with(Status.UNKNOWN);
   }
 
   private TransactionRecord included(TransactionRecord transaction, SubmissionStatus.Mined mined) {
     wallet.advanceTo(BigInteger.valueOf(transaction.signed().slot() + 1));
-    return transaction.with(
-        mined.success() ? Status.EXECUTED : Status.REVERTED, mined.transaction().toHex());
+    SignedTransaction placed =
+        transaction
+            .signed()
+            .with("block", Long.toString(mined.block().number()))
+            .with("blockHash", mined.block().hash().toHex());
+    Status status = Status.EXECUTED;
+    if (!mined.success()) {
+      status =
+          transaction.kind() == Kind.PAYMENT && !isFinal(placed)
+              ? Status.REVERTING
+              : Status.REVERTED;
+    }
+    return transaction.with(placed).with(status, mined.transaction().toHex());
+  }
+
+  private boolean isFinal(SignedTransaction placed) {
+    return chain.transactions().isFinal(Long.parseLong(placed.get("block"))) && isCanonical(placed);
+  }
+
+  private boolean isCanonical(SignedTransaction placed) {
+    return header(number(Long.parseLong(placed.get("block"))))
+        .filter(block -> block.getHash().equals(placed.get("blockHash")))
+        .isPresent();
   }
 
   private Optional<EthBlock.Block> header(DefaultBlockParameter which) {

@@ -87,7 +87,9 @@ public final class Wallet implements TransactionPort.Payer {
     BridgeKey key = account.secp256k1();
     Wallet wallet = new Wallet(chain, key, BigInteger.ZERO);
     Runner.resume(wallet.port());
-    wallet.advanceTo(chain.nonce(wallet.address()));
+    Optional<Long> reused = Runner.supersededSlot(wallet.port().sender());
+    wallet.advanceTo(
+        reused.isPresent() ? BigInteger.valueOf(reused.get()) : chain.nonce(wallet.address()));
     return wallet;
   }
 

@@ -15,13 +15,15 @@ import java.util.stream.Stream;
  * @param value the amount that the plan transfers while any step remains, besides {@link Step#sent}
  */
 public record Plan(Payer payer, BigInteger value, List<Step> steps, Guard guard) {
+  private static final Guard UNGUARDED = (_, execution) -> execution.execute();
+
   public Plan {
     steps = List.copyOf(steps);
   }
 
   /** Creates a plan without a guard. */
   public Plan(Payer payer, BigInteger value, List<Step> steps) {
-    this(payer, value, steps, (_, execution) -> execution.execute());
+    this(payer, value, steps, UNGUARDED);
   }
 
   /** The account that pays for a plan. */
@@ -48,6 +50,10 @@ public record Plan(Payer payer, BigInteger value, List<Step> steps, Guard guard)
     return new Plan(payer, value, changed, guard);
   }
 
+  public boolean isGuarded() {
+    return !guard.equals(UNGUARDED);
+  }
+
   /** Returns this plan with one more guard, which surrounds the existing ones. */
   public Plan guardedBy(Guard outer) {
     return new Plan(
@@ -68,7 +74,8 @@ public record Plan(Payer payer, BigInteger value, List<Step> steps, Guard guard)
   /** Appends a plan of the same account, whose balance must then cover both before either runs. */
   public Plan and(Plan next) {
     List<Step> both = Stream.concat(steps.stream(), next.steps.stream()).toList();
-    return new Plan(payer, value.add(next.value), both, next.guard).guardedBy(guard);
+    Plan joined = new Plan(payer, value.add(next.value), both, next.guard);
+    return isGuarded() ? joined.guardedBy(guard) : joined;
   }
 
   /** Returns this plan with one more effect of its last step that cannot be undone. */

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.web3j.utils.Numeric;
 
 /**
  * Sends the transactions of CLI commands. It uses the same {@link TransactionSender} logic as a
@@ -207,11 +208,44 @@ public final class TransactionClient {
     }
   }
 
-  /** Returns whether a recent finalized block shows that another transaction has used the nonce. */
-  public boolean isNonceTaken(BridgeAddress account, Versions signed) {
+  /** Like {@link #sign}, with the nonce of a pooled transaction and fees that replace it. */
+  public Versions outbid(TransactionSigner signer, Versions pooled, TransactionTemplate template)
+      throws IOException {
+    requirePayable();
+    SenderAccount.Signed signed =
+        pending(signer, pooled.nonce(), template, _ -> {})
+            .outbid(new Fees(pooled.priorityFee(), pooled.feePerGas()));
+    return versions(template, List.of(signed.hash()), signed);
+  }
+
+  /** The transaction that has a nonce in a finalized block. */
+  public record NonceUse(Hash32 hash, TransactionTemplate call) {
+    /** Returns whether it has the recipient, value and input of the given call. */
+    public boolean makes(TransactionTemplate other) {
+      return call.to().equalsIgnoreCase(other.to())
+          && call.value().equals(other.value())
+          && Numeric.cleanHexPrefix(call.data())
+              .equalsIgnoreCase(Numeric.cleanHexPrefix(other.data()));
+    }
+  }
+
+  /**
+   * Returns the finalized transaction that has used a nonce; empty if the node does not show one.
+   *
+   * @param checkpoint a block shortly after which the nonce was probably used
+   */
+  public Optional<NonceUse> findNonce(BridgeAddress account, long nonce, long checkpoint) {
     try {
-      return new NonceCheck(pool, account, signed.nonce())
-          .isTakenByAnother(Set.copyOf(signed.hashes()));
+      return new NonceCheck(pool, account, nonce).findSince(checkpoint);
+    } catch (ChainUnavailableException notShown) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns whether the node shows that the block with the given number is final. */
+  public boolean isFinal(long block) {
+    try {
+      return block <= pool.read("the finalized block", NonceCheck::finalizedNumber);
     } catch (ChainUnavailableException notShown) {
       return false;
     }

@@ -44,6 +44,7 @@ final class InterruptedPaymentTest {
   @TempDir private Path folder;
   @AutoClose private HolderChains chains;
   @AutoClose private Interrupter interrupter;
+  private ObservedChain.Evm node;
   private String payer;
   private String pay;
 
@@ -51,7 +52,8 @@ final class InterruptedPaymentTest {
   void start() throws IOException {
     chains = new HolderChains(folder, 0);
     interrupter = new Interrupter(folder);
-    interrupter.observe(new ObservedChain.Evm(chains.a.anvil.rpcUrl(), chains.a.client));
+    node = new ObservedChain.Evm(chains.a.anvil.rpcUrl(), chains.a.client);
+    interrupter.observe(node);
     payer = Story.key(folder, "payer", HOLDER);
     pay = "key send " + address(9) + " --amount 1 --rpc " + chains.a.anvil.rpcUrl() + payer;
   }
@@ -207,6 +209,31 @@ final class InterruptedPaymentTest {
       assertEquals(Optional.empty(), chains.a.client.receipt(first));
       assertEquals(BigInteger.ONE, chains.a.nonce(HOLDER));
       assertContains(run("transfer --json --follow " + first + files).expect(0).out(), "71-72-1");
+    }
+  }
+
+  @Test
+  void aTransfersKeyOutlivesItsReceipt() throws Exception {
+    try (HolderBridge bridge = new HolderBridge(chains, false)) {
+      String transfer =
+          "transfer --amount 1 " + String.join(" ", bridge.files("--chain")) + payer + KEY;
+      run(transfer).expect(0);
+      node.pruneReceipts();
+      assertContains(run(transfer).expect(0).err(), "pruned");
+      run(transfer + " --wait").expect(1);
+      assertEquals(BigInteger.ONE, chains.a.nonce(HOLDER));
+    }
+  }
+
+  @Test
+  void aPauseWarnsOfARecentPaymentAndQueuesBehindIt() throws Exception {
+    try (HolderBridge bridge = new HolderBridge(chains, false)) {
+      String admin = Story.key(folder, "admin", HolderChains.ADMIN);
+      kill(pay.replace(payer, admin), Point.WHILE_PENDING);
+      String pause = "pause --at 71 " + String.join(" ", bridge.files("--chain")) + admin;
+      assertContains(run(pause + " --dry-run").expect(0).err(), "if it delays this command");
+      run(pause).expect(0);
+      assertPaid(1);
     }
   }
 

@@ -43,6 +43,7 @@ public interface ObservedChain {
     private final ChainClient client;
     private final HttpEndpoint http;
     private long block;
+    private volatile boolean hasReceipts = true;
 
     public Evm(URI url, ChainClient client) {
       this.url = url;
@@ -57,7 +58,18 @@ public interface ObservedChain {
 
     @Override
     public byte[] request(String path, byte[] body) throws IOException {
-      return body.length == 0 ? http.getOrThrow(path) : http.post(body);
+      String text = new String(body, StandardCharsets.UTF_8);
+      if (!hasReceipts) {
+        text = text.replaceAll("(eth_getTransaction(ByHash|Receipt).*?0x)\\w{8}", "$100000000");
+      }
+      return body.length == 0
+          ? http.getOrThrow(path)
+          : http.post(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Responds from now on as if the index of transactions were pruned. */
+    public void pruneReceipts() {
+      hasReceipts = false;
     }
 
     @Override

@@ -17,6 +17,23 @@ import java.util.Set;
 
 /** The transfers that {@code mallard transfer --follow} names, and their source. */
 record FollowedTransfers(ChainDescriptor source, List<SentTransfer> transfers) {
+  /** Signals that a key's transfer was sent, and that its message ID cannot be read. */
+  static final class PrunedException extends IOException {
+    PrunedException(String transaction, IOException cause) {
+      super(
+          "transaction "
+              + transaction
+              + " has sent the transfer, but the chain node has pruned its receipt: follow it with an archive node",
+          cause);
+    }
+  }
+
+  private static final class NotFoundException extends IOException {
+    NotFoundException(String message) {
+      super(message);
+    }
+  }
+
   /** Returns the transfer that an earlier run with the command's idempotency key has sent. */
   static Optional<FollowedTransfers> ofEarlierRun(
       Chains chains, ChainDescriptor source, Plan.Payer payer) throws IOException {
@@ -24,8 +41,16 @@ record FollowedTransfers(ChainDescriptor source, List<SentTransfer> transfers) {
     if (sent.isEmpty()) {
       return Optional.empty();
     }
-    FollowedTransfers found =
-        find(chains, List.of(source), List.of(sent.get().id(), sent.get().signed().reference()));
+    FollowedTransfers found;
+    try {
+      found =
+          find(chains, List.of(source), List.of(sent.get().id(), sent.get().signed().reference()));
+    } catch (NotFoundException pruned) {
+      String bridge = chains.open(source).tokenBridge().address().toHex();
+      throw bridge.equalsIgnoreCase(sent.get().signed().content().get("to"))
+          ? new PrunedException(sent.get().id(), pruned)
+          : pruned;
+    }
     if (found.transfers().isEmpty()) {
       throw new IOException("the idempotency key was used for another bridge: choose a new key");
     }
@@ -57,7 +82,7 @@ record FollowedTransfers(ChainDescriptor source, List<SentTransfer> transfers) {
       }
     }
     throw failures.isEmpty()
-        ? new IOException(
+        ? new NotFoundException(
             ("none of the known chains has mined transaction " + references.getFirst())
                 + (": " + String.join("; ", advice)))
         : failures.getFirst();

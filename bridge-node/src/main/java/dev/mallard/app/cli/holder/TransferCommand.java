@@ -179,8 +179,13 @@ public final class TransferCommand extends BaseCommand {
         recipient == null ? ownAccount(chains.getLast(), key) : parseRecipient(recipient, chains);
     Deployment source = openChains().open(chains.getFirst());
     Planner planner = source.as(key);
-    Optional<FollowedTransfers> earlier =
-        FollowedTransfers.ofEarlierRun(openChains(), source.file(), planner.payer());
+    Optional<FollowedTransfers> earlier;
+    try {
+      earlier = FollowedTransfers.ofEarlierRun(openChains(), source.file(), planner.payer());
+    } catch (FollowedTransfers.PrunedException sent) {
+      warn(String.valueOf(sent.getMessage()));
+      return !wait;
+    }
     if (earlier.isPresent()) {
       return track(source.file(), earlier.get().transfers(), chains, report);
     }

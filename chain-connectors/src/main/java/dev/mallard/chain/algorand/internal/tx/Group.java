@@ -90,6 +90,21 @@ public record Group(List<Transaction> transactions, TransactionParams params) {
         .toList();
   }
 
+  /** Returns a digest of what the group does, which ignores its rounds, fees and notes. */
+  public Bytes32 callsDigest() {
+    List<Bytes> calls =
+        transactions.stream()
+            .map(each ->
+                each.fields(params)
+                    .without("fv")
+                    .without("lv")
+                    .without("fee")
+                    .without("note")
+                    .encoded())
+            .toList();
+    return Sha512t256.hash("calls", Bytes.concatenate(calls));
+  }
+
   private static int signedSizeMax(Signer sender, MsgpackMap fields) {
     int content =
         sender.authorizer() instanceof LogicSignature logic

@@ -1,6 +1,8 @@
 package dev.mallard.chain.evm.internal.tx;
 
 import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.evm.TransactionClient.NonceUse;
+import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
@@ -12,6 +14,7 @@ import dev.mallard.stake.Hash32;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.web3j.utils.Numeric;
 
 /**
  * Finds out which transaction used one nonce of an account. A missing receipt does not prove that a
@@ -26,6 +29,9 @@ public final class NonceCheck {
   /** The maximum number of blocks that one search reads. Ethereum finalizes 32 at a time. */
   private static final int BLOCKS_MAX = 128;
 
+  /** The number of blocks after a checkpoint that are read if the node lacks their state. */
+  private static final int OLD_BLOCKS_MAX = 2_048;
+
   private final RpcPool pool;
   private final BridgeAddress account;
   private final long nonce;
@@ -33,8 +39,8 @@ public final class NonceCheck {
   /** The highest block that has been searched. Later searches read only newer blocks. */
   private long searchedUpTo;
 
-  /** The hash of the finalized transaction that used {@link #nonce}; empty until it is found. */
-  private Optional<Hash32> finalized = Optional.empty();
+  /** The finalized transaction that used {@link #nonce}; empty until it is found. */
+  private Optional<NonceUse> finalized = Optional.empty();
 
   public NonceCheck(RpcPool pool, BridgeAddress account, long nonce) {
     this.pool = pool;
@@ -51,17 +57,74 @@ public final class NonceCheck {
     if (finalized.isEmpty()) {
       finalized = pool.read("the transaction that used a nonce", this::search);
     }
-    return finalized.filter(hash -> !own.contains(hash)).isPresent();
+    return finalized.filter(use -> !own.contains(use.hash())).isPresent();
   }
 
-  private Optional<Hash32> search(RpcEndpoint endpoint) throws EndpointFaultException {
-    long newest =
-        endpoint.send(RpcCall.block("finalized")).object("block finalized").number("number");
+  /**
+   * Finds the finalized transaction with the nonce, at any age if the node has that block's state.
+   * Otherwise searches the newest finalized blocks, and those that follow the checkpoint.
+   */
+  public Optional<NonceUse> findSince(long checkpoint) throws ChainUnavailableException {
+    return pool.read(
+        "the transaction that used a nonce", endpoint -> searchAll(endpoint, checkpoint));
+  }
+
+  /** Returns the number of the newest finalized block. */
+  public static long finalizedNumber(RpcEndpoint endpoint) throws EndpointFaultException {
+    return endpoint.send(RpcCall.block("finalized")).object("block finalized").number("number");
+  }
+
+  private Optional<NonceUse> searchAll(RpcEndpoint endpoint, long checkpoint)
+      throws EndpointFaultException {
+    long newest = finalizedNumber(endpoint);
+    if (!mayBeUsed(endpoint, newest)) {
+      return Optional.empty();
+    }
+    Optional<NonceUse> found = find(endpoint, bisect(endpoint, newest));
+    if (found.isEmpty()) {
+      found = search(endpoint);
+    }
+    long last = Math.min(newest, checkpoint + OLD_BLOCKS_MAX);
+    for (long block = checkpoint + 1; found.isEmpty() && block <= last; block++) {
+      found = find(endpoint, block);
+    }
+    return found;
+  }
+
+  /** Returns the oldest block whose state shows the nonce as used, or else the newest block. */
+  private long bisect(RpcEndpoint endpoint, long newest) {
+    long unused = 0;
+    long used = newest;
+    while (used - unused > 1) {
+      long middle = unused + (used - unused) / 2;
+      if (isShownAsUsed(endpoint, middle)) {
+        used = middle;
+      } else {
+        unused = middle;
+      }
+    }
+    return used;
+  }
+
+  private boolean isShownAsUsed(RpcEndpoint endpoint, long block) {
+    try {
+      return endpoint
+              .send(RpcCall.nonce(account, RpcCall.quantity(block)))
+              .object("the nonce")
+              .asNumber()
+          > nonce;
+    } catch (EndpointFaultException pruned) {
+      return false;
+    }
+  }
+
+  private Optional<NonceUse> search(RpcEndpoint endpoint) throws EndpointFaultException {
+    long newest = finalizedNumber(endpoint);
     if (newest <= searchedUpTo || !mayBeUsed(endpoint, newest)) {
       return Optional.empty();
     }
     for (long block = newest; block > Math.max(searchedUpTo, newest - BLOCKS_MAX); block--) {
-      Optional<Hash32> found = find(endpoint, block);
+      Optional<NonceUse> found = find(endpoint, block);
       if (found.isPresent()) {
         return found;
       }
@@ -83,14 +146,20 @@ public final class NonceCheck {
     return count.object("the nonce").asNumber() > nonce;
   }
 
-  private Optional<Hash32> find(RpcEndpoint endpoint, long block) throws EndpointFaultException {
+  private Optional<NonceUse> find(RpcEndpoint endpoint, long block) throws EndpointFaultException {
     RpcCall withTransactions =
         new RpcCall("eth_getBlockByNumber", List.of(RpcCall.quantity(block), true));
     for (RpcObject transaction :
         endpoint.send(withTransactions).object("block " + block).field("transactions").elements()) {
       if (transaction.field("from").asAddress().equals(account)
           && transaction.number("nonce") == nonce) {
-        return Optional.of(transaction.hash("hash"));
+        TransactionTemplate call =
+            new TransactionTemplate(
+                transaction.has("to") ? transaction.field("to").asAddress().toHex() : "",
+                transaction.field("value").asQuantity(),
+                Numeric.toHexString(transaction.field("input").asData()),
+                transaction.number("gas"));
+        return Optional.of(new NonceUse(transaction.hash("hash"), call));
       }
     }
     return Optional.empty();

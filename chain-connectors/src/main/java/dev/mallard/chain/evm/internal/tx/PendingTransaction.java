@@ -89,6 +89,19 @@ public final class PendingTransaction {
     return account.sign(template, nonce, sender.suggest(price), sender.isLegacy(price));
   }
 
+  /** Like {@link #sign}, with fees that replace a pooled transaction. */
+  public SenderAccount.Signed outbid(Fees pooled) throws IOException {
+    Fees higher =
+        sender
+            .raise(pooled, price)
+            .orElseThrow(() ->
+                new IOException(
+                    "the pending transaction with nonce "
+                        + nonce
+                        + " cannot be outbid: raise fee-wei-max"));
+    return account.sign(template, nonce, higher, sender.isLegacy(price));
+  }
+
   /**
    * Continues from versions that are already signed. The first broadcast repeats the newest one,
    * unless a pool holds that with fees that no longer suffice.

@@ -1,0 +1,129 @@
+package dev.mallard.bridge.send;
+
+import dev.mallard.bridge.send.Journal.Place;
+import dev.mallard.bridge.send.TransactionPort.Sender;
+import dev.mallard.bridge.send.TransactionRecord.Kind;
+import dev.mallard.bridge.send.TransactionRecord.Status;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Deals with the pooled transactions of interrupted runs, behind which a new one would wait. One
+ * that no pool holds is left alone, because the user may have meant to abort it.
+ */
+final class Blockers {
+  private final Invocation invocation;
+  private final Tracker tracker;
+  private final Journal journal;
+
+  /** The ids that the user has heard of, and has not declined. */
+  private final Set<String> announced = new HashSet<>();
+
+  /** For each account, the earlier transaction in whose place this run sends. */
+  private final Map<Sender, TransactionRecord> superseded = new HashMap<>();
+
+  Blockers(Invocation invocation, Tracker tracker) {
+    this.invocation = invocation;
+    this.tracker = tracker;
+    this.journal = tracker.journal();
+  }
+
+  /** Has a new transaction take the place of an open one. */
+  void supersede(TransactionRecord open) {
+    // A nonce that no pool holds is the account's next one anyway.
+    if (open.status() == Status.POOLED || !open.sender().hasNonces()) {
+      superseded.put(open.sender(), open);
+    }
+  }
+
+  Optional<TransactionRecord> superseded(Sender sender) {
+    return Optional.ofNullable(superseded.get(sender));
+  }
+
+  void forgetSuperseded(Sender sender) {
+    superseded.remove(sender);
+  }
+
+  /** Names an account's blockers, and asks whether to finish them. Sends nothing. */
+  void announce(TransactionPort<?> port) throws IOException {
+    visit(port, /* finishes= */ false);
+  }
+
+  /** Finishes an account's blockers. First asks about any that has not been announced. */
+  void finish(TransactionPort<?> port) throws IOException {
+    if (!invocation.isUrgent()) {
+      visit(port, /* finishes= */ true);
+    }
+  }
+
+  private void visit(TransactionPort<?> port, boolean finishes) throws IOException {
+    Sender sender = port.sender();
+    Predicate<TransactionRecord> isOpen =
+        one -> one.sender().equals(sender) && one.status().isOpen();
+    List<RunRecord> runs = sender.hasNonces() ? journal.others(isOpen) : List.of();
+    if (runs.isEmpty()) {
+      return;
+    }
+    long first = port.firstOpenSlot();
+    long end = superseded(sender).map(one -> one.signed().slot()).orElse(Long.MAX_VALUE);
+    Predicate<TransactionRecord> isAhead =
+        isOpen.and(one -> one.signed().slot() >= first && one.signed().slot() < end);
+    for (RunRecord run : runs) {
+      boolean wasHeld = journal.holds(run.key());
+      if (!run.has(isAhead) || !(wasHeld || journal.adopt(run.key()))) {
+        continue;
+      }
+      try {
+        for (Place place : journal.places(run.key(), isAhead)) {
+          TransactionRecord found = tracker.lookUp(port, place);
+          if (found.status() != Status.POOLED) {
+            continue;
+          }
+          announceOnce(found, first);
+          if (finishes && found.kind() != Kind.GUARDED) {
+            tracker.finish(port, place);
+          }
+        }
+      } finally {
+        if (!wasHeld) {
+          journal.release(run.key());
+        }
+      }
+    }
+  }
+
+  private void announceOnce(TransactionRecord pooled, long firstOpenSlot) throws IOException {
+    if (announced.contains(pooled.id())) {
+      return;
+    }
+    Invocation.User user = invocation.user();
+    String text = "an interrupted command's " + pooled.describe();
+    // Outbidding a transaction that is about to be mined would lose the nonce, and with it time.
+    if (invocation.isUrgent()
+        && pooled.signed().slot() == firstOpenSlot
+        && tracker.isStuck(pooled)) {
+      user.warn(text + ": this command takes its nonce, which cancels it");
+      supersede(pooled);
+    } else if (invocation.isUrgent()) {
+      user.warn(text + ": if it delays this command for a minute, stop and repeat this command");
+    } else if (pooled.kind() == Kind.GUARDED) {
+      user.warn(
+          text
+              + ", and must execute first: if it is stuck, repeat its command, or cancel it in a wallet");
+    } else {
+      user.warn(
+          text
+              + ", and must execute first, with higher fees if necessary. To abort it, cancel it in a wallet");
+      if (!invocation.isDryRun() && !user.confirms("Finish it before this plan?")) {
+        throw new IOException("cancelled: the earlier " + pooled.describe());
+      }
+    }
+    announced.add(pooled.id());
+  }
+}

@@ -1,0 +1,82 @@
+package dev.mallard.bridge.send;
+
+import dev.mallard.bridge.send.Journal.Place;
+import dev.mallard.bridge.send.TransactionRecord.Status;
+import dev.mallard.chain.TimedWait;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+
+/** Sends and looks up recorded transactions, and records what it learns. */
+record Tracker(Journal journal, Invocation.User user, InstantSource clock) {
+  /** After this time, a transaction that is still in a pool counts as stuck. */
+  private static final Duration STUCK_AGE = Duration.ofMinutes(1);
+
+  /** Sends a transaction, and returns the id that a block includes. */
+  String broadcast(TransactionPort<?> port, Place place) throws IOException {
+    try {
+      TransactionRecord included = port.send(journal.get(place), next -> replace(place, next));
+      journal.settle(place, included);
+      return included.id();
+    } catch (TransactionPort.Dropped dropped) {
+      journal.settle(place, journal.get(place).with(Status.DROPPED));
+      throw dropped;
+    }
+  }
+
+  private boolean replace(Place place, SignedTransaction next) throws IOException {
+    TransactionRecord replaced = journal.get(place).with(next);
+    boolean isOwn = journal.claim(journal.get(place.key()), replaced);
+    if (isOwn) {
+      journal.put(place, replaced);
+    }
+    return isOwn;
+  }
+
+  /** Sends an earlier run's transaction again, and reports its fate. */
+  void finish(TransactionPort<?> port, Place place) throws IOException {
+    journal.settle(place, journal.get(place).sentAt(clock.millis()));
+    try {
+      String _ = broadcast(port, place);
+      user.tell("The earlier " + journal.get(place).describe() + ".");
+    } catch (TransactionPort.Dropped dropped) {
+      user.tell("The earlier " + journal.get(place).describe() + ": " + dropped.getMessage());
+    }
+  }
+
+  /** Waits until a pooled transaction has left the pool or is stuck. Sends nothing. */
+  void await(TransactionPort<?> port, Place place) throws IOException {
+    TimedWait wait = new TimedWait(STUCK_AGE, user::tell, clock);
+    TransactionRecord found = journal.get(place);
+    while (found.status() == Status.POOLED
+        && !isStuck(found)
+        && wait.pause("waiting for a block to include it")) {
+      found = lookUp(port, place);
+    }
+  }
+
+  TransactionRecord lookUp(TransactionPort<?> port, Place place) throws IOException {
+    TransactionRecord found = lookUp(port, journal.get(place.key()), journal.get(place));
+    // These two describe the node that was asked, and another node may know more.
+    if (found.status() != Status.UNKNOWN && found.status() != Status.OTHER_CHAIN) {
+      journal.settle(place, found);
+    }
+    return found;
+  }
+
+  /** Looks up a run's transaction, and leaves its record as it is. */
+  TransactionRecord lookUp(TransactionPort<?> port, RunRecord run, TransactionRecord recorded)
+      throws IOException {
+    TransactionRecord found = port.lookUp(recorded);
+    boolean isCopy = !found.signed().ids().equals(recorded.signed().ids());
+    return isCopy && !journal.claim(run, found) ? recorded.with(Status.DROPPED) : found;
+  }
+
+  boolean isStuck(TransactionRecord pooled) {
+    return !isYounger(pooled, STUCK_AGE);
+  }
+
+  boolean isYounger(TransactionRecord transaction, Duration age) {
+    return clock.millis() - transaction.sentMillis() < age.toMillis();
+  }
+}

@@ -1,0 +1,140 @@
+package dev.mallard.testnet.repeat;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpExchange;
+import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.bridge.send.Invocation;
+import dev.mallard.bridge.send.Runner;
+import dev.mallard.chain.algorand.internal.algod.Algod;
+import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.http.HttpStatusException;
+import dev.mallard.family.model.Plan;
+import dev.mallard.family.model.Step;
+import dev.mallard.fixture.StubHttpServer;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the repeat of a permanent step whose group did not reach algod. */
+@Tag("clients")
+final class AlgorandRunnerTest {
+  private static final int VALID_ROUNDS = 10;
+
+  private final List<String> sent = new CopyOnWriteArrayList<>();
+  private final AtomicInteger blockReads = new AtomicInteger();
+  @TempDir private Path folder;
+  @AutoClose private DevAlgod algod;
+  @AutoClose private StubHttpServer proxy;
+  private AlgorandWallet wallet;
+  private volatile String lost;
+
+  private record Script() implements Invocation.User {
+    @Override
+    public void tell(String line) {}
+
+    @Override
+    public void warn(String warning) {}
+
+    @Override
+    public boolean confirms(String question) {
+      return true;
+    }
+  }
+
+  @BeforeEach
+  void loseAGroup() throws IOException {
+    algod = DevAlgod.start(Files.createDirectory(folder.resolve("algod")));
+    ObservedChain chain = new ObservedChain.Algorand(algod);
+    proxy = StubHttpServer.start("/", exchange -> forward(chain, exchange));
+    Algod client = new Algod(URI.create(proxy.url()), "");
+    wallet =
+        new AlgorandWallet(
+            client, client.transactionParams().genesisHash(), algod.newAccount(10_000_000));
+    assertThrows(IOException.class, () -> run(1, () -> {}));
+    lost = sent.getFirst();
+    sent.clear();
+    algod.makeBlock();
+  }
+
+  private void forward(ObservedChain chain, HttpExchange exchange) throws IOException {
+    String path = exchange.getRequestURI().toString();
+    byte[] body = exchange.getRequestBody().readAllBytes();
+    chain.transactionIn(path, body).ifPresent(sent::add);
+    if (path.startsWith("/v2/blocks/")) {
+      blockReads.incrementAndGet();
+    }
+    try {
+      if (lost == null && !sent.isEmpty()) {
+        throw new HttpStatusException(500, "", "lost");
+      }
+      byte[] response = chain.request(path, body);
+      exchange.sendResponseHeaders(200, response.length);
+      exchange.getResponseBody().write(response);
+    } catch (HttpStatusException refused) {
+      byte[] reason = refused.body().getBytes(StandardCharsets.UTF_8);
+      exchange.sendResponseHeaders(refused.status(), reason.length);
+      exchange.getResponseBody().write(reason);
+    } finally {
+      exchange.close();
+    }
+  }
+
+  private void run(long amount, Step.Task check) throws IOException {
+    Step.Task task =
+        () -> {
+          check.execute();
+          List<Transaction> calls =
+              List.of(Transaction.pay(wallet.signer(), wallet.address(), amount));
+          var params = wallet.algod().transactionParams().validFor(VALID_ROUNDS);
+          wallet.send(
+              new GroupPlanner(wallet.algod(), wallet.signer()).build(calls, params).orThrow());
+        };
+    List<Plan> plans =
+        List.of(wallet.plan("7", List.of(new Step("bind", 0, task).permanent("it stays"))));
+    Invocation invocation =
+        new Invocation("connect", false, false, Optional.empty(), false, new Script());
+    Runner runner = new Runner(folder.resolve("state"), invocation, InstantSource.system());
+    runner.run(() -> {
+      runner.prepare(plans);
+      runner.execute(plans, _ -> {});
+      return 0;
+    });
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  void theBytesAreSentAgainOnlyAfterTheChecksAndForTheSameCalls(long amount) throws IOException {
+    run(amount, () -> assertEquals(List.of(), sent));
+    assertEquals(1, sent.size());
+    assertEquals(amount == 1, sent.contains(lost));
+  }
+
+  @Test
+  void anExpiredGroupWithoutALabelIsNotSearchedFor() throws IOException {
+    for (int round = 0; round < VALID_ROUNDS; round++) {
+      algod.makeBlock();
+    }
+    blockReads.set(0);
+    run(1, () -> assertTrue(blockReads.get() <= 1, "only the checkpoint is read"));
+    assertEquals(1, sent.size());
+  }
+}

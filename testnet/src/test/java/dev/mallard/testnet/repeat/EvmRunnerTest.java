@@ -1,0 +1,376 @@
+package dev.mallard.testnet.repeat;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.bridge.send.Invocation;
+import dev.mallard.bridge.send.Runner;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.family.model.Plan;
+import dev.mallard.family.model.Step;
+import dev.mallard.fixture.StubHttpServer;
+import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.localnet.chain.AnvilChain;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the runner with rivals for a nonce, reorgs, pruned history and stuck transactions. */
+@Tag("system")
+@Timeout(60)
+final class EvmRunnerTest {
+  private static final String PAYEE = "0x" + "5a".repeat(20);
+  private static final String OTHER = "0x" + "5b".repeat(20);
+  private static final long PLANNED_GAS = 26_250;
+
+  @TempDir private Path folder;
+  @AutoClose private AnvilChain anvil;
+  @AutoClose private ChainClient chain;
+  @AutoClose private StubHttpServer proxy;
+  private volatile UnaryOperator<String> requests = UnaryOperator.identity();
+  private volatile boolean isStalled;
+  private Duration elapsed = Duration.ZERO;
+
+  /** A command whose one step sends one wei. */
+  private final class Command implements Invocation.User {
+    final List<String> warnings = new ArrayList<>();
+    final String name;
+    Optional<String> key = Optional.empty();
+    String to = PAYEE;
+    boolean isDryRun;
+    boolean agrees = true;
+    UnaryOperator<Plan> shape = UnaryOperator.identity();
+    Step.Task atStart = () -> {};
+    Step.Task check = () -> {};
+    Step.Task beforeSending = () -> {};
+
+    Command(String name) {
+      this.name = name;
+    }
+
+    void run() throws IOException {
+      Invocation invocation =
+          new Invocation(name, key.isPresent(), name.equals("pause"), key, isDryRun, this);
+      Runner runner =
+          new Runner(folder.resolve("state"), invocation, () -> Instant.now().plus(elapsed));
+      try (ChainClient client = ChainClient.open(chain.chainId(), proxy.url())) {
+        runner.run(() -> {
+          atStart.execute();
+          Wallet wallet = Wallet.open(client, 0);
+          Step.Task task =
+              () -> {
+                check.execute();
+                client.transfer(wallet, to, BigInteger.ONE);
+              };
+          Plan plan = shape.apply(wallet.plan(List.of(new Step(name, 0, task))));
+          runner.prepare(List.of(plan));
+          List<Plan> open = List.of(plan.remaining());
+          runner.announceBlockers(open);
+          if (!isDryRun) {
+            runner.execute(open, this::tell);
+          }
+          return 0;
+        });
+      }
+    }
+
+    /** Ends the command when it has recorded its transaction, and has not sent it. */
+    void kill() {
+      beforeSending =
+          () -> {
+            throw new CancellationException();
+          };
+      assertThrows(CancellationException.class, this::run);
+    }
+
+    /** Leaves the command's transaction in the pool, until a command sends something. */
+    void strand() throws IOException {
+      kill();
+      chain.node().order("evm_setAutomine", false);
+      sendElsewhere(to, PLANNED_GAS);
+      isStalled = true;
+      elapsed = elapsed.plusMinutes(2);
+    }
+
+    @Override
+    public void tell(String line) {
+      if (line.contains("sending transaction")) {
+        Step.Task once = beforeSending;
+        beforeSending = () -> {};
+        try {
+          once.execute();
+        } catch (IOException failure) {
+          throw new UncheckedIOException(failure);
+        }
+      }
+    }
+
+    @Override
+    public void warn(String warning) {
+      warnings.add(warning);
+    }
+
+    @Override
+    public boolean confirms(String question) {
+      return agrees;
+    }
+  }
+
+  @BeforeEach
+  void start() throws IOException {
+    anvil = AnvilChain.start(new RsmId(71), 0, 1, 1, folder);
+    chain = anvil.client();
+    ObservedChain node = new ObservedChain.Evm(anvil.rpcUrl(), chain);
+    proxy =
+        StubHttpServer.start(
+            "/",
+            exchange -> {
+              try (exchange) {
+                String body =
+                    new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+                byte[] response =
+                    node.request("/", requests.apply(body).getBytes(StandardCharsets.UTF_8));
+                if (isStalled && body.contains("eth_sendRawTransaction")) {
+                  isStalled = false;
+                  node.includePending();
+                }
+                exchange.getResponseHeaders().add("Connection", "close");
+                exchange.sendResponseHeaders(200, response.length);
+                exchange.getResponseBody().write(response);
+              }
+            });
+  }
+
+  private Command payment(String key) {
+    Command command = new Command("pay");
+    command.key = Optional.of(key);
+    command.shape = plan -> Runner.once(plan, List.of("payment"));
+    return command;
+  }
+
+  private Command unrelated(String name) {
+    Command command = new Command(name);
+    command.to = OTHER;
+    return command;
+  }
+
+  private String sendElsewhere(String to, long gas) throws IOException {
+    return chain.send(Wallet.open(chain, 0), to, BigInteger.ONE, "0x", gas);
+  }
+
+  private void takeNonce(String to) throws IOException {
+    chain.awaitReceipt(sendElsewhere(to, 30_000));
+    anvil.makeFinal();
+  }
+
+  private void assertPaid(int times) throws IOException {
+    assertEquals(times, chain.balance(PAYEE).intValueExact());
+  }
+
+  @Test
+  void aWalletsCopyCountsForOneKey() throws IOException {
+    payment("a").kill();
+    payment("b").kill();
+    takeNonce(PAYEE);
+    payment("a").run();
+    assertPaid(1);
+    payment("b").run();
+    payment("a").run();
+    assertPaid(2);
+  }
+
+  @Test
+  void aLiveRunAdoptsAWalletsCopy() throws IOException {
+    Command live = payment("a");
+    live.beforeSending = () -> takeNonce(PAYEE);
+    live.run();
+    live.run();
+    assertPaid(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void twoKeysNeverShareATransaction(boolean isAboutToSend) throws IOException {
+    Command first = payment("a");
+    first.kill();
+    Step.Task rival =
+        () -> {
+          payment("b").run();
+          anvil.makeFinal();
+        };
+    if (isAboutToSend) {
+      first.beforeSending = rival;
+    } else {
+      first.atStart = rival;
+    }
+    first.run();
+    assertPaid(2);
+  }
+
+  @Test
+  void aHashFromBeforeAResetDoesNotCauseASecondPayment() throws IOException {
+    String snapshot = chain.node().ask("evm_snapshot");
+    payment("a").run();
+    chain.node().order("evm_revert", snapshot);
+    payment("b").run();
+    payment("b").run();
+    assertPaid(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aGuardedStepIsSentOnlyAfterItsChecks(boolean isPooled) throws IOException {
+    Command activate = new Command("activate");
+    activate.shape = plan -> isPooled ? plan.permanent("it stays") : plan.after(() -> {});
+    if (isPooled) {
+      activate.strand();
+    } else {
+      activate.kill();
+    }
+    activate.check =
+        () -> {
+          throw new IOException("the validators have changed");
+        };
+    assertThrows(IOException.class, activate::run);
+    assertPaid(0);
+    activate.check = () -> {};
+    activate.run();
+    assertPaid(1);
+    assertEquals(BigInteger.ONE, Wallet.open(chain, 0).nonce());
+  }
+
+  @Test
+  void anotherCommandNeverRaisesTheFeesOfAGuardedStep() throws IOException {
+    Command activate = new Command("activate");
+    activate.shape = plan -> plan.permanent("it stays");
+    activate.strand();
+    Command other = unrelated("other");
+    other.check =
+        () -> {
+          Runner.unblock(Wallet.open(chain, 0).port());
+          assertPaid(0);
+          throw new CancellationException();
+        };
+    assertThrows(CancellationException.class, other::run);
+  }
+
+  @Test
+  void anAbortedPaymentIsNamedAndNeedsConsent() throws IOException {
+    payment("a").strand();
+    Command other = unrelated("other");
+    other.agrees = false;
+    assertThrows(IOException.class, other::run);
+    other.warnings.clear();
+    other.isDryRun = true;
+    other.run();
+    assertTrue(other.warnings.getFirst().contains("(pay)"));
+    assertPaid(0);
+    unrelated("other").run();
+    assertPaid(1);
+  }
+
+  @Test
+  void aPauseTakesTheNonceOfAStuckTransaction() throws IOException {
+    payment("a").strand();
+    unrelated("pause").run();
+    assertEquals(BigInteger.ONE, chain.balance(OTHER));
+    assertPaid(0);
+    anvil.makeFinal();
+    payment("a").run();
+    assertPaid(1);
+  }
+
+  @Test
+  void aPauseIsSentAlthoughLookupsFail() throws IOException {
+    payment("a").kill();
+    Command pause = unrelated("pause");
+    pause.kill();
+    requests = body -> body.replace("eth_getTransactionByHash", "eth_unknown");
+    pause.beforeSending = () -> requests = UnaryOperator.identity();
+    pause.run();
+    assertEquals(BigInteger.ONE, chain.balance(OTHER));
+    assertFalse(pause.warnings.isEmpty());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRevertCountsOnlyOnceItIsFinal(boolean isReorged) throws IOException {
+    String snapshot = chain.node().ask("evm_snapshot");
+    Command pay = payment("a");
+    pay.beforeSending = () -> chain.node().order("anvil_setCode", PAYEE, "0x60006000fd");
+    assertThrows(IOException.class, pay::run);
+    chain.node().order("anvil_setCode", PAYEE, "0x");
+    assertThrows(IOException.class, pay::run);
+    if (isReorged) {
+      chain.node().order("evm_revert", snapshot);
+      chain.awaitReceipt(sendElsewhere(PAYEE, PLANNED_GAS));
+    }
+    anvil.makeFinal();
+    pay.run();
+    assertPaid(1);
+  }
+
+  @Test
+  void aRivalThatIsNotFinalDropsNothing() throws IOException {
+    payment("a").kill();
+    String snapshot = chain.node().ask("evm_snapshot");
+    unrelated("other").run();
+    chain.node().order("evm_revert", snapshot);
+    chain.awaitReceipt(sendElsewhere(PAYEE, PLANNED_GAS));
+    anvil.makeFinal();
+    payment("a").run();
+    assertPaid(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aNonceThatWasTakenLongAgoIsFound(boolean isStatePruned) throws IOException {
+    payment("a").kill();
+    takeNonce(OTHER);
+    chain.node().order("anvil_mine", 140);
+    if (isStatePruned) {
+      requests = body -> body.replaceAll("(eth_getTransactionCount[^]]*,\")0x\\w+", "$10xffffff");
+    }
+    payment("a").run();
+    assertPaid(1);
+  }
+
+  @Test
+  void aCompletedKeyNeedsNoReceipt() throws IOException {
+    payment("a").run();
+    requests = body -> body.replaceAll("0x\\w{64}", "0x" + "1".repeat(64));
+    payment("a").run();
+    assertPaid(1);
+  }
+
+  @Test
+  void aTransactionsAgeDoesNotIncludeTheWaitBeforeIt() throws IOException {
+    Command connect = new Command("connect");
+    connect.shape = plan -> Runner.once(plan, List.of("council"));
+    connect.atStart = () -> elapsed = Duration.ofHours(2);
+    connect.kill();
+    chain.awaitReceipt(sendElsewhere(PAYEE, PLANNED_GAS));
+    connect.run();
+    assertPaid(1);
+  }
+}
