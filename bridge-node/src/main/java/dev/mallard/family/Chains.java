@@ -42,8 +42,29 @@ public final class Chains implements AutoCloseable {
 
   private final class Slot {
     private volatile @Nullable Deployment opened;
+    private volatile long failures;
+    private @Nullable IOException failure;
 
-    synchronized Deployment open(ChainDescriptor file) throws IOException {
+    /**
+     * Callers that have waited for an attempt share its failure, so that timeouts do not add up.
+     */
+    Deployment open(ChainDescriptor file) throws IOException {
+      long failuresBefore = failures;
+      synchronized (this) {
+        if (failure != null && failures != failuresBefore) {
+          throw failure;
+        }
+        try {
+          return attempt(file);
+        } catch (IOException failed) {
+          failure = failed;
+          failures++;
+          throw failed;
+        }
+      }
+    }
+
+    private Deployment attempt(ChainDescriptor file) throws IOException {
       Deployment known = opened;
       if (known == null && !isClosed) {
         known = Families.of(file).open(file, access);

@@ -218,6 +218,8 @@ final class QuoteParameters {
     try {
       return family.parseAccount(text);
     } catch (IllegalArgumentException zero) {
+      // The text is well formed, so it is the zero address, which commands refuse and quotes
+      // accept.
       return new AccountAddress(
           family.name(), text, address, Bytes.wrap(new byte[family.capabilities().accountBytes()]));
     }

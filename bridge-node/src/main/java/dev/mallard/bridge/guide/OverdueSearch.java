@@ -30,15 +30,21 @@ public final class OverdueSearch {
   /** How long after a search's start quotes still wait for it. */
   static final Duration WAIT = Duration.ofSeconds(2);
 
+  /** How long a search's result stands in for later searches that fail or are slow. */
+  private static final Duration FALLBACK_TTL = Duration.ofMinutes(10);
+
   private final Deployment source;
   private final Deployment destination;
   private final LongSupplier nanoClock;
   private volatile @Nullable Sighting last;
+  private volatile Result completed = new Result(Optional.empty(), 0);
   private volatile long endedNanos;
   private @Nullable Run newest;
 
   /** An overdue message, and its age when it was found. */
   private record Sighting(long index, Duration age, long atNanos) {}
+
+  private record Result(Optional<Quote.Warning> warning, long atNanos) {}
 
   /** One search in the background. */
   record Run(FutureTask<Optional<Quote.Warning>> task, long deadlineNanos) {}
@@ -88,7 +94,9 @@ public final class OverdueSearch {
       FutureTask<Optional<Quote.Warning>> task =
           new FutureTask<>(() -> {
             try {
-              return search();
+              Optional<Quote.Warning> warning = search();
+              completed = new Result(warning, nanoClock.getAsLong());
+              return warning;
             } finally {
               endedNanos = nanoClock.getAsLong();
             }
@@ -99,7 +107,9 @@ public final class OverdueSearch {
     return newest;
   }
 
-  /** Returns a search's warning, or empty if it has failed or is slow. A slow search goes on. */
+  /**
+   * Returns a search's warning, or a recent one if it has failed or is slow. A slow search goes on.
+   */
   Optional<Quote.Warning> await(Run run) {
     try {
       return run.task().get(run.deadlineNanos() - nanoClock.getAsLong(), TimeUnit.NANOSECONDS);
@@ -112,7 +122,10 @@ public final class OverdueSearch {
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
     }
-    return Optional.empty();
+    Result earlier = completed;
+    return earlier
+        .warning()
+        .filter(_ -> nanoClock.getAsLong() - earlier.atNanos() < FALLBACK_TTL.toNanos());
   }
 
   /** Interrupts a running search. */

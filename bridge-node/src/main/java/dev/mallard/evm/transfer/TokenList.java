@@ -115,6 +115,7 @@ public final class TokenList implements AutoCloseable {
   /** The concurrent requests of one listing. */
   private final class Pass {
     private volatile boolean isComplete;
+    private volatile boolean isUnreachable;
 
     Pass(boolean isComplete) {
       this.isComplete = isComplete;
@@ -151,16 +152,24 @@ public final class TokenList implements AutoCloseable {
     }
 
     /**
-     * Runs a request, and returns empty if it fails. A revert or a malformed result, for example
-     * from a token without {@code name()}, leaves the listing complete.
+     * Runs a request, and returns empty if it fails or the chain is down. A revert or a malformed
+     * result, for example from a token without {@code name()}, leaves the listing complete.
      */
     private <T> Optional<T> tryRead(ExpiringCache.Loader<T> request) {
+      if (isUnreachable) {
+        return Optional.empty();
+      }
       try {
         return Optional.of(request.load());
       } catch (RefusedException | RuntimeException noMetadata) {
         return Optional.empty();
       } catch (IOException failed) {
         isComplete = false;
+        try {
+          long _ = chain.chain().latestBlock(); // One faulty token must not hide the others.
+        } catch (IOException offline) {
+          isUnreachable = true;
+        }
         return Optional.empty();
       }
     }

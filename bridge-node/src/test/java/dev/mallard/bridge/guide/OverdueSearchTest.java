@@ -26,6 +26,7 @@ final class OverdueSearchTest {
   private final AtomicLong accepted = new AtomicLong();
   private final AtomicInteger blockSearches = new AtomicInteger();
   private final CompletableFuture<Duration> age = new CompletableFuture<>();
+  private volatile boolean isDown;
   private final OverdueSearch search =
       new OverdueSearch(
           FakePorts.of(Deployment.class, () -> {}, new Source()),
@@ -66,6 +67,18 @@ final class OverdueSearchTest {
     assertSame(first, search.start());
   }
 
+  @Test
+  void aWarningOutlastsFailedSearchesForAWhile() throws Exception {
+    age.complete(Duration.ofMinutes(47));
+    Quote.Warning found = result().orElseThrow();
+
+    isDown = true;
+    nanos.addAndGet(Duration.ofMinutes(9).toNanos());
+    assertEquals(Optional.of(found), search.await(search.start()));
+    nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+    assertEquals(Optional.empty(), search.await(search.start()));
+  }
+
   private Optional<Quote.Warning> result() throws Exception {
     OverdueSearch.Run run = search.start();
     run.task().get();
@@ -98,7 +111,10 @@ final class OverdueSearchTest {
       return "chain 2";
     }
 
-    public InboxStream stream(RsmId source) {
+    public InboxStream stream(RsmId source) throws IOException {
+      if (isDown) {
+        throw new IOException("unreachable");
+      }
       return new InboxStream(
           new StreamPosition(BigInteger.valueOf(accepted.get()), Hash32.ZERO), 0, BigInteger.ONE);
     }

@@ -40,6 +40,20 @@ final class TransferOpeningTest extends HolderTestBase {
     assertEquals(tokens(1), wrappedBalance(v2));
   }
 
+  @Test
+  void aDestinationThatServesAnotherChainIsNoOutage() throws Exception {
+    ChainFile from = ChainFile.read(v2.a.file());
+    Path wrong = chains.folder.resolve("wrong-rpc.toml");
+    Files.writeString(wrong, ChainFile.read(v2.b.file()).withRpc(from.rpc()).toToml());
+    var before = v2.a.lastMessageId(v2.b);
+
+    chains
+        .run("transfer --amount 1", List.of("--chain=" + v2.a.file(), "--chain=" + wrong))
+        .expect(1);
+
+    assertEquals(before, v2.a.lastMessageId(v2.b));
+  }
+
   /** Returns the option that leads a command to a chain through its counting proxy. */
   private String counted(ChainFile file, DialectProxy proxy, AtomicInteger chainIds)
       throws IOException {

@@ -1,18 +1,17 @@
 package dev.mallard.testnet.app;
 
+import dev.mallard.bridge.node.NodeChain;
 import dev.mallard.bridge.node.WatchedChain;
+import dev.mallard.config.NodeConfig;
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.port.EvmDeployment;
-import dev.mallard.family.Access;
-import dev.mallard.family.Deployment;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.model.guide.Governance;
-import dev.mallard.limit.ReadLimit;
-import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /** Reads EVM chains as a node does whose configuration names no TokenBridge. */
 public final class WatchedChains {
@@ -25,23 +24,18 @@ public final class WatchedChains {
 
   /** Like {@link #of}, for a node that expects the given chain id. */
   static WatchedChain as(RsmId id, ChainFile file, URI... rpcs) {
-    return new WatchedChain(
-        id,
-        Stream.of(rpcs)
-            .map(rpc ->
-                new ChainFile(
-                        id,
-                        rpc,
-                        file.outbox(),
-                        file.inbox(),
-                        file.registry(),
-                        BridgeAddress.ZERO,
-                        0,
-                        List.of())
-                    .with(file.listing()))
-            .<ReadLimit.Read<Deployment>>map(
-                endpoint -> () -> EvmDeployment.open(endpoint, Access.THIRD_PARTIES))
-            .toList());
+    NodeConfig.Remote remote =
+        new NodeConfig.Remote(
+            id,
+            file.inbox(),
+            Optional.empty(),
+            List.of(),
+            Optional.of(new NodeConfig.RemoteRegistry(file.registry(), List.of(rpcs))),
+            file.family());
+    // Only a chain file can supply a listing. Without one, the node finds the contracts itself.
+    List<ChainDescriptor> files =
+        file.listing().equals(ChainListing.NONE) ? List.of() : List.of(file.withRpc(rpcs[0]));
+    return WatchedChain.of(NodeChain.remote(remote, files).orElseThrow());
   }
 
   /** Polls the governance of the connections with the given chains. */

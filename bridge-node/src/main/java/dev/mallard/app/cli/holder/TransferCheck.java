@@ -6,6 +6,7 @@ import dev.mallard.family.Chains;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
+import dev.mallard.family.MismatchException;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.account.AccountAddress;
@@ -41,6 +42,8 @@ record TransferCheck(
     Quote quote;
     try {
       quote = TransferQuote.read(request, source, chains.open(destination));
+    } catch (MismatchException unusable) {
+      throw unusable; // Only an outage excuses the destination's checks.
     } catch (IOException unreachable) {
       quote =
           TransferQuote.readSource(request, source, destination)

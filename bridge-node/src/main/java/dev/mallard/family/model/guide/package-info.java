@@ -1,4 +1,7 @@
-/** What a node shows of its chains' contracts: quotes, tokens, message details and governance. */
+/**
+ * What a node shows of its chains' contracts: quotes, tokens, message details and governance.
+ * Nothing that the node signs depends on it.
+ */
 @NullMarked
 package dev.mallard.family.model.guide;
 
