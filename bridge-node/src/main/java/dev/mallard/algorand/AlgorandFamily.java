@@ -18,7 +18,6 @@ import dev.mallard.chain.algorand.internal.read.AlgodPool;
 import dev.mallard.chain.algorand.internal.read.BridgeState;
 import dev.mallard.chain.algorand.internal.registry.RegistryReader;
 import dev.mallard.chain.algorand.internal.token.Tickets;
-import dev.mallard.chain.spi.Notation;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.TomlFields;
 import dev.mallard.family.Access;
@@ -28,13 +27,10 @@ import dev.mallard.family.MismatchException;
 import dev.mallard.family.Network;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainListing;
-import dev.mallard.family.chain.Currency;
 import dev.mallard.family.model.Finding;
 import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.family.model.guide.BridgeGuide;
-import dev.mallard.family.model.traits.Capabilities;
-import dev.mallard.family.model.traits.ChainTraits;
-import dev.mallard.family.model.traits.FamilyTexts;
+import dev.mallard.family.model.traits.FamilyTraits;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -51,14 +47,18 @@ import org.apache.tuweni.bytes.Bytes32;
 
 /** The family of Algorand networks. */
 public final class AlgorandFamily implements Family {
-  @Override
-  public String name() {
-    return AlgorandProvider.FAMILY;
-  }
+  private static final FamilyTraits TRAITS =
+      new FamilyTraits(
+          AlgorandProvider.FAMILY,
+          new AlgorandNotation(),
+          AlgorandChain.ALGO,
+          AlgorandCapabilities.ALL,
+          AlgorandTexts.ALL,
+          AlgorandTexts.REMEDIES);
 
   @Override
-  public Capabilities capabilities() {
-    return AlgorandCapabilities.ALL;
+  public FamilyTraits traits() {
+    return TRAITS;
   }
 
   @Override
@@ -71,23 +71,8 @@ public final class AlgorandFamily implements Family {
   }
 
   @Override
-  public Notation notation() {
-    return new AlgorandNotation();
-  }
-
-  @Override
-  public Currency currency() {
-    return AlgorandChain.ALGO;
-  }
-
-  @Override
   public Optional<AlgorandChainFile> parse(TomlFields fields) {
     return AlgorandChainFile.parse(fields);
-  }
-
-  @Override
-  public FamilyTexts texts() {
-    return AlgorandTexts.ALL;
   }
 
   @Override
@@ -162,16 +147,6 @@ public final class AlgorandFamily implements Family {
     // An application gives its reason as plain text.
     return new BridgeGuide.Revert(
         "Error", "it says: " + Printable.of(new String(data.toArray(), StandardCharsets.US_ASCII)));
-  }
-
-  @Override
-  public ChainTraits traits() {
-    return new ChainTraits(
-        Optional.of(name()),
-        notation(),
-        currency().label(),
-        capabilities(),
-        AlgorandTexts.REMEDIES);
   }
 
   @Override

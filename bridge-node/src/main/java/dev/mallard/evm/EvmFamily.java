@@ -13,7 +13,6 @@ import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.check.RpcChecks;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.message.MessageReceipts;
 import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.port.EvmNetwork;
@@ -29,8 +28,9 @@ import dev.mallard.family.model.Finding;
 import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.family.model.guide.BridgeGuide;
 import dev.mallard.family.model.traits.Capabilities;
-import dev.mallard.family.model.traits.ChainTraits;
 import dev.mallard.family.model.traits.FamilyTexts;
+import dev.mallard.family.model.traits.FamilyTraits;
+import dev.mallard.family.model.traits.Remedies;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
@@ -66,14 +66,18 @@ public final class EvmFamily implements Family {
           Optional.empty(),
           Map.of());
 
-  @Override
-  public String name() {
-    return ChainDescriptor.DEFAULT_FAMILY;
-  }
+  private static final FamilyTraits TRAITS =
+      new FamilyTraits(
+          ChainDescriptor.DEFAULT_FAMILY,
+          Notation.HEX,
+          Currency.EVM,
+          Capabilities.DEFAULT,
+          TEXTS,
+          Remedies.DEFAULT);
 
   @Override
-  public Capabilities capabilities() {
-    return Capabilities.DEFAULT;
+  public FamilyTraits traits() {
+    return TRAITS;
   }
 
   @Override
@@ -82,35 +86,15 @@ public final class EvmFamily implements Family {
   }
 
   @Override
-  public Notation notation() {
-    return Notation.HEX;
-  }
-
-  @Override
-  public Currency currency() {
-    return Currency.EVM;
-  }
-
-  @Override
-  public Currency currency(ChainDescriptor file) {
-    return NativeToken.currency((ChainFile) file);
-  }
-
-  @Override
   public Optional<ChainFile> parse(TomlFields fields) {
     return ChainFile.parse(fields);
-  }
-
-  @Override
-  public FamilyTexts texts() {
-    return TEXTS;
   }
 
   @Override
   public AccountAddress parseAccount(String text) {
     BridgeAddress address = Eip55.parse(text);
     return new AccountAddress(
-        name(), Eip55.checksummed(address), address, Bytes.wrap(address.toBytes()));
+        TRAITS.name(), Eip55.checksummed(address), address, Bytes.wrap(address.toBytes()));
   }
 
   @Override
@@ -194,11 +178,6 @@ public final class EvmFamily implements Family {
   @Override
   public BridgeGuide.Revert explain(Bytes data) {
     return MessageReceipts.explain(data);
-  }
-
-  @Override
-  public ChainTraits traits() {
-    return ChainTraits.DEFAULT;
   }
 
   @Override

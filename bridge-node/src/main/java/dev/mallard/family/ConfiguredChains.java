@@ -65,8 +65,8 @@ public final class ConfiguredChains {
    */
   public static Currency currency(NodeConfig.Chain chain, List<ChainDescriptor> files) {
     return ChainDescriptor.find(files, chain.id())
-        .map(file -> Families.of(file).currency(file))
-        .or(() -> Families.of(chain).map(Family::currency))
+        .map(ChainDescriptor::currency)
+        .or(() -> Families.of(chain).map(family -> family.traits().currency()))
         .orElse(Currency.EVM);
   }
 
@@ -131,7 +131,7 @@ public final class ConfiguredChains {
 
   private Optional<String> configuredFamily(ChainDescriptor chain) {
     return isOwn(chain)
-        ? Families.of(config.chain()).map(Family::name)
+        ? Families.of(config.chain()).map(family -> family.traits().name())
         : config.remotes().stream()
             .filter(remote -> remote.id().equals(chain.id()))
             .map(NodeConfig.Remote::family)
@@ -144,7 +144,7 @@ public final class ConfiguredChains {
       BridgeAddress inFile,
       String key,
       BridgeAddress configured) {
-    Notation notation = Families.of(chain).notation();
+    Notation notation = Families.of(chain).traits().notation();
     return inFile.equals(configured)
         ? Optional.empty()
         : Optional.of(

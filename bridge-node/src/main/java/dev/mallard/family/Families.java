@@ -32,7 +32,7 @@ public final class Families {
   public static AccountAddress parseAccount(String input) {
     String text = PastedText.trim(input);
     return ALL.stream()
-        .filter(family -> text.matches(family.texts().addressPattern()))
+        .filter(family -> text.matches(family.traits().texts().addressPattern()))
         .findFirst()
         .orElse(ALL.getFirst())
         .parseAccount(text);
@@ -59,7 +59,7 @@ public final class Families {
   }
 
   public static Optional<Family> named(String name) {
-    return ALL.stream().filter(family -> family.name().equals(name)).findFirst();
+    return ALL.stream().filter(family -> family.traits().name().equals(name)).findFirst();
   }
 
   public static Family of(ChainDescriptor chain) {
@@ -87,7 +87,10 @@ public final class Families {
     if (family.isEmpty()) {
       fields.note(
           ChainDescriptor.FAMILY_KEY,
-          "write " + ALL.stream().map(Family::name).collect(Collectors.joining(" or ")));
+          "write "
+              + ALL.stream()
+                  .map(known -> known.traits().name())
+                  .collect(Collectors.joining(" or ")));
       return Optional.empty();
     }
     return family.get().parse(fields);

@@ -1,17 +1,13 @@
 package dev.mallard.family;
 
 import dev.mallard.chain.MessageId;
-import dev.mallard.chain.spi.Notation;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.TomlFields;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.chain.Currency;
 import dev.mallard.family.model.Finding;
 import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.family.model.guide.BridgeGuide;
-import dev.mallard.family.model.traits.Capabilities;
-import dev.mallard.family.model.traits.ChainTraits;
-import dev.mallard.family.model.traits.FamilyTexts;
+import dev.mallard.family.model.traits.FamilyTraits;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -29,30 +25,13 @@ import org.apache.tuweni.bytes.Bytes;
  * chain files for the chain that they act on.
  */
 public interface Family {
-  /** Returns the family's name in chain files and configurations. */
-  String name();
-
-  Capabilities capabilities();
+  FamilyTraits traits();
 
   /** Opens a chain of this family. Commands call {@link Chains#open} instead. */
   Deployment open(ChainDescriptor file, Access access) throws IOException;
 
-  /** Returns how this family's users write addresses and ids. */
-  Notation notation();
-
-  /** Returns the unit of the native token. */
-  Currency currency();
-
-  /** Returns the unit of one chain's native token for display, with its symbol if that is known. */
-  default Currency currency(ChainDescriptor file) {
-    return currency();
-  }
-
   /** Parses the keys of a chain file, and records all errors in {@code fields}. */
   Optional<? extends ChainDescriptor> parse(TomlFields fields);
-
-  /** Returns the family's constant words, configuration keys and advice. */
-  FamilyTexts texts();
 
   /**
    * Parses an account's address.
@@ -103,9 +82,6 @@ public interface Family {
 
   /** Decodes the reason that a message's recipient has given for a failure. */
   BridgeGuide.Revert explain(Bytes data);
-
-  /** Returns how this family's chains differ in what a node shows and advises. */
-  ChainTraits traits();
 
   /** Writes an account of more than 20 bytes ([AVM-6]), or returns empty if the bytes are none. */
   default Optional<String> longAccount(Bytes account) {

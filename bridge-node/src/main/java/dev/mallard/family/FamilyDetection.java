@@ -60,17 +60,17 @@ public record FamilyDetection(Predicate<String> isGiven) {
   public void requireSupportedOptions(
       Family family, Function<String, RuntimeException> usageError) {
     for (String option : Families.all().stream().flatMap(this::givenOptions).toList()) {
-      if (!family.texts().ownOptions().contains(option)) {
+      if (!family.traits().texts().ownOptions().contains(option)) {
         throw usageError.apply(
             option
                 + " does not apply to this chain, whose family is "
-                + family.name()
+                + family.traits().name()
                 + ": leave it out");
       }
     }
   }
 
   private Stream<String> givenOptions(Family family) {
-    return family.texts().ownOptions().stream().filter(isGiven);
+    return family.traits().texts().ownOptions().stream().filter(isGiven);
   }
 }

@@ -77,7 +77,7 @@ public final class ContractServices implements AutoCloseable {
   /** Returns the chains whose TokenBridge keeps records of transfers. */
   List<WatchedChain> transfers() {
     return chains()
-        .filter(chain -> chain.family().capabilities().hasLongAccounts())
+        .filter(chain -> chain.family().traits().capabilities().hasLongAccounts())
         .map(this::watch)
         .toList();
   }
@@ -88,7 +88,7 @@ public final class ContractServices implements AutoCloseable {
    */
   SequencedMap<StreamId, ReadLimit.Read<FeeReport>> fees() {
     SequencedMap<StreamId, ReadLimit.Read<FeeReport>> readers = new LinkedHashMap<>();
-    if (local.isPresent() && local.get().family().capabilities().hasRangeQueries()) {
+    if (local.isPresent() && local.get().family().traits().capabilities().hasRangeQueries()) {
       WatchedChain own = watch(local.get());
       for (NodeChain remote : remotes) {
         if (remote.family().equals(local.get().family())) {
@@ -113,9 +113,11 @@ public final class ContractServices implements AutoCloseable {
       chains.put(config.chain().id(), ChainTraits.LEDGER);
     }
     Families.of(config.chain())
-        .ifPresent(own -> chains.put(config.chain().id(), withSymbol(own.traits(), config)));
+        .ifPresent(
+            own -> chains.put(config.chain().id(), withSymbol(own.traits().forNode(), config)));
     for (NodeConfig.Remote remote : config.remotes()) {
-      Families.named(remote.family()).ifPresent(family -> chains.put(remote.id(), family.traits()));
+      Families.named(remote.family())
+          .ifPresent(family -> chains.put(remote.id(), family.traits().forNode()));
     }
     return new BridgeTraits(chains);
   }

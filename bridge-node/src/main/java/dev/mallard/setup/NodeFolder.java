@@ -138,7 +138,7 @@ public final class NodeFolder {
             """,
             local.id().value(),
             TomlText.quoted(data.toString()),
-            Families.of(local).texts().urlsKey(),
+            Families.of(local).traits().texts().urlsKey(),
             local.nodeKeys().chain() + ca,
             endpoint,
             listenHost,
@@ -310,7 +310,7 @@ public final class NodeFolder {
 
   /** Returns whether the configuration file has a remote chain with this id and this Inbox. */
   public boolean hasRemote(ChainDescriptor remote) throws IOException {
-    String inbox = Families.of(remote).notation().address(remote.inbox());
+    String inbox = Families.of(remote).traits().notation().address(remote.inbox());
     return TomlText.parse(TextFile.read(config()), new ArrayList<>(), TomlText::redactQuotes)
         .map(toml -> toml.get("remote"))
         .stream()

@@ -69,7 +69,7 @@ final class AlgorandRoutesTest {
     RestFixture rest =
         new RestFixture(
             ApiLimits.defaults(), new NodeConfig.Api("127.0.0.1", 0, Optional.empty()), guide);
-    rest.view().setTraits(new BridgeTraits(Map.of(LOCAL, Families.of(FILE).traits())));
+    rest.view().setTraits(new BridgeTraits(Map.of(LOCAL, Families.of(FILE).traits().forNode())));
     rest.view()
         .index()
         .insert(failed(OUT, ShortAddresses.ofAccount(Address.parse(ACCOUNT)), FakeGuide.CONTRACT));

@@ -1,6 +1,10 @@
 package dev.mallard.family;
 
+import dev.mallard.chain.spi.Notation;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.family.model.traits.Capabilities;
+import dev.mallard.family.model.traits.FamilyTraits;
+import dev.mallard.family.model.traits.Remedies;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -81,5 +85,16 @@ public final class FakePorts {
     } catch (ReflectiveOperationException impossible) {
       throw new IllegalStateException(impossible);
     }
+  }
+
+  /** Returns the traits of a family with the default notation and texts. */
+  public static FamilyTraits family(Currency currency, Capabilities capabilities) {
+    return new FamilyTraits(
+        "fake",
+        Notation.HEX,
+        currency,
+        capabilities,
+        Families.all().getFirst().traits().texts(),
+        Remedies.DEFAULT);
   }
 }

@@ -166,7 +166,7 @@ class RefundStatusTest {
 
   @Test
   void withoutRangeQueriesALateRetryIsFoundOnlyWithADelivery() throws Exception {
-    monitor(new AlgorandFamily().traits());
+    monitor(new AlgorandFamily().traits().forNode());
     pollAfter(0);
     failAndWaitTwoDays();
     pollAfter(80);
@@ -232,7 +232,7 @@ class RefundStatusTest {
   }
 
   private void mineEarlyReceipt() throws Exception {
-    monitor(new AlgorandFamily().traits());
+    monitor(new AlgorandFamily().traits().forNode());
     pollAfter(0);
     send(2);
     send(3);

@@ -15,6 +15,7 @@ import dev.mallard.config.input.Urls;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainFileReader;
 import dev.mallard.family.chain.ChainListing;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -164,6 +165,11 @@ public record AlgorandChainFile(
   @Override
   public String family() {
     return AlgorandProvider.FAMILY;
+  }
+
+  @Override
+  public Currency currency() {
+    return AlgorandChain.ALGO;
   }
 
   @Override

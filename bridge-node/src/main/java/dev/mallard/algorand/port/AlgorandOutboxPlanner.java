@@ -45,7 +45,7 @@ record AlgorandOutboxPlanner(AlgorandDeployment deployment, AlgorandWallet walle
       return setup.plan(List.of());
     }
     if (weiPerGas.compareTo(AlgorandPrices.RULES.max()) > 0) {
-      throw MessagePrice.tooHigh(remote.id(), weiPerGas, deployment.family().currency());
+      throw MessagePrice.tooHigh(remote.id(), weiPerGas, deployment.family().traits().currency());
     }
     SourceLimits own = deployment.outbox().limitsTo(remote.id());
     OutboxClient.Route route =
@@ -58,8 +58,10 @@ record AlgorandOutboxPlanner(AlgorandDeployment deployment, AlgorandWallet walle
             AlgorandPrices.price(weiPerGas));
     String description =
         ("open the stream to " + chainLabel(remote.id()))
-            + (" with its Inbox " + remote.family().notation().address(route.remoteInbox()))
-            + (" and its Outbox " + remote.family().notation().address(route.remoteOutbox()))
+            + (" with its Inbox "
+                + remote.family().traits().notation().address(route.remoteInbox()))
+            + (" and its Outbox "
+                + remote.family().traits().notation().address(route.remoteOutbox()))
             + (", permanently limit bundles to " + route.limits().gasMax() + " gas,")
             + (" and set the price: "
                 + MessagePrice.exampleFee(

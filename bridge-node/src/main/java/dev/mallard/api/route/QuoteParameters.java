@@ -209,11 +209,12 @@ final class QuoteParameters {
   private static AccountAddress inNotation(String text, BridgeAddress address) {
     Family family =
         Families.all().stream()
-            .filter(each -> each.notation().parseAddress(text).isPresent())
+            .filter(each -> each.traits().notation().parseAddress(text).isPresent())
             .findFirst()
             .orElseThrow();
-    if (family.notation().parseContract(text).isPresent()) {
-      return new AccountAddress(family.name(), text, address, Bytes.wrap(address.toBytes()));
+    if (family.traits().notation().parseContract(text).isPresent()) {
+      return new AccountAddress(
+          family.traits().name(), text, address, Bytes.wrap(address.toBytes()));
     }
     try {
       return family.parseAccount(text);
@@ -221,7 +222,10 @@ final class QuoteParameters {
       // The text is well formed, so it is the zero address, which commands refuse and quotes
       // accept.
       return new AccountAddress(
-          family.name(), text, address, Bytes.wrap(new byte[family.capabilities().accountBytes()]));
+          family.traits().name(),
+          text,
+          address,
+          Bytes.wrap(new byte[family.traits().capabilities().accountBytes()]));
     }
   }
 }

@@ -37,7 +37,12 @@ public record TokenChoice(CommandSupport command) {
 
   /** Also accepts the notation of the given chain, such as an asset's id. */
   public Optional<BridgeAddress> address(String option, String text, Deployment chain) {
-    return chain.family().notation().parseContract(text.strip()).or(() -> address(option, text));
+    return chain
+        .family()
+        .traits()
+        .notation()
+        .parseContract(text.strip())
+        .or(() -> address(option, text));
   }
 
   /**

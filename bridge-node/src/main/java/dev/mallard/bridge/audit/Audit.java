@@ -52,7 +52,7 @@ public final class Audit {
 
   /** Scans a chain's logs, if it can. Both scans must end before either block is chosen. */
   private static Optional<Snapshot> scan(Deployment chain, Deployment remote) throws IOException {
-    return chain.family().capabilities().hasRangeQueries()
+    return chain.family().traits().capabilities().hasRangeQueries()
         ? Optional.of(chain.pin(remote.id(), Snapshot.Scope.TOKENS))
         : Optional.empty();
   }

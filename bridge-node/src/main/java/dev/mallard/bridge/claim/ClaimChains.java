@@ -153,7 +153,7 @@ public final class ClaimChains {
   }
 
   Capabilities capabilities(RsmId id) {
-    return Families.of(file(id)).capabilities();
+    return Families.of(file(id)).traits().capabilities();
   }
 
   private Optional<TransferEntry> ownTransfer(MessageId id) throws IOException {

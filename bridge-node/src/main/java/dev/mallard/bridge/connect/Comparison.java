@@ -173,7 +173,7 @@ public final class Comparison {
    * stands for it, with the exit code of a warning.
    */
   private void comparePrice() throws IOException {
-    if (!source.family().currency().equals(destination.family().currency())
+    if (!source.family().traits().currency().equals(destination.family().traits().currency())
         && source.outbox().opening(destination.id()).isPresent()
         && !source.outbox().priceBasis(destination.id()).isSet()) {
       add(
@@ -191,7 +191,7 @@ public final class Comparison {
    */
   private void requireSame(String contract, BridgeAddress bound, BridgeAddress actual) {
     if (!bound.equals(BridgeAddress.ZERO) && !bound.equals(actual)) {
-      Notation notation = destination.family().notation();
+      Notation notation = destination.family().traits().notation();
       add(
           Code.REMOTE_ADDRESS,
           Severity.ERROR,

@@ -48,7 +48,9 @@ public final class FirstEpochs {
       throws IOException {
     checkExcluded(sides, terms.excluded());
     checkAdmitted(
-        sides.stream().filter(chain -> chain.family().capabilities().admitsKeys()).toList(),
+        sides.stream()
+            .filter(chain -> chain.family().traits().capabilities().admitsKeys())
+            .toList(),
         terms.admitted(),
         dialog);
   }

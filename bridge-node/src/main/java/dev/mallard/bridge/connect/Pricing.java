@@ -15,10 +15,10 @@ record Pricing(Side first, Side second, ConnectionTerms terms) {
    */
   Optional<String> check() throws IOException {
     if (terms.weiPerGas().isPresent()
-        && first.chain().family().currency().decimals() != Amounts.NATIVE_DECIMALS) {
+        && first.chain().family().traits().currency().decimals() != Amounts.NATIVE_DECIMALS) {
       throw new ConnectionTerms.Unsuitable(
           ("--wei-per-gas is in wei of the first chain, but " + first.label())
-              + (" counts in " + first.chain().family().currency().label())
+              + (" counts in " + first.chain().family().traits().currency().label())
               + ": omit it, or list an EVM chain first");
     }
     boolean isFirstPriced = first.hasPrice();
@@ -26,7 +26,13 @@ record Pricing(Side first, Side second, ConnectionTerms terms) {
     if (isFirstPriced && isSecondPriced) {
       return Optional.empty();
     }
-    boolean areAlike = first.chain().family().currency().equals(second.chain().family().currency());
+    boolean areAlike =
+        first
+            .chain()
+            .family()
+            .traits()
+            .currency()
+            .equals(second.chain().family().traits().currency());
     if (!areAlike && terms.coinValue().isEmpty()) {
       throw new ConnectionTerms.Unsuitable(
           "these chains have unlike native tokens, so give --coin-value N, where " + rate("N"));
@@ -87,7 +93,8 @@ record Pricing(Side first, Side second, ConnectionTerms terms) {
   }
 
   private static void requireStorable(Side source, BigInteger weiPerGas) throws IOException {
-    if (weiPerGas.compareTo(source.chain().family().capabilities().priceRules().max()) > 0) {
+    if (weiPerGas.compareTo(source.chain().family().traits().capabilities().priceRules().max())
+        > 0) {
       throw MessagePrice.tooHigh(source.remote().id(), weiPerGas, source.currency());
     }
   }

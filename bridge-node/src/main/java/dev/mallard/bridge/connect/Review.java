@@ -96,7 +96,7 @@ final class Review {
       return;
     }
     boolean isRestricted =
-        side.chain().family().capabilities().admitsKeys() && !terms.admitted().isEmpty();
+        side.chain().family().traits().capabilities().admitsKeys() && !terms.admitted().isEmpty();
     for (BridgeAddress key : first.stakes().keySet()) {
       if (terms.excluded().contains(key) || (isRestricted && !terms.admitted().contains(key))) {
         throw new Refusal(
@@ -156,7 +156,8 @@ final class Review {
 
   private static String fee(Side side, BigInteger weiPerGas, long messageGas) {
     return MessagePrice.exampleFee(
-            side.chain().family().capabilities().priceRules().roundUp(weiPerGas), messageGas)
+            side.chain().family().traits().capabilities().priceRules().roundUp(weiPerGas),
+            messageGas)
         + " "
         + side.currency().label();
   }

@@ -30,11 +30,11 @@ record Side(Planner planner, Planner other) {
 
   /** Returns the native token's unit, with its symbol if the chain file has one. */
   Currency currency() {
-    return chain().family().currency(chain().file());
+    return chain().file().currency();
   }
 
   boolean hasCouncil() {
-    return chain().family().capabilities().hasCouncil();
+    return chain().family().traits().capabilities().hasCouncil();
   }
 
   boolean hasPrice() throws IOException {

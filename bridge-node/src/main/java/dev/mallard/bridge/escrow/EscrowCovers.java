@@ -124,6 +124,7 @@ public record EscrowCovers(Deployment local, Deployment remote) {
 
   private static BigInteger wei(Deployment chain, BigInteger units) {
     return units.multiply(
-        BigInteger.TEN.pow(Amounts.NATIVE_DECIMALS - chain.family().currency().decimals()));
+        BigInteger.TEN.pow(
+            Amounts.NATIVE_DECIMALS - chain.family().traits().currency().decimals()));
   }
 }

@@ -70,7 +70,7 @@ public final class ChainGuide implements BridgeGuide {
   @Override
   public List<URI> browserRpcs() {
     return chains.stream()
-        .filter(chain -> chain.family().capabilities().walletsOnlySign())
+        .filter(chain -> chain.family().traits().capabilities().walletsOnlySign())
         .map(chain -> chain.file().publicRpc())
         .toList();
   }
@@ -124,7 +124,7 @@ public final class ChainGuide implements BridgeGuide {
         chain.family(),
         family ->
             new ReadLimit(
-                family.capabilities().hasRangeQueries()
+                family.traits().capabilities().hasRangeQueries()
                     ? TRANSACTION_READS_MAX
                     : TRANSACTION_SEARCHES_MAX));
   }

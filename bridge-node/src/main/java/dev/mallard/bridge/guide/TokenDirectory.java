@@ -113,6 +113,7 @@ public final class TokenDirectory {
         chain
             .family()
             .traits()
+            .forNode()
             .assetId(form.address())
             .ifPresentOrElse(
                 asset ->

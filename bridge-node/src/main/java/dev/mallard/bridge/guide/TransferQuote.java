@@ -3,7 +3,6 @@ package dev.mallard.bridge.guide;
 import static dev.mallard.family.chain.ChainNames.chainTitle;
 
 import dev.mallard.family.Deployment;
-import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.guide.Quote;
 import dev.mallard.family.model.guide.Quote.Warning;
@@ -11,6 +10,7 @@ import dev.mallard.family.model.guide.StreamWarning;
 import dev.mallard.family.model.guide.TransferRequest;
 import dev.mallard.family.model.token.TokenMetadata;
 import dev.mallard.family.model.traits.Capabilities;
+import dev.mallard.family.model.traits.FamilyTraits;
 import dev.mallard.family.model.transfer.Inbound;
 import dev.mallard.family.model.transfer.LimitBucket;
 import dev.mallard.family.model.transfer.Outbound;
@@ -32,7 +32,8 @@ public final class TransferQuote {
   private TransferQuote(TransferRequest request, Deployment source, Deployment destination) {
     // The sender's address means nothing on a chain of another family.
     boolean isToSender =
-        request.recipient().isEmpty() && source.family().name().equals(destination.family().name());
+        request.recipient().isEmpty()
+            && source.family().traits().name().equals(destination.family().traits().name());
     this.request =
         request.sender().filter(_ -> isToSender).map(request::withRecipient).orElse(request);
     this.source = source;
@@ -52,8 +53,8 @@ public final class TransferQuote {
    */
   public static Optional<Quote> readSource(
       TransferRequest request, Deployment source, ChainDescriptor destination) throws IOException {
-    Capabilities both = source.family().capabilities();
-    if (!source.family().name().equals(destination.family()) || both.needsOptIn()) {
+    Capabilities both = source.family().traits().capabilities();
+    if (!source.family().traits().name().equals(destination.family()) || both.needsOptIn()) {
       return Optional.empty();
     }
     Optional<Outbound> outbound = source.tokenBridge().quoteSending(request, both.accountBytes());
@@ -71,8 +72,8 @@ public final class TransferQuote {
 
   private Quote quote() throws IOException {
     if ((request.isCall() || !request.data().isEmpty())
-        && !(source.family().capabilities().supportsCalls()
-            && destination.family().capabilities().supportsCalls())) {
+        && !(source.family().traits().capabilities().supportsCalls()
+            && destination.family().traits().capabilities().supportsCalls())) {
       return Quote.refused(
           new Warning(
               "call-unsupported",
@@ -105,7 +106,8 @@ public final class TransferQuote {
     return source
         .tokenBridge()
         .quoteSending(
-            request.withAmount(amount), destination.family().capabilities().accountBytes());
+            request.withAmount(amount),
+            destination.family().traits().capabilities().accountBytes());
   }
 
   private static boolean isDeposit(TransferRequest request, Outbound outbound) {
@@ -114,7 +116,7 @@ public final class TransferQuote {
 
   private static Quote unknownToken(
       TransferRequest request, Deployment source, String destination) {
-    Family family = source.family();
+    FamilyTraits family = source.family().traits();
     String token =
         request.isNativeToken() && family.notation().contractForm().isPresent()
             ? family.currency().label()

@@ -47,7 +47,6 @@ public final class FeeSource {
 
   private static LossNote.ChainInputs side(Deployment chain, RsmId other) throws IOException {
     PriceBasis price = chain.outbox().priceBasis(other);
-    return new LossNote.ChainInputs(
-        price.share(), price.centreWei(), chain.family().currency(chain.file()));
+    return new LossNote.ChainInputs(price.share(), price.centreWei(), chain.file().currency());
   }
 }

@@ -71,7 +71,7 @@ public record StreamPrice(
 
   /** Returns the totals of the recent deliveries with messages, with their fees in wei. */
   public DeliveryTotals measured() {
-    return costs.withMessages().withFeesFrom(source.family().currency());
+    return costs.withMessages().withFeesFrom(source.family().traits().currency());
   }
 
   public PriceRules rules() {

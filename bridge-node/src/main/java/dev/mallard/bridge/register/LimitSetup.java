@@ -79,7 +79,7 @@ public final class LimitSetup {
     }
 
     boolean canStore(Rate rate) {
-      return to.deployment().family().capabilities().tokenRules().canStore(rate);
+      return to.deployment().family().traits().capabilities().tokenRules().canStore(rate);
     }
 
     /** Converts the user's capacity, if any. It must not round to zero, which means no limit. */

@@ -77,7 +77,7 @@ public final class TokenSetup {
   }
 
   private static void requirePeer(Deployment local, Deployment remote) throws IOException {
-    if (local.family().capabilities().needsPeer()
+    if (local.family().traits().capabilities().needsPeer()
         && local.tokenBridge().peer(remote.id()).isEmpty()) {
       throw new IOException(
           local.label()
@@ -105,6 +105,7 @@ public final class TokenSetup {
             .or(() ->
                 destination
                     .family()
+                    .traits()
                     .capabilities()
                     .tokenRules()
                     .shorten(given)

@@ -53,6 +53,7 @@ public final class TokenCatalog {
               .anyMatch(form ->
                   form.chain()
                       .family()
+                      .traits()
                       .capabilities()
                       .tokenRules()
                       .shorten(metadata())
@@ -95,6 +96,7 @@ public final class TokenCatalog {
         TokenMetadata shown = form.token().unscaled();
         form.chain()
             .family()
+            .traits()
             .capabilities()
             .tokenRules()
             .shorten(reported)

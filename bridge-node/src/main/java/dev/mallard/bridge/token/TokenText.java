@@ -13,7 +13,7 @@ public final class TokenText {
 
   /** Returns a token's address or ID. On a chain with IDs, the native token's is 0. */
   public static String write(Deployment chain, BridgeAddress token) {
-    Notation notation = chain.family().notation();
+    Notation notation = chain.family().traits().notation();
     return token.equals(BridgeAddress.ZERO) && notation.contractForm().isPresent()
         ? "0"
         : notation.address(token);
@@ -30,7 +30,7 @@ public final class TokenText {
    */
   public static String amount(Deployment chain, BridgeAddress token, BigInteger units) {
     if (token.equals(BridgeAddress.ZERO)) {
-      return chain.family().currency(chain.file()).exact(units);
+      return chain.file().currency().exact(units);
     }
     try {
       return chain.tokenBridge().metadata(token).format(units, name(chain, token));
@@ -43,6 +43,6 @@ public final class TokenText {
   private static String name(Deployment chain, BridgeAddress token) {
     return token.equals(BridgeAddress.ZERO)
         ? "the native token"
-        : chain.family().capabilities().tokenRules().noun() + " " + write(chain, token);
+        : chain.family().traits().capabilities().tokenRules().noun() + " " + write(chain, token);
   }
 }

@@ -59,7 +59,7 @@ public final class ChainConnection {
         planOpening(
             remoteOutboxForOpening(local, remote),
             remote.file().inbox(),
-            remote.family().notation(),
+            remote.family().traits().notation(),
             describeLimits(limits)));
     return local.plan(steps).remaining();
   }

@@ -1,8 +1,8 @@
 package dev.mallard.evm.audit;
 
+import dev.mallard.evm.chainfile.NativeToken;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Erc20Metadata;
-import dev.mallard.evm.client.NativeToken;
 import dev.mallard.family.model.token.TokenMetadata;
 import dev.mallard.limit.BoundedMap;
 import dev.mallard.stake.BridgeAddress;

@@ -10,6 +10,7 @@ import dev.mallard.config.input.Urls;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainFileReader;
 import dev.mallard.family.chain.ChainListing;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.family.chain.PrivateRpcFile;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -170,6 +171,11 @@ public record ChainFile(
   @Override
   public String family() {
     return DEFAULT_FAMILY;
+  }
+
+  @Override
+  public Currency currency() {
+    return Currency.EVM.withSymbol(NativeToken.declared(this).symbol());
   }
 
   /** Returns the EVM chains among the files. */

@@ -13,6 +13,7 @@ import dev.mallard.chain.evm.TransactionClient;
 import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.chainfile.NativeToken;
 import dev.mallard.family.MismatchException;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.model.Step;
@@ -101,7 +102,7 @@ public final class ChainClient implements AutoCloseable {
   /** Connects to the chain of a chain file, with the file's profile overrides. */
   public static ChainClient connect(ChainFile file) throws IOException {
     ChainClient chain = connect(file.rpc(), file.profile(), file.outbox());
-    chain.setCurrency(NativeToken.currency(file));
+    chain.setCurrency(file.currency());
     return chain;
   }
 

@@ -79,7 +79,7 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
 
   /** Returns the unit of the native token, with its symbol if that is known. */
   public Currency currency() {
-    return NativeToken.currency(file);
+    return file.currency();
   }
 
   public RsmId id() {

@@ -1,6 +1,7 @@
 package dev.mallard.evm.client;
 
 import dev.mallard.contracts.BridgedToken;
+import dev.mallard.evm.chainfile.NativeToken;
 import dev.mallard.family.model.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;

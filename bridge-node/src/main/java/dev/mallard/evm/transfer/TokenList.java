@@ -1,12 +1,12 @@
 package dev.mallard.evm.transfer;
 
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.chainfile.NativeToken;
 import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.evm.client.ExpiringCache;
 import dev.mallard.evm.client.IoFuture;
-import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.client.RefusedException;
 import dev.mallard.family.model.guide.BridgeDirectory;
 import dev.mallard.family.model.token.LocalToken;

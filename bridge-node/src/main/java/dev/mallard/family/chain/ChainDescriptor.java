@@ -47,6 +47,9 @@ public interface ChainDescriptor {
   /** Returns the details with which the chain is presented to users. */
   ChainListing listing();
 
+  /** Returns the unit of the native token for display, with its symbol if that is known. */
+  Currency currency();
+
   /** Returns the ERC-7786 gateway that the file names. */
   default Optional<BridgeAddress> gateway() {
     return Optional.empty();

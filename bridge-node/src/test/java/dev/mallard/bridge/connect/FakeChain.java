@@ -4,12 +4,12 @@ import dev.mallard.bridge.register.FakePlan;
 import dev.mallard.bridge.register.FakeTokens;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ledger.NamedTable;
-import dev.mallard.chain.spi.Notation;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.FakePorts;
 import dev.mallard.family.Planner;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.model.Finding;
 import dev.mallard.family.model.Plan;
@@ -23,6 +23,7 @@ import dev.mallard.family.model.price.PriceBasis;
 import dev.mallard.family.model.stream.InboxStream;
 import dev.mallard.family.model.stream.Opening;
 import dev.mallard.family.model.traits.Capabilities;
+import dev.mallard.family.model.traits.FamilyTraits;
 import dev.mallard.family.model.trust.SetHistory;
 import dev.mallard.family.model.trust.TrustedSet;
 import dev.mallard.family.model.validator.KeyStatus;
@@ -86,10 +87,6 @@ public final class FakeChain {
     return FakePorts.of(Deployment.class, () -> {}, this, tokens);
   }
 
-  public Notation notation() {
-    return Notation.HEX;
-  }
-
   public Instant time() {
     return Instant.ofEpochSecond(now);
   }
@@ -116,12 +113,18 @@ public final class FakeChain {
   }
 
   public ChainDescriptor file() {
+    Optional<String> none = Optional.empty();
+    Optional<String> symbol = currency.equals(Currency.EVM) ? none : Optional.of(currency.label());
     return new ChainFile(
-        id, URI.create("http://unused.invalid"), outbox, address, address, address, 1, List.of());
-  }
-
-  public Currency currency() {
-    return currency;
+            id,
+            URI.create("http://unused.invalid"),
+            outbox,
+            address,
+            address,
+            address,
+            1,
+            List.of())
+        .with(new ChainListing(Optional.empty(), none, symbol, none, Optional.empty()));
   }
 
   public List<Finding> check() {
@@ -202,10 +205,12 @@ public final class FakeChain {
 
   public void requireChain() {}
 
-  public Capabilities capabilities() {
-    return FakePorts.with(
-        Capabilities.DEFAULT,
-        Map.of("hasCouncil", hasCouncil, "admitsKeys", admitsKeys, "needsPeer", true));
+  public FamilyTraits traits() {
+    return FakePorts.family(
+        currency,
+        FakePorts.with(
+            Capabilities.DEFAULT,
+            Map.of("hasCouncil", hasCouncil, "admitsKeys", admitsKeys, "needsPeer", true)));
   }
 
   public KeyStatus status(BridgeAddress key) {

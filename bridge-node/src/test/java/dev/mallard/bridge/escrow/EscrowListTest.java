@@ -14,6 +14,8 @@ import dev.mallard.family.model.guide.EscrowCover;
 import dev.mallard.family.model.price.FeeShare;
 import dev.mallard.family.model.price.PriceBasis;
 import dev.mallard.family.model.stream.Opening;
+import dev.mallard.family.model.traits.Capabilities;
+import dev.mallard.family.model.traits.FamilyTraits;
 import dev.mallard.family.model.trust.TrustedSet;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
@@ -42,8 +44,8 @@ final class EscrowListTest {
 
   /** Holds 20 native tokens. Its quorum is 3, of which 1 is slashed. Its id is its decimals. */
   record Chain(RsmId id) {
-    public Currency currency() {
-      return new Currency("T", (int) id.value());
+    public FamilyTraits traits() {
+      return FakePorts.family(new Currency("T", (int) id.value()), Capabilities.DEFAULT);
     }
 
     public Instant time() {

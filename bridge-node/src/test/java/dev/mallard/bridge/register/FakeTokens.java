@@ -1,12 +1,12 @@
 package dev.mallard.bridge.register;
 
 import dev.mallard.chain.ledger.NamedTable;
-import dev.mallard.chain.spi.Notation;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.family.FakePorts;
 import dev.mallard.family.Families;
 import dev.mallard.family.Planner;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.family.model.Change;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.token.BridgePeer;
@@ -18,7 +18,7 @@ import dev.mallard.family.model.token.TokenInspection;
 import dev.mallard.family.model.token.TokenMetadata;
 import dev.mallard.family.model.token.TokenRules;
 import dev.mallard.family.model.token.Wrapping;
-import dev.mallard.family.model.traits.Capabilities;
+import dev.mallard.family.model.traits.FamilyTraits;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -118,11 +118,7 @@ public final class FakeTokens {
     return Optional.empty();
   }
 
-  public Notation notation() {
-    return Notation.HEX;
-  }
-
-  public Capabilities capabilities() {
+  public FamilyTraits traits() {
     var range = new TokenRules.Range("a fake", BigInteger.TWO.pow(64), 18 - droppedDecimals, 18);
     var rules =
         new TokenRules(
@@ -132,8 +128,11 @@ public final class FakeTokens {
             limitBits,
             Duration.ZERO,
             Optional.of(range).filter(_ -> droppedDecimals > 0));
-    return FakePorts.with(
-        Families.named("algorand").orElseThrow().capabilities(), Map.of("tokenRules", rules));
+    return FakePorts.family(
+        Currency.EVM,
+        FakePorts.with(
+            Families.named("algorand").orElseThrow().traits().capabilities(),
+            Map.of("tokenRules", rules)));
   }
 
   public Plan bindPeer(RsmId remote, BridgeAddress bridge, String description) {

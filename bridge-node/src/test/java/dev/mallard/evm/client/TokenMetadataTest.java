@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.bridge.guide.TokenDirectory;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.chainfile.NativeToken;
 import dev.mallard.evm.transfer.TokenList;
 import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.model.guide.BridgeDirectory;

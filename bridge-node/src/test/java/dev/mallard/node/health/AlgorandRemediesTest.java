@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that an Algorand node's remedies name its own keys, commands and currency. */
 final class AlgorandRemediesTest {
-  private final ChainTraits traits = new AlgorandFamily().traits();
+  private final ChainTraits traits = new AlgorandFamily().traits().forNode();
   private final ChainStatus status =
       new ChainStatus(
           new ChainMonitor.Settings(BridgeAddress.ZERO, 1_000, 30, 600, 72, traits),

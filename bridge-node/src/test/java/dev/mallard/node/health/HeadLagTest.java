@@ -107,7 +107,7 @@ final class HeadLagTest {
   }
 
   private void useAlgorand() {
-    ChainTraits traits = new AlgorandFamily().traits();
+    ChainTraits traits = new AlgorandFamily().traits().forNode();
     var settings = new ChainMonitor.Settings(BridgeAddress.ZERO, 1_000, 30, 600, 72, traits);
     status = new ChainStatus(settings, () -> true, List::of, RestoreDiagnosis.NONE);
   }

@@ -150,7 +150,7 @@ abstract class FamilyConformance {
     a = newSide(5_001, 0);
     b = newSide(5_002, 1);
     family = a.chain.family();
-    coin = BigInteger.TEN.pow(family.currency().decimals());
+    coin = BigInteger.TEN.pow(family.traits().currency().decimals());
   }
 
   @AfterAll
@@ -173,10 +173,10 @@ abstract class FamilyConformance {
   void addressesSurviveARoundTrip() throws IOException {
     AccountAddress account = family.requireAccountOf(a.key);
 
-    assertEquals(family.name(), account.family());
+    assertEquals(family.traits().name(), account.family());
     assertEquals(account, Families.parseAccount(account.text()));
     assertEquals(account, family.parseAccount(a.admin().account()));
-    assertEquals(family.capabilities().accountBytes(), account.bytes().size());
+    assertEquals(family.traits().capabilities().accountBytes(), account.bytes().size());
     String cut = account.text().substring(0, 30);
     assertThrows(IllegalArgumentException.class, () -> family.parseAccount(cut));
   }
@@ -234,7 +234,8 @@ abstract class FamilyConformance {
     assertEquals(Optional.empty(), bridge.escrow(NATIVE, UNKNOWN));
     TransferRequest request = TransferRequest.of(a.id(), UNKNOWN, NATIVE, coin);
     assertEquals(
-        Optional.empty(), bridge.quoteSending(request, family.capabilities().accountBytes()));
+        Optional.empty(),
+        bridge.quoteSending(request, family.traits().capabilities().accountBytes()));
   }
 
   @Test
@@ -300,8 +301,8 @@ abstract class FamilyConformance {
   void aRegisteredTokenHasAFormOnBothChains() throws IOException {
     TokenId token = new TokenId(a.id(), NATIVE);
     TokenMetadata metadata =
-        new TokenMetadata("Coin", "COIN", OptionalInt.of(family.currency().decimals()));
-    Wrapping form = family.capabilities().tokenRules().wrap(metadata, TokenSupply.UNKNOWN);
+        new TokenMetadata("Coin", "COIN", OptionalInt.of(family.traits().currency().decimals()));
+    Wrapping form = family.traits().capabilities().tokenRules().wrap(metadata, TokenSupply.UNKNOWN);
     Change refused = b.chain.as(a.key).tokenBridge().registerWrapped(token, form, "wrap");
     assertFalse(refused.hasRole());
     assertEquals(Change.State.OPEN, refused.status().state());
@@ -498,7 +499,7 @@ abstract class FamilyConformance {
   private Outbound quote(TransferRequest request) throws IOException {
     return a.chain
         .tokenBridge()
-        .quoteSending(request, family.capabilities().accountBytes())
+        .quoteSending(request, family.traits().capabilities().accountBytes())
         .orElseThrow();
   }
 

@@ -40,7 +40,7 @@ final class ValidatorHomes {
     folder.writeConfig(
         NodeFolder.configOf(
             local, List.of(remote), Path.of("data"), endpoint, "127.0.0.1", ports.getLast()));
-    BigInteger hundred = BigInteger.TEN.pow(Families.of(local).currency().decimals() + 2);
+    BigInteger hundred = BigInteger.TEN.pow(Families.of(local).traits().currency().decimals() + 2);
     try (Deployment deployment = Families.of(local).open(local, Access.COMMAND)) {
       RegistryPlanner owner =
           deployment

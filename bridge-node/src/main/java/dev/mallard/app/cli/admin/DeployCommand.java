@@ -256,17 +256,18 @@ public final class DeployCommand extends BaseCommand {
           "--token "
               + listed.text()
               + " is not a token of the family "
-              + family.name()
+              + family.traits().name()
               + ": give an address on an EVM chain, and an asset ID on Algorand");
     }
     if (guardian != null) {
-      guardian.requireFamily(family.name(), message -> usageError("--guardian " + message));
+      guardian.requireFamily(
+          family.traits().name(), message -> usageError("--guardian " + message));
     }
-    if (existing.isPresent() && !existing.get().family().equals(family.name())) {
+    if (existing.isPresent() && !existing.get().family().equals(family.traits().name())) {
       throw new IOException(
           (file + " describes chain " + existing.get().id())
               + (" of the family " + existing.get().family())
-              + (", and " + HttpEndpoint.name(rpc) + " serves the family " + family.name())
+              + (", and " + HttpEndpoint.name(rpc) + " serves the family " + family.traits().name())
               + ": name another file");
     }
   }

@@ -118,6 +118,7 @@ final class LimitOptions extends CommandSupport implements LimitChoices {
                 .origin()
                 .deployment()
                 .family()
+                .traits()
                 .notation()
                 .parseContract(name)
                 .equals(Optional.of(asset.address()));

@@ -85,7 +85,7 @@ public final class ProbeCommand extends BaseCommand {
     json.print(
         new Report(
             problems.isEmpty(),
-            family.name(),
+            family.traits().name(),
             report.chain(),
             report.client(),
             report.gasPrice(),

@@ -13,14 +13,14 @@ record TokenArgument(String text, BridgeAddress address) {
   /** Parses an ID in the notation of any family. */
   static Optional<TokenArgument> parseId(String text) {
     return Families.all().stream()
-        .flatMap(family -> family.notation().parseContract(text.strip()).stream())
+        .flatMap(family -> family.traits().notation().parseContract(text.strip()).stream())
         .findFirst()
         .map(address -> new TokenArgument(text.strip(), address));
   }
 
   /** Returns whether a family's users write tokens in this form. */
   boolean suits(Family family) {
-    Notation notation = family.notation();
+    Notation notation = family.traits().notation();
     return notation.contractForm().isPresent()
         ? notation.parseContract(text).isPresent()
         : parseId(text).isEmpty();

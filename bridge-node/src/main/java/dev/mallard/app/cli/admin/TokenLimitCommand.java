@@ -113,7 +113,7 @@ final class TokenLimitCommand extends BaseCommand {
     Planner end = openChains().open(direction.destination()).as(key);
     Rate rate = new Rate(atOnce, perSecond);
     require(
-        end.deployment().family().capabilities().tokenRules().canStore(rate),
+        end.deployment().family().traits().capabilities().tokenRules().canStore(rate),
         "--capacity and --per-day together exceed the maximum rate limit on "
             + direction.destination().label());
     return changes.execute(

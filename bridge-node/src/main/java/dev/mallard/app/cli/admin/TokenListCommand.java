@@ -156,6 +156,7 @@ final class TokenListCommand extends BaseCommand {
                       && wrapped
                           .chain()
                           .family()
+                          .traits()
                           .capabilities()
                           .tokenRules()
                           .shorten(token)

@@ -82,7 +82,9 @@ final class TokenOptInCommand extends BaseCommand {
     }
     List<ChainDescriptor> candidates =
         (at == null ? chains : List.of(choice.chain("--at", at, chains)))
-            .stream().filter(chain -> Families.of(chain).capabilities().needsOptIn()).toList();
+            .stream()
+                .filter(chain -> Families.of(chain).traits().capabilities().needsOptIn())
+                .toList();
     require(
         !candidates.isEmpty(),
         "accounts on "
@@ -98,7 +100,8 @@ final class TokenOptInCommand extends BaseCommand {
   /** An id is looked up on its own chain alone, so that it needs no other chain's file or RPC. */
   private BridgeAddress asset(Deployment deployment, List<ChainDescriptor> chains)
       throws IOException {
-    Optional<BridgeAddress> id = deployment.family().notation().parseContract(token.strip());
+    Optional<BridgeAddress> id =
+        deployment.family().traits().notation().parseContract(token.strip());
     Optional<LocalToken> found;
     if (id.isPresent()) {
       found = deployment.tokenBridge().find(deployment.tokenBridge().originOf(id.get()));

@@ -9,7 +9,6 @@ import dev.mallard.chain.InboxState;
 import dev.mallard.chain.Mistake;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.family.Families;
-import dev.mallard.family.Family;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.model.Finding.Code;
 import dev.mallard.family.model.traits.FamilyTexts;
@@ -134,6 +133,6 @@ record InboxChecks(
   }
 
   private Optional<FamilyTexts> texts() {
-    return Families.of(config.chain()).map(Family::texts);
+    return Families.of(config.chain()).map(family -> family.traits().texts());
   }
 }

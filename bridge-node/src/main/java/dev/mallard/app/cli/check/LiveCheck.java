@@ -169,7 +169,9 @@ final class LiveCheck {
             "registry",
             own + " is not in the StakeRegistry's validator set",
             "`mallard validator join` and wait for the next epoch, or correct identity.keystore or "
-                + family.map(local -> local.texts().configKey("registry")).orElse("chain.registry")
+                + family
+                    .map(local -> local.traits().texts().configKey("registry"))
+                    .orElse("chain.registry")
                 + ". A key that has left or was replaced may still run its node");
   }
 
@@ -256,7 +258,7 @@ final class LiveCheck {
                   "registry",
                   unreadable,
                   family
-                      .map(own -> localRemedy(own.texts(), unreadable))
+                      .map(own -> localRemedy(own.traits().texts(), unreadable))
                       .orElse("fix the reported error, or the settings in [chain]")));
       return Optional.empty();
     }

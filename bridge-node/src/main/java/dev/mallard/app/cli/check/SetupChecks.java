@@ -45,7 +45,7 @@ public record SetupChecks(
       return wrongChain.isEmpty() ? endpoints : wrongChain;
     }
     BigDecimal spendable =
-        fund.subtract(Families.require(config.chain()).capabilities().minimumBalance())
+        fund.subtract(Families.require(config.chain()).traits().capabilities().minimumBalance())
             .max(BigDecimal.ZERO);
     List<CheckRow> contracts =
         new LiveCheck(config, dependencies, chains, readStage())

@@ -244,7 +244,8 @@ public final class CouncilCommand extends CommandGroup {
       return callReplacement(call.name(), what.getLast(), at, options);
     }
     ChainDescriptor file = at.descriptor();
-    if (call.name().equals(CouncilCall.HOLD) && !Families.of(file).capabilities().hasCouncil()) {
+    if (call.name().equals(CouncilCall.HOLD)
+        && !Families.of(file).traits().capabilities().hasCouncil()) {
       RsmId remote = remoteId(what.getLast(), file);
       AccountKey key = options.openAccount();
       Deployment chain = openChains().open(file);
@@ -303,7 +304,7 @@ public final class CouncilCommand extends CommandGroup {
       var _ = named(what);
     }
     ChainDescriptor file = at.descriptor();
-    if (isTransfer == Families.of(file).capabilities().numbersPayouts()) {
+    if (isTransfer == Families.of(file).traits().capabilities().numbersPayouts()) {
       throw usageError(
           file.label()
               + " names a payout by "

@@ -114,7 +114,7 @@ final class PauseOptions extends CommandSupport {
     }
     List<ChainDescriptor> able =
         files.stream()
-            .filter(file -> Families.of(file).capabilities().hasSeparateSwitches())
+            .filter(file -> Families.of(file).traits().capabilities().hasSeparateSwitches())
             .toList();
     for (ChainDescriptor file : files) {
       if (!able.contains(file)) {

@@ -17,7 +17,7 @@ record PauseSwitch(Deployment chain, Part part, BigInteger remote) {
   static List<PauseSwitch> all(Deployment chain, List<Part> parts) throws IOException {
     List<PauseSwitch> switches = new ArrayList<>();
     for (BigInteger remote : chain.outbox().destinations()) {
-      if (chain.family().capabilities().hasSeparateSwitches()) {
+      if (chain.family().traits().capabilities().hasSeparateSwitches()) {
         parts.forEach(part -> switches.add(new PauseSwitch(chain, part, remote)));
       } else if (chain.inbox().stream(new RsmId(remote.longValueExact())).epoch().signum() != 0) {
         // The single switch exists once the Inbox holds the remote validator set.
@@ -41,7 +41,7 @@ record PauseSwitch(Deployment chain, Part part, BigInteger remote) {
     Pause pause = read();
     String verb = pause.isPaused() ? " is paused" : " is not paused";
     String clause =
-        chain.family().capabilities().hasSeparateSwitches()
+        chain.family().traits().capabilities().hasSeparateSwitches()
             ? "The " + part + " of " + chain.label() + verb + " for " + chainLabel(remote)
             : "The traffic of " + chain.label() + " with " + chainLabel(remote) + verb;
     String end = pause.until().map(time -> " until " + time).orElse(", for at most 7 days");

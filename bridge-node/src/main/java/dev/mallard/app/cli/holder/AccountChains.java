@@ -53,13 +53,13 @@ final class AccountChains extends CommandSupport implements AutoCloseable {
     for (Path path : files) {
       ChainDescriptor file = Families.read(path);
       Family family = Families.of(file);
-      opened.add(new Chain(family, family.network(file), family.currency(file)));
+      opened.add(new Chain(family, family.network(file), file.currency()));
     }
     FamilyDetection detection = new FamilyDetection(this::isGiven);
     for (URI rpc : rpcs) {
       URI url = token.applyTo(rpc);
       FamilyDetection.Found<NetworkId> found = detection.detect(url, Network::id);
-      opened.add(new Chain(found.family(), found.network(), found.family().currency()));
+      opened.add(new Chain(found.family(), found.network(), found.family().traits().currency()));
       detection.requireSupportedOptions(found.family(), this::usageError);
     }
     return List.copyOf(opened);

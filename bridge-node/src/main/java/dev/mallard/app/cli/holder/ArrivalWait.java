@@ -78,7 +78,7 @@ final class ArrivalWait {
    */
   Result await(List<ChainDescriptor> chains, MessageId id) {
     String inFlight = "waiting for " + chains.getLast().label() + " to execute it";
-    boolean canLogsLag = Families.of(chains.getLast()).capabilities().canLogsLag();
+    boolean canLogsLag = Families.of(chains.getLast()).traits().capabilities().canLogsLag();
     String status;
     boolean isErrorPrinted = false;
     do {

@@ -91,7 +91,7 @@ record FollowedTransfers(ChainDescriptor source, List<SentTransfer> transfers) {
   /** Returns whether a text has the form of a family's transaction ids, or of its tickets. */
   static boolean isReference(Family family, String text) {
     return text.matches("(?i)0x[0-9a-f]{64}")
-        || family.notation().parseHash(text).isPresent()
-        || (family.capabilities().hasLongAccounts() && text.matches("(?i)0x[0-9a-f]{40}"));
+        || family.traits().notation().parseHash(text).isPresent()
+        || (family.traits().capabilities().hasLongAccounts() && text.matches("(?i)0x[0-9a-f]{40}"));
   }
 }

@@ -135,8 +135,9 @@ public final class KeyCommand extends CommandGroup {
           .map(AccountAddress::text)
           .ifPresent(address -> {
             json.printText(
-                String.format(Locale.ROOT, "%-9s %s", family.texts().addressLabel(), address));
-            accounts.put(family.name(), address);
+                String.format(
+                    Locale.ROOT, "%-9s %s", family.traits().texts().addressLabel(), address));
+            accounts.put(family.traits().name(), address);
           });
     }
     json.printText("Keystore  " + keystore);

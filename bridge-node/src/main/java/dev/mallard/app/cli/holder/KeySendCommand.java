@@ -71,7 +71,7 @@ final class KeySendCommand extends BaseCommand {
   @Override
   public Integer call() throws IOException {
     Family family = Families.named(recipients.getFirst().family()).orElseThrow();
-    BigInteger units = units(amount, family.currency().decimals());
+    BigInteger units = units(amount, family.traits().currency().decimals());
     require(!chains.isEmpty(), "name the chain with --chain or --rpc");
     require(Set.copyOf(recipients).size() == recipients.size(), "an address is named twice");
     AccountKey key = options.openAccount();
@@ -79,7 +79,8 @@ final class KeySendCommand extends BaseCommand {
       Set<String> networks = new HashSet<>();
       List<Plan> plans = new ArrayList<>();
       for (AccountChains.Chain chain : named.connect()) {
-        recipients.forEach(to -> to.requireFamily(chain.family().name(), this::usageError));
+        recipients.forEach(
+            to -> to.requireFamily(chain.family().traits().name(), this::usageError));
         NetworkId id = chain.network().id();
         if (!networks.add(id.key())) {
           throw new IOException(id.label() + " is named twice");

@@ -176,13 +176,13 @@ public final class MessageCommand extends BaseCommand {
         executed.isPresent()
             ? Settlement.NONE
             : Settlement.withClaim(
-                openChains(), id, trace.pending(), Optional.of(source), to.capabilities());
+                openChains(), id, trace.pending(), Optional.of(source), to.traits().capabilities());
     TraceReport report =
         new TraceReport(
             id,
             trace,
-            from.notation(),
-            to.notation(),
+            from.traits().notation(),
+            to.traits().notation(),
             new TransferTrace(openChains(), id, trace, source, destination).read());
     show(id, report.lines(), report.toJson(), gateway, settlement);
     return true;

@@ -11,7 +11,6 @@ import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.chain.MessageId;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.Erc20Metadata;
-import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.transfer.BridgeSuccession;
 import dev.mallard.evm.transfer.Migration;
@@ -232,9 +231,9 @@ public final class MigrateCommand extends BaseCommand {
     }
     println(
         "The fees are "
-            + NativeToken.currency(bridges.newHolder()).exact(migration.firstFee())
+            + bridges.newHolder().currency().exact(migration.firstFee())
             + (" on " + bridges.newHolder().label() + " and ")
-            + NativeToken.currency(bridges.newOrigin()).exact(migration.secondFee())
+            + bridges.newOrigin().currency().exact(migration.secondFee())
             + (" on " + bridges.newOrigin().label())
             + (migration.isNative()
                 ? "; the second comes out of the amount."

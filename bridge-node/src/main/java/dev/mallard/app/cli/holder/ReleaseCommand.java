@@ -181,7 +181,7 @@ public final class ReleaseCommand extends BaseCommand {
   }
 
   private static boolean numbersPayouts(ChainDescriptor file) {
-    return Families.of(file).capabilities().numbersPayouts();
+    return Families.of(file).traits().capabilities().numbersPayouts();
   }
 
   private List<Payout> find(ClaimChains chains, Deployment chain) throws IOException {

@@ -41,7 +41,7 @@ record Settlement(
     if (family.isEmpty()) {
       return NONE;
     }
-    Capabilities inbox = family.get().capabilities();
+    Capabilities inbox = family.get().traits().capabilities();
     if (source.isEmpty() && reported.payloadBytes() > inbox.answeredBytesMax()) {
       String unchecked =
           ("its payload is too long for an answer, so its sender may need `mallard claim " + id)

@@ -109,7 +109,8 @@ record TransferCheck(
   static Optional<AccountAddress> controlledAccount(
       Chains chains, ChainDescriptor chain, AccountKey key) throws IOException {
     Family family = Families.of(chain);
-    return family.capabilities().hasRekeying() && chains.open(chain).as(key).isRekeyedAway()
+    return family.traits().capabilities().hasRekeying()
+            && chains.open(chain).as(key).isRekeyedAway()
         ? Optional.empty()
         : family.accountOf(key);
   }

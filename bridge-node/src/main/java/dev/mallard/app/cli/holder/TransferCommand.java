@@ -219,7 +219,7 @@ public final class TransferCommand extends BaseCommand {
     List<ChainDescriptor> chains = sourceAndDestination(bridge.descriptors());
     ChainDescriptor source = chains.getFirst();
     require(
-        Families.of(source).capabilities().listsCalls(),
+        Families.of(source).traits().capabilities().listsCalls(),
         "--sender cannot print the calls of a transfer from "
             + source.label()
             + ": use --key, or a wallet in the web UI");
@@ -282,7 +282,7 @@ public final class TransferCommand extends BaseCommand {
     try {
       return family.parseAccount(PastedText.trim(text));
     } catch (IllegalArgumentException invalid) {
-      boolean isMixed = !family.name().equals(chains.getFirst().family());
+      boolean isMixed = !family.traits().name().equals(chains.getFirst().family());
       throw usageError(
           ("--recipient '" + text + "' is not a valid address")
               + (isMixed ? " on " + chains.getLast().label() : "")
@@ -347,7 +347,7 @@ public final class TransferCommand extends BaseCommand {
     require(!source.equals(destination), "--from and --to name the same chain: name two");
     for (ChainDescriptor chain : List.of(source, destination)) {
       require(
-          Families.of(chain).capabilities().supportsCalls()
+          Families.of(chain).traits().capabilities().supportsCalls()
               || !(isGiven("--data") || isGiven("--gas")),
           "a transfer to or from "
               + chain.label()

@@ -64,7 +64,7 @@ final class TransferReport {
 
   void fee(ChainDescriptor source, Quote.Price price, TransferRequest request) {
     fee = Optional.of(new Fee(source.id(), price.fee()));
-    Currency currency = Families.of(source).currency(source);
+    Currency currency = source.currency();
     String payment = currency.exact(price.value().subtract(request.nativeAmount()));
     String excess = " is sent, and the excess is returned at once. ";
     out.println(
@@ -111,11 +111,7 @@ final class TransferReport {
       out.println("  - " + call.what());
       out.println("      to     " + call.to().toHex());
       out.println(
-          "      value  "
-              + call.value()
-              + " wei ("
-              + Families.of(source).currency(source).exact(call.value())
-              + ")");
+          "      value  " + call.value() + " wei (" + source.currency().exact(call.value()) + ")");
       out.println("      data   " + call.data());
     }
     out.println(
@@ -131,7 +127,7 @@ final class TransferReport {
   /** Prints a link to a transaction, given in hex, if it is known and the chain has an explorer. */
   static void printLink(ChainDescriptor chain, String transaction, PrintWriter out) {
     if (!transaction.isEmpty()) {
-      String id = Families.of(chain).notation().hash(Hash32.fromHex(transaction));
+      String id = Families.of(chain).traits().notation().hash(Hash32.fromHex(transaction));
       chain.listing().transactionUrl(id).ifPresent(url -> out.println("  " + url));
     }
   }

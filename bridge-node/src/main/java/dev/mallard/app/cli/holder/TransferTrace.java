@@ -164,9 +164,9 @@ record TransferTrace(
         new BridgeTraits(
             Map.of(
                 source.id(),
-                Families.of(source).traits(),
+                Families.of(source).traits().forNode(),
                 destination.id(),
-                Families.of(destination).traits()));
+                Families.of(destination).traits().forNode()));
     return TransferJson.of(
         transfer,
         accounts
@@ -228,6 +228,6 @@ record TransferTrace(
   }
 
   private static boolean keepsRecords(ChainDescriptor chain) {
-    return Families.of(chain).capabilities().hasLongAccounts();
+    return Families.of(chain).traits().capabilities().hasLongAccounts();
   }
 }

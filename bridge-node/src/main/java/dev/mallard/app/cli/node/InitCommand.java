@@ -32,7 +32,7 @@ public final class InitCommand extends BaseCommand {
   public Integer call() throws IOException {
     InitOptions.NodeFiles files = options.read();
     Family family = Families.of(files.local());
-    FamilyTexts texts = family.texts();
+    FamilyTexts texts = family.traits().texts();
     NodeFolder node = files.folder();
     BridgeKey key = node.makeKey(SignatureSchemes.fastest(), BridgeKeystore.WORK);
     files.conflicts().forEach(this::warn);
@@ -44,7 +44,7 @@ public final class InitCommand extends BaseCommand {
     }
     boolean isNew = node.writeConfig(files.config());
     println("The bridge key is " + key.address().toHex() + ". Back up its keystore and password.");
-    String account = family.notation().account(key.address());
+    String account = family.traits().notation().account(key.address());
     if (!account.equals(key.address().toHex())) {
       println("Its account, which pays for the node's transactions, is " + account + ".");
     }

@@ -139,7 +139,7 @@ public final class InitOptions extends CommandSupport {
     // Without --rpc, the token would go to the third party whose URL is in the chain's file.
     require(!token.isGiven() || rpc != null, "--rpc-token-file requires --rpc");
     require(
-        !token.isGiven() || family.capabilities().takesRpcToken(),
+        !token.isGiven() || family.traits().capabilities().takesRpcToken(),
         "--rpc-token-file: the nodes of chain "
             + local.id()
             + " take no API token; write any credentials into --rpc");
@@ -183,7 +183,7 @@ public final class InitOptions extends CommandSupport {
     if (data != null) {
       update.adoptDataFolder();
     }
-    adopt(update, "--rpc", "chain", Families.of(files.local()).texts().urlsKey());
+    adopt(update, "--rpc", "chain", Families.of(files.local()).traits().texts().urlsKey());
     adopt(update, "--rpc-ca-file", "chain", "rpc-ca-file");
     for (String key : List.of("proxy", "headers-file")) {
       if (isGiven("--" + key)) {

@@ -184,7 +184,7 @@ final class PriceText {
 
   /** Returns the unit of a chain's prices, which have 18 decimals on every family. */
   private static Currency unit(Deployment chain) {
-    return new Currency(chain.family().currency(chain.file()).label(), Amounts.NATIVE_DECIMALS);
+    return new Currency(chain.file().currency().label(), Amounts.NATIVE_DECIMALS);
   }
 
   private String when(PriceSchedule.Step step) {

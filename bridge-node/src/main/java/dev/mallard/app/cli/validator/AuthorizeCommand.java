@@ -90,7 +90,7 @@ final class AuthorizeCommand extends BaseCommand {
     ChainDescriptor chain = Families.read(chainFile);
     // This comes first, because the addresses of such a family may not parse.
     Optional<String> unsupported =
-        Families.of(chain).texts().whyUnsupported(Feature.AUTHORIZATIONS);
+        Families.of(chain).traits().texts().whyUnsupported(Feature.AUTHORIZATIONS);
     require(unsupported.isEmpty(), unsupported.orElse(""));
     BridgeAddress owner = address("--owner", ownerText);
     require(!owner.equals(BridgeAddress.ZERO), "--owner must not be the zero address");

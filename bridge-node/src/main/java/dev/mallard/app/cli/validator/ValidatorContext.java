@@ -44,7 +44,7 @@ record ValidatorContext(
             Map.entry("--new-key", Feature.KEY_ROTATION),
             Map.entry("--authorization", Feature.AUTHORIZATIONS),
             Map.entry("--unused-key", Feature.KEY_REUSE_SEARCH))) {
-      Optional<String> unsupported = family.texts().whyUnsupported(option.getValue());
+      Optional<String> unsupported = family.traits().texts().whyUnsupported(option.getValue());
       if (command.getParseResult().hasMatchedOption(option.getKey()) && unsupported.isPresent()) {
         throw new ParameterException(command, option.getKey() + ": " + unsupported.get());
       }
@@ -60,7 +60,7 @@ record ValidatorContext(
   }
 
   Currency currency() {
-    return chain.family().currency(chain.file());
+    return chain.file().currency();
   }
 
   EpochOutlook outlook() throws IOException {
@@ -100,7 +100,7 @@ record ValidatorContext(
 
   String describeBalance() throws IOException {
     KeyBalance balance = chain.registry().balance(subject());
-    String account = chain.family().notation().account(subject());
+    String account = chain.family().traits().notation().account(subject());
     return "Its deliveries are paid by its account"
         + (account.equals(subject().toHex()) ? "" : " " + account)
         + (", which has " + currency().balance(balance.spendable()))

@@ -208,7 +208,7 @@ final class ValidatorFeesCommand extends BaseCommand {
       throw new IOException("no RPC endpoint is configured: give the chain's file with --chain");
     }
     Optional<String> needsFile =
-        chain.family().texts().whyUnsupported(Feature.FEES_WITHOUT_CHAIN_FILE);
+        chain.family().traits().texts().whyUnsupported(Feature.FEES_WITHOUT_CHAIN_FILE);
     if (chain.file().isEmpty() && needsFile.isPresent()) {
       throw new IOException(needsFile.get());
     }
@@ -216,7 +216,7 @@ final class ValidatorFeesCommand extends BaseCommand {
   }
 
   private static Optional<String> whyNoHistory(Family family) {
-    return family.texts().whyUnsupported(Feature.FEE_HISTORY);
+    return family.traits().texts().whyUnsupported(Feature.FEE_HISTORY);
   }
 
   private int processChains(List<NodeChain> chains, BridgeAddress key, Optional<RsmId> own)
@@ -266,9 +266,9 @@ final class ValidatorFeesCommand extends BaseCommand {
       return true;
     }
     long first = hasHistory ? Math.max(1, last - EPOCHS_MAX + 1) : last;
-    Currency currency = chain.family().currency(chain.file());
+    Currency currency = chain.file().currency();
     Optional<String> payee =
-        Optional.of(chain.family().notation().account(key))
+        Optional.of(chain.family().traits().notation().account(key))
             .filter(address -> !address.equals(key.toHex()));
     Earnings earnings = chain.outbox().fees(validatorChain, key, first, last);
     List<EpochFees> earned = earnings.epochs();
@@ -333,7 +333,7 @@ final class ValidatorFeesCommand extends BaseCommand {
       List<EpochFees> due,
       BigInteger cost)
       throws IOException {
-    Currency currency = chain.family().currency(chain.file());
+    Currency currency = chain.file().currency();
     BigInteger minimum = includesSmall ? BigInteger.ZERO : cost;
     List<EpochFees> small = due.stream().filter(fees -> fees.due().compareTo(minimum) < 0).toList();
     List<EpochFees> worthwhile = due.stream().filter(fees -> !small.contains(fees)).toList();

@@ -218,7 +218,7 @@ final class ValidatorSetupCommand extends BaseCommand {
     say("");
     context.advice(context.outlook()).forEach(this::say);
     say(context.describeBalance());
-    Families.of(files.local()).texts().keyWarning().ifPresent(this::say);
+    Families.of(files.local()).traits().texts().keyWarning().ifPresent(this::say);
     say("Back up the bridge key's keystore and password.");
     say(
         "Tell the administrator of "

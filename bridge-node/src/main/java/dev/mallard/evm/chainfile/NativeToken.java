@@ -1,7 +1,6 @@
-package dev.mallard.evm.client;
+package dev.mallard.evm.chainfile;
 
 import dev.mallard.config.input.Amounts;
-import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.model.token.TokenMetadata;
@@ -29,13 +28,8 @@ public final class NativeToken {
 
   private NativeToken() {}
 
-  /** Returns the unit of a chain's native token, with its symbol if that is known. */
-  public static Currency currency(ChainFile file) {
-    return Currency.EVM.withSymbol(declared(file).symbol());
-  }
-
-  /** Like {@link #currency(ChainFile)}, for a chain of which only the id is known. */
-  static Currency currency(long chainId) {
+  /** Like {@link ChainFile#currency}, for a chain of which only the id is known. */
+  public static Currency currency(long chainId) {
     TokenMetadata wellKnown = WELL_KNOWN.get(chainId);
     return wellKnown == null ? Currency.EVM : Currency.EVM.withSymbol(wellKnown.symbol());
   }
