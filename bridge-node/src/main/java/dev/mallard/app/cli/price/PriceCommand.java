@@ -115,6 +115,10 @@ public final class PriceCommand extends BaseCommand {
       return ExitCode.OK;
     }
     PriceUpdater updater = new PriceUpdater(options, options.openAccount(), isDerived());
+    if (updater.resume(directions.stream().map(PriceJson.Findings::stream).toList())) {
+      directions = read(first, second);
+      PriceText.lines(directions, isSet).forEach(text::println);
+    }
     int exitCode =
         updater.execute(directions.stream().flatMap(one -> one.change().stream()).toList());
     json.print(PriceJson.of(directions, updater.calls()));

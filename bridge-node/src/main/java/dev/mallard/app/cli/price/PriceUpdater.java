@@ -4,6 +4,7 @@ import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.bridge.price.PriceChange;
 import dev.mallard.bridge.price.StreamPrice;
+import dev.mallard.bridge.send.Runner;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.model.Change;
 import dev.mallard.family.model.Plan;
@@ -26,11 +27,14 @@ import java.util.Optional;
  * act next.
  */
 final class PriceUpdater {
+  private static final String LABEL = "price";
+
   private final TransactionOptions options;
   private final AccountKey key;
   private final boolean isDerived;
   private final PrintWriter out;
   private final List<PriceJson.Call> calls = new ArrayList<>();
+  private boolean hasEarlierStep;
 
   /**
    * A change of the message price that the Outbox allows now, with the administrator's contract
@@ -67,6 +71,14 @@ final class PriceUpdater {
     return List.copyOf(calls);
   }
 
+  /** Finishes an interrupted run, and returns whether it has taken a step on any of the streams. */
+  boolean resume(List<StreamPrice> streams) throws IOException {
+    for (StreamPrice stream : streams) {
+      hasEarlierStep |= Runner.executed(stream.source().as(key).payer(), LABEL).isPresent();
+    }
+    return hasEarlierStep;
+  }
+
   /**
    * Shows the transactions for the price changes that are allowed now, sends them once confirmed,
    * and returns the exit code.
@@ -89,6 +101,10 @@ final class PriceUpdater {
                         stream.destination().file(), stream.terms(), step.get(), isDerived)));
       }
     }
+    if (due.isEmpty() && hasEarlierStep) {
+      out.println("An interrupted run has taken the step that was due.");
+      return ExitCode.OK;
+    }
     if (due.isEmpty()) {
       boolean isDone =
           changes.stream().allMatch(one -> one.stream().price().equals(one.schedule().wanted()));
@@ -106,7 +122,7 @@ final class PriceUpdater {
     Map<RsmId, Plan> plans = new LinkedHashMap<>();
     boolean canParticipate = false;
     for (DueStep one : due) {
-      plan(one).ifPresent(plan -> plans.put(one.source().id(), plan));
+      plan(one).ifPresent(plan -> plans.put(one.source().id(), labelled(plan)));
       canParticipate |= plans.containsKey(one.source().id()) || one.action().hasRole();
     }
     end = options.execute(List.copyOf(plans.values()));
@@ -159,6 +175,13 @@ final class PriceUpdater {
       return Optional.empty();
     }
     return Optional.of(due.action().plan()).filter(plan -> !plan.descriptions().isEmpty());
+  }
+
+  private static Plan labelled(Plan plan) {
+    return plan.with(
+        plan.steps().stream()
+            .map(step -> step.with(step.isDone(), Runner.labelled(LABEL, step.task())))
+            .toList());
   }
 
   private void report(DueStep due, boolean isOnlyPlanned) throws IOException {
