@@ -12,6 +12,9 @@ record Tracker(Journal journal, Invocation.User user, InstantSource clock) {
   /** After this time, a transaction that is still in a pool counts as stuck. */
   private static final Duration STUCK_AGE = Duration.ofMinutes(1);
 
+  /** A few rounds, in which a group that only another node holds reaches a block. */
+  private static final Duration RELAY_TIME = Duration.ofSeconds(15);
+
   /** Sends a transaction, and returns the id that a block includes. */
   String broadcast(TransactionPort<?> port, Place place) throws IOException {
     try {
@@ -44,13 +47,15 @@ record Tracker(Journal journal, Invocation.User user, InstantSource clock) {
     }
   }
 
-  /** Waits until a pooled transaction has left the pool or is stuck. Sends nothing. */
+  /** Gives an open transaction time to execute before a step is planned in its place. */
   void await(TransactionPort<?> port, Place place) throws IOException {
-    TimedWait wait = new TimedWait(STUCK_AGE, user::tell, clock);
     TransactionRecord found = journal.get(place);
-    while (found.status() == Status.POOLED
-        && !isStuck(found)
-        && wait.pause("waiting for a block to include it")) {
+    boolean isPooled = found.status() == Status.POOLED;
+    if (!isPooled && port.sender().hasNonces()) {
+      return; // Its successor has its nonce, so only one of them can execute.
+    }
+    TimedWait wait = new TimedWait(isPooled ? STUCK_AGE : RELAY_TIME, user::tell, clock);
+    while (found.status().isOpen() && !isStuck(found) && wait.pause("waiting for a block to include it")) {
       found = lookUp(port, place);
     }
   }

@@ -21,6 +21,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -112,7 +113,7 @@ final class AlgorandRunnerTest {
         List.of(wallet.plan("7", List.of(new Step("bind", 0, task).permanent("it stays"))));
     Invocation invocation =
         new Invocation("connect", false, false, Optional.empty(), false, new Script());
-    Runner runner = new Runner(folder.resolve("state"), invocation, InstantSource.system());
+    Runner runner = new Runner(folder.resolve("state"), invocation, () -> Instant.now().plusSeconds(lost == null ? 0 : 120));
     runner.run(() -> {
       runner.prepare(plans);
       runner.execute(plans, _ -> {});

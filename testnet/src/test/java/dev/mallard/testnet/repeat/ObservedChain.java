@@ -44,6 +44,10 @@ public interface ObservedChain {
     private final HttpEndpoint http;
     private long block;
     private volatile boolean hasReceipts = true;
+private BigInteger emptyNonce;
+private Sent last;
+
+private record Sent(String call, BigInteger nonce, String id) {}
 
     public Evm(URI url, ChainClient client) {
       this.url = url;
@@ -80,7 +84,15 @@ public interface ObservedChain {
           .map(match -> match.group(1))
           .map(raw -> {
             var sent = TransactionDecoder.decode(raw);
-            return isEmpty(sent.getValue(), sent.getData()) ? "a block on " + url : raw;
+            if (isEmpty(sent.getValue(), sent.getData())) {
+              emptyNonce = sent.getNonce();
+              return "a block on " + url;
+            }
+            // A call whose nonce went to the empty transfer of its fresh checks is not a new one.
+            String call = sent.getTo() + " " + sent.getValue() + " " + sent.getData();
+            boolean isDisplaced = last != null && last.call().equals(call) && last.nonce().equals(emptyNonce);
+            last = new Sent(call, sent.getNonce(), isDisplaced ? last.id() : raw);
+            return last.id();
           });
     }
 
