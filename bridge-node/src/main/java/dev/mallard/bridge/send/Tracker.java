@@ -55,7 +55,9 @@ record Tracker(Journal journal, Invocation.User user, InstantSource clock) {
       return; // Its successor has its nonce, so only one of them can execute.
     }
     TimedWait wait = new TimedWait(isPooled ? STUCK_AGE : RELAY_TIME, user::tell, clock);
-    while (found.status().isOpen() && !isStuck(found) && wait.pause("waiting for a block to include it")) {
+    while (found.status().isOpen()
+        && !isStuck(found)
+        && wait.pause("waiting for a block to include it")) {
       found = lookUp(port, place);
     }
   }

@@ -22,7 +22,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -113,7 +112,11 @@ final class AlgorandRunnerTest {
         List.of(wallet.plan("7", List.of(new Step("bind", 0, task).permanent("it stays"))));
     Invocation invocation =
         new Invocation("connect", false, false, Optional.empty(), false, new Script());
-    Runner runner = new Runner(folder.resolve("state"), invocation, () -> Instant.now().plusSeconds(lost == null ? 0 : 120));
+    Runner runner =
+        new Runner(
+            folder.resolve("state"),
+            invocation,
+            () -> Instant.now().plusSeconds(lost == null ? 0 : 120));
     runner.run(() -> {
       runner.prepare(plans);
       runner.execute(plans, _ -> {});

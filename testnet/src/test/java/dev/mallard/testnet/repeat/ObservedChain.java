@@ -11,8 +11,10 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -42,12 +44,16 @@ public interface ObservedChain {
     private final URI url;
     private final ChainClient client;
     private final HttpEndpoint http;
+
+    /** Names contracts in the order of their appearance: empty transfers shift their addresses. */
+    private final Map<String, String> names = new HashMap<>();
+
     private long block;
     private volatile boolean hasReceipts = true;
-private BigInteger emptyNonce;
-private Sent last;
+    private BigInteger emptyNonce;
+    private Sent last;
 
-private record Sent(String call, BigInteger nonce, String id) {}
+    private record Sent(String call, BigInteger nonce, String id) {}
 
     public Evm(URI url, ChainClient client) {
       this.url = url;
@@ -90,10 +96,15 @@ private record Sent(String call, BigInteger nonce, String id) {}
             }
             // A call whose nonce went to the empty transfer of its fresh checks is not a new one.
             String call = sent.getTo() + " " + sent.getValue() + " " + sent.getData();
-            boolean isDisplaced = last != null && last.call().equals(call) && last.nonce().equals(emptyNonce);
+            boolean isDisplaced =
+                last != null && last.call().equals(call) && last.nonce().equals(emptyNonce);
             last = new Sent(call, sent.getNonce(), isDisplaced ? last.id() : raw);
             return last.id();
           });
+    }
+
+    private String name(String contract) {
+      return names.computeIfAbsent(contract, _ -> "contract " + names.size());
     }
 
     /** Each run may make a block with an empty transfer, to read an idle chain's time afresh. */
@@ -123,13 +134,14 @@ private record Sent(String call, BigInteger nonce, String id) {}
             continue;
           }
           var receipt = client.receipt(sent.getHash()).orElseThrow();
+          String contract = sent.getTo() == null ? receipt.getContractAddress() : sent.getTo();
           String selector = sent.getInput().substring(0, Math.min(10, sent.getInput().length()));
           found.add(
               (sent.getFrom()
                       + " calls "
                       + selector
                       + " of "
-                      + sent.getTo()
+                      + (selector.equals("0x") ? sent.getTo() : name(contract))
                       + " with "
                       + sent.getValue())
                   + (": status "
