@@ -6,7 +6,6 @@ import dev.mallard.family.model.guide.MessageDetails;
 import dev.mallard.family.model.message.Arrival;
 import dev.mallard.family.model.message.ChainLocation;
 import dev.mallard.family.model.message.ClaimState;
-import dev.mallard.family.model.message.Departure;
 import dev.mallard.family.model.message.Lookup;
 import dev.mallard.family.model.price.DeliveryCosts;
 import dev.mallard.family.model.price.DeliveryTotals;
@@ -23,13 +22,15 @@ import java.util.Optional;
 
 /** Reads the logs and past blocks of a {@link Deployment}. */
 public interface History {
+  /** Returns the Outbox's accumulator after an earlier entry, if the chain's node still has it. */
+  Optional<Hash32> accumulatorAt(RsmId destination, long count) throws IOException;
 
   /**
    * Finds where this chain sent a message.
    *
    * @param near where a chain without a log index begins its search; by default its newest block
    */
-  Lookup<Departure> departure(MessageId id, Optional<Instant> near) throws IOException;
+  Lookup<ChainLocation> departure(MessageId id, Optional<Instant> near) throws IOException;
 
   /** Finds the outcome of an incoming message. It uses {@code near} as {@link #departure} does. */
   Lookup<Arrival> arrival(MessageId id, Optional<Instant> near) throws IOException;

@@ -14,7 +14,6 @@ import dev.mallard.family.model.guide.MessageDetails;
 import dev.mallard.family.model.guide.Quote;
 import dev.mallard.family.model.message.Arrival;
 import dev.mallard.family.model.message.ChainLocation;
-import dev.mallard.family.model.message.Departure;
 import dev.mallard.family.model.message.Lookup;
 import dev.mallard.family.model.price.DeliveryCosts;
 import dev.mallard.family.model.transfer.PayoutStatus;
@@ -30,14 +29,20 @@ import java.util.Optional;
 
 /** Reads the logs and past blocks of an Algorand network. */
 record AlgorandHistory(AlgorandDeployment deployment) implements History {
+  @Override
+  public Optional<Hash32> accumulatorAt(RsmId destination, long count) throws IOException {
+    MessageId entry = new MessageId(new StreamId(deployment.id(), destination), count);
+    return new EventSearch(deployment.chain())
+        .sent(entry, Optional.empty(), (_, sent) -> sent.acc())
+        .found();
+  }
 
   @Override
-  public Lookup<Departure> departure(MessageId id, Optional<Instant> near) throws IOException {
+  public Lookup<ChainLocation> departure(MessageId id, Optional<Instant> near) throws IOException {
     if (id.index() > deployment.outbox().stream(id.stream().destination()).last()) {
       return new Lookup.NotYet<>();
     }
-    return new EventSearch(deployment.chain())
-        .sent(id, near, (mark, sent) -> new Departure(mark, sent.acc()));
+    return new EventSearch(deployment.chain()).sent(id, near, (location, _) -> location);
   }
 
   @Override

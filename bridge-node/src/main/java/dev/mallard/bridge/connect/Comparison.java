@@ -1,19 +1,16 @@
 package dev.mallard.bridge.connect;
 
-import dev.mallard.chain.MessageId;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.model.Finding;
 import dev.mallard.family.model.Finding.Code;
 import dev.mallard.family.model.Refusal;
 import dev.mallard.family.model.Severity;
-import dev.mallard.family.model.message.Departure;
 import dev.mallard.family.model.stream.Opening;
 import dev.mallard.family.model.stream.StreamPosition;
 import dev.mallard.family.model.token.BridgePeer;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
-import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -272,11 +269,10 @@ public final class Comparison {
           FORGED);
       return;
     }
-    MessageId last = new MessageId(new StreamId(source.id(), destination.id()), count.longValue());
     Optional<Hash32> genuine =
         count.equals(sent.count())
             ? Optional.of(sent.acc())
-            : source.history().departure(last, Optional.empty()).found().map(Departure::acc);
+            : source.history().accumulatorAt(destination.id(), count.longValue());
     if (genuine.isEmpty()) {
       add(
           Code.ACCUMULATOR,

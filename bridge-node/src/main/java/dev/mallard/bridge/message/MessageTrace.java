@@ -4,7 +4,6 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.model.message.Arrival;
 import dev.mallard.family.model.message.ChainLocation;
-import dev.mallard.family.model.message.Departure;
 import dev.mallard.family.model.message.Lookup;
 import java.io.IOException;
 import java.time.Instant;
@@ -23,8 +22,7 @@ public record MessageTrace(
    */
   public static Optional<MessageTrace> read(MessageId id, Deployment source, Deployment destination)
       throws IOException {
-    Lookup<ChainLocation> departure =
-        source.history().departure(id, Optional.empty()).map(Departure::mark);
+    Lookup<ChainLocation> departure = source.history().departure(id, Optional.empty());
     if (departure instanceof Lookup.NotYet) {
       return Optional.empty();
     }
@@ -35,7 +33,7 @@ public record MessageTrace(
             : destination.history().arrival(id, departure.found().map(ChainLocation::at));
     Optional<Instant> arrivedAt = arrival.found().map(found -> found.mark().at());
     if (departure.found().isEmpty() && arrivedAt.isPresent()) {
-      departure = source.history().departure(id, arrivedAt).map(Departure::mark);
+      departure = source.history().departure(id, arrivedAt);
     }
     return Optional.of(new MessageTrace(departure, pending, arrival));
   }

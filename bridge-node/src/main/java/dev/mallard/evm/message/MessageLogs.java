@@ -7,13 +7,10 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.EventQuery;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.family.model.message.Arrival;
 import dev.mallard.family.model.message.ChainLocation;
-import dev.mallard.family.model.message.Departure;
 import dev.mallard.family.model.message.Lookup;
-import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -27,30 +24,20 @@ public record MessageLogs(DeployedChain deployment) {
   private static final ContractErrors ERRORS = new ContractErrors();
 
   /** Finds where the chain sent a message. */
-  public Lookup<Departure> departure(MessageId id) throws IOException {
+  public Lookup<ChainLocation> departure(MessageId id) throws IOException {
     RsmId destination = id.stream().destination();
     if (id.index() > new SentSearch(deployment, number(destination)).count()) {
       return new Lookup.NotYet<>();
     }
-    EventQuery query =
-        deployment.events(
-            deployment.outbox(),
-            Outbox.SENT_EVENT,
-            number(destination),
-            BigInteger.valueOf(id.index()));
-    Optional<Log> sent;
-    try {
-      sent = query.newest();
-    } catch (IOException pruned) {
-      // Tell pruned logs from an unreachable chain: this call throws only for the latter.
-      long _ = deployment.chain().latestBlock();
-      return new Lookup.Unavailable<>(String.valueOf(pruned.getMessage()));
-    }
-    if (sent.isEmpty()) {
-      return missingLog();
-    }
-    Hash32 acc = SentSearch.read(deployment.file(), sent.get()).acc();
-    return new Lookup.Found<>(new Departure(locationOf(sent.get()), acc));
+    Optional<Log> sent =
+        deployment
+            .events(
+                deployment.outbox(),
+                Outbox.SENT_EVENT,
+                number(destination),
+                BigInteger.valueOf(id.index()))
+            .newest();
+    return sent.isEmpty() ? missingLog() : new Lookup.Found<>(locationOf(sent.get()));
   }
 
   /** Finds the outcome of an incoming message. */

@@ -25,7 +25,6 @@ import dev.mallard.family.model.guide.MessageDetails;
 import dev.mallard.family.model.message.Arrival;
 import dev.mallard.family.model.message.ChainLocation;
 import dev.mallard.family.model.message.ClaimState;
-import dev.mallard.family.model.message.Departure;
 import dev.mallard.family.model.message.Lookup;
 import dev.mallard.family.model.price.DeliveryCosts;
 import dev.mallard.family.model.price.DeliveryTotals;
@@ -45,9 +44,19 @@ import org.web3j.protocol.core.methods.response.EthGasPrice;
 
 /** Reads the logs and past blocks of an EVM chain. */
 record EvmHistory(DeployedChain chain, PolledChain polled) implements History {
+  @Override
+  public Optional<Hash32> accumulatorAt(RsmId destination, long count) throws IOException {
+    try {
+      return new SentSearch(chain, number(destination)).at(count).map(SentSearch.Sent::acc);
+    } catch (IOException pruned) {
+      // Tell pruned logs from an unreachable chain: this call throws only for the latter.
+      long _ = chain.chain().latestBlock();
+      return Optional.empty();
+    }
+  }
 
   @Override
-  public Lookup<Departure> departure(MessageId id, Optional<Instant> near) throws IOException {
+  public Lookup<ChainLocation> departure(MessageId id, Optional<Instant> near) throws IOException {
     return new MessageLogs(chain).departure(id);
   }
 

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.bridge.connect.Comparison;
-import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
@@ -23,13 +22,11 @@ import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.model.Finding;
 import dev.mallard.family.model.Severity;
-import dev.mallard.family.model.message.Departure;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.Ed25519Key;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
-import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
@@ -490,13 +487,7 @@ final class AlgorandConnectTest {
       accumulators.add(algorand.view.outbox().stream(EVM).acc());
     }
     assertEquals(
-        Optional.of(accumulators.getFirst()),
-        algorand
-            .view
-            .history()
-            .departure(new MessageId(new StreamId(algorand.view.id(), EVM), 1), Optional.empty())
-            .found()
-            .map(Departure::acc));
+        Optional.of(accumulators.getFirst()), algorand.view.history().accumulatorAt(EVM, 1));
   }
 
   @Test

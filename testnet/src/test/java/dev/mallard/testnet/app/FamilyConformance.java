@@ -350,9 +350,8 @@ abstract class FamilyConformance {
     assertEquals(Optional.of(List.of(sent)), history.transfers(sent.transaction()).found());
     assertEquals(
         sent.transaction(),
-        history.departure(transfer, Optional.empty()).found().orElseThrow().mark().transaction());
-    assertEquals(
-        entry.acc(), history.departure(transfer, Optional.empty()).found().orElseThrow().acc());
+        history.departure(transfer, Optional.empty()).found().orElseThrow().transaction());
+    assertEquals(entry.acc(), history.accumulatorAt(b.id(), transfer.index()).orElseThrow());
     MessageId unsent = new MessageId(transfer.stream(), transfer.index() + 1);
     assertInstanceOf(Lookup.NotYet.class, history.departure(unsent, Optional.empty()));
     assertInstanceOf(Lookup.NotYet.class, b.chain.history().arrival(transfer, Optional.empty()));

@@ -123,7 +123,7 @@ final class ArrivalWait {
         .history()
         .departure(id, Optional.empty())
         .found()
-        .map(sent -> sent.mark().at());
+        .map(sent -> sent.at());
   }
 
   private Result reportArrival(ChainDescriptor destination, MessageId id, Arrival arrival)
