@@ -25,6 +25,7 @@ import dev.mallard.family.FakePorts;
 import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.family.model.guide.Quote;
 import dev.mallard.family.model.guide.TransferRequest;
+import dev.mallard.family.model.traits.FamilyTraits;
 import dev.mallard.family.model.transfer.Inbound;
 import dev.mallard.family.model.transfer.Outbound;
 import dev.mallard.family.model.trust.ReplacementNotice;
@@ -301,6 +302,17 @@ final class TransferRulesTest {
 
   /** The methods that a quote calls on a deployment, its family and its TokenBridge. */
   public record FixedTerms(String name, String label, AssetRoute route, SetTrust set) {
+
+    public FamilyTraits traits() {
+      FamilyTraits real = new AlgorandFamily().traits();
+      return new FamilyTraits(
+          name,
+          real.notation(),
+          real.currency(),
+          real.capabilities(),
+          real.texts(),
+          real.remedies());
+    }
 
     public Optional<Outbound> quoteSending(TransferRequest request, int accountBytes)
         throws IOException {
