@@ -56,7 +56,8 @@ public record Payments(AlgodEndpoint node, Optional<AlgorandChainFile> file, Net
                   AlgodEndpoint.cost(List.of(payment), params) - microAlgos + minimumBalance,
                   () -> false,
                   () -> onPaid.accept(to, send(wallet, payment)))
-              .sending(microAlgos));
+              .sending(microAlgos)
+              .paying(microAlgos + " " + recipient));
     }
     return wallet.plan(network.chain().map(String::valueOf).orElse(node.network()), steps);
   }

@@ -61,7 +61,7 @@ final class AlgorandTransactions implements TransactionPort<AlgorandTransactions
 
   @Override
   public SignedTransaction sign(
-      Unsigned unsigned, Optional<TransactionRecord> earlier, boolean isVaried) {
+      Unsigned unsigned, Optional<TransactionRecord> earlier, int collisions) {
     String calls = unsigned.group().callsDigest().toHexString();
     if (earlier.isPresent() && earlier.get().signed().get("calls").equals(calls)) {
       return earlier.get().signed();

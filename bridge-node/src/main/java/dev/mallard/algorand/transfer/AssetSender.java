@@ -67,6 +67,7 @@ public record AssetSender(AlgorandChain chain, TokenReader tokens, AlgorandWalle
                 transfer.description(),
                 NETWORK_FEES,
                 () -> onSent.accept(send(transfer, nonce, progress)))
+            .paying(transfer.identity())
             .sending(AlgorandAccounts.withinSupply(transfer.value()));
     return wallet.plan(chain.id().toString(), List.of(step));
   }

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 
 /**
  * Deals with the pooled transactions of interrupted runs, behind which a new one would wait. One
- * that no pool holds is left alone, because the user may have meant to abort it.
+ * that no pool holds is never sent, because the user may have meant to abort it.
  */
 final class Blockers {
   private final Invocation invocation;
@@ -36,10 +36,22 @@ final class Blockers {
 
   /** Has a new transaction take the place of an open one. */
   void supersede(TransactionRecord open) {
-    // A nonce that no pool holds is the account's next one anyway.
-    if (open.status() == Status.POOLED || !open.sender().hasNonces()) {
-      superseded.put(open.sender(), open);
-    }
+    superseded.merge(
+        open.sender(), open, (known, next) -> holdsNonceOf(known, next) ? known : next);
+  }
+
+  /** Of two records with one nonce, a pool probably holds the one that it shows, or the newer. */
+  private static boolean holdsNonceOf(TransactionRecord known, TransactionRecord other) {
+    return known.sender().hasNonces()
+        && other.status() != Status.POOLED
+        && (known.status() == Status.POOLED || known.sentMillis() > other.sentMillis());
+  }
+
+  /** Returns the slot to reuse. A nonce that no pool shows is the account's next one anyway. */
+  Optional<Long> supersededSlot(Sender sender) {
+    return superseded(sender)
+        .filter(one -> one.status() == Status.POOLED)
+        .map(one -> one.signed().slot());
   }
 
   Optional<TransactionRecord> superseded(Sender sender) {
@@ -71,7 +83,7 @@ final class Blockers {
       return;
     }
     long first = port.firstOpenSlot();
-    long end = superseded(sender).map(one -> one.signed().slot()).orElse(Long.MAX_VALUE);
+    long end = supersededSlot(sender).orElse(Long.MAX_VALUE);
     Predicate<TransactionRecord> isAhead =
         isOpen.and(one -> one.signed().slot() >= first && one.signed().slot() < end);
     for (RunRecord run : runs) {
@@ -82,6 +94,11 @@ final class Blockers {
       try {
         for (Place place : journal.places(run.key(), isAhead)) {
           TransactionRecord found = tracker.lookUp(port, place);
+          if (invocation.isUrgent()
+              && found.status() == Status.MISSING
+              && found.signed().slot() == first) {
+            takeNonce(found); // The node may hide its pool.
+          }
           if (found.status() != Status.POOLED) {
             continue;
           }
@@ -98,6 +115,16 @@ final class Blockers {
     }
   }
 
+  private void takeNonce(TransactionRecord open) {
+    invocation
+        .user()
+        .warn(
+            "an interrupted command's "
+                + open.describe()
+                + ": this command takes its nonce if it can, which cancels it");
+    supersede(open);
+  }
+
   private void announceOnce(TransactionRecord pooled, long firstOpenSlot) throws IOException {
     if (announced.contains(pooled.id())) {
       return;
@@ -108,8 +135,7 @@ final class Blockers {
     if (invocation.isUrgent()
         && pooled.signed().slot() == firstOpenSlot
         && tracker.isStuck(pooled)) {
-      user.warn(text + ": this command takes its nonce, which cancels it");
-      supersede(pooled);
+      takeNonce(pooled);
     } else if (invocation.isUrgent()) {
       user.warn(text + ": if it delays this command for a minute, stop and repeat this command");
     } else if (pooled.kind() == Kind.GUARDED) {

@@ -38,12 +38,13 @@ public final class Runner {
 
   private static final int VARIATIONS_MAX = 32;
 
-  private record CurrentStep(String description, Kind kind) {
-    static final CurrentStep NONE = new CurrentStep("", Kind.PLAIN);
+  private record CurrentStep(String description, String payment, Kind kind) {
+    static final CurrentStep NONE = new CurrentStep("", "", Kind.PLAIN);
 
     static CurrentStep of(Plan plan, Step step) {
       boolean isGuarded = plan.isGuarded() || !step.permanentEffects().isEmpty();
-      return new CurrentStep(step.description(), isGuarded ? Kind.GUARDED : Kind.PLAIN);
+      return new CurrentStep(
+          step.description(), step.payment(), isGuarded ? Kind.GUARDED : Kind.PLAIN);
     }
   }
 
@@ -125,11 +126,11 @@ public final class Runner {
       return CURRENT.get().sendRecorded(port, builder);
     }
     try {
-      SignedTransaction signed =
-          port.sign(builder.build(), Optional.empty(), /* isVaried= */ false);
+      SignedTransaction signed = port.sign(builder.build(), Optional.empty(), /* collisions= */ 0);
       return port.send(
               new TransactionRecord(
                   port.sender(),
+                  "",
                   "",
                   "",
                   Kind.PLAIN,
@@ -166,9 +167,7 @@ public final class Runner {
 
   /** Returns the slot of an earlier transaction whose place the account's next one takes. */
   public static Optional<Long> supersededSlot(Sender sender) {
-    return current()
-        .flatMap(runner -> runner.blockers.superseded(sender))
-        .map(one -> one.signed().slot());
+    return current().flatMap(runner -> runner.blockers.supersededSlot(sender));
   }
 
   /** Finishes the pooled transactions of interrupted runs, behind which a new one would wait. */
@@ -188,10 +187,17 @@ public final class Runner {
         invocation.isPayment() && port.sender().hasNonces()
             ? Optional.of(journal.awaitTurn(port.sender()))
             : Optional.empty();
+    Optional<TransactionRecord> rival =
+        blockers.superseded(port.sender()).filter(one -> one.sender().hasNonces());
     try {
       blockers.finish(port);
       return tracker.broadcast(port, journal.append(sign(port, builder.build())));
     } catch (TransactionPort.Dropped dropped) {
+      if (rival.isPresent() && !invocation.isUrgent()) {
+        // Given the reason itself, a wallet would try the next nonce without the step's checks.
+        user.tell("  " + dropped.getMessage());
+        throw stalePlan(rival.get());
+      }
       throw dropped.reason();
     } finally {
       if (turn.isPresent()) {
@@ -205,11 +211,15 @@ public final class Runner {
     Kind kind = invocation.isPayment() && isLabelled() ? Kind.PAYMENT : step.kind();
     Optional<TransactionRecord> earlier = superseded(port);
     for (int attempt = 0; attempt < VARIATIONS_MAX; attempt++) {
-      SignedTransaction signed = port.sign(unsigned, earlier, attempt > 0);
+      SignedTransaction signed = port.sign(unsigned, earlier, attempt);
+      if (earlier.isPresent() && !invocation.isUrgent()) {
+        requireExclusive(earlier.get(), signed, kind);
+      }
       TransactionRecord next =
           new TransactionRecord(
               port.sender(),
               step.description(),
+              step.payment(),
               LABEL.orElse(""),
               kind,
               clock.millis(),
@@ -228,6 +238,20 @@ public final class Runner {
     throw new IOException("too many recorded payments equal this one, and have its nonce");
   }
 
+  /** Refuses a transaction that could execute in addition to the one whose place it should take. */
+  private static void requireExclusive(TransactionRecord earlier, SignedTransaction next, Kind kind)
+      throws IOException {
+    String text = "the plan has changed, but the earlier " + earlier.describe();
+    long slot = earlier.signed().slot();
+    if (earlier.sender().hasNonces() && earlier.status() == Status.POOLED && next.slot() != slot) {
+      throw new IOException(
+          text + ", and cannot be outbid: wait for it, or raise fee-wei-max unless gas is free");
+    }
+    if (!earlier.sender().hasNonces() && kind == Kind.GUARDED && !next.equals(earlier.signed())) {
+      throw new IOException(text + ": repeat this command after round " + slot);
+    }
+  }
+
   /** Returns the transaction to supersede, whose state may have changed since the planning. */
   private Optional<TransactionRecord> superseded(TransactionPort<?> port) throws IOException {
     Optional<TransactionRecord> earlier = blockers.superseded(port.sender());
@@ -238,10 +262,14 @@ public final class Runner {
     if (invocation.isUrgent()) {
       return Optional.empty();
     }
-    resumed.remove(port.sender());
-    throw new IOException(
+    throw stalePlan(earlier.get());
+  }
+
+  private IOException stalePlan(TransactionRecord earlier) {
+    resumed.remove(earlier.sender());
+    return new IOException(
         "the earlier transaction "
-            + earlier.get().id()
+            + earlier.id()
             + " may have executed since this was planned: repeat the command");
   }
 
@@ -289,7 +317,7 @@ public final class Runner {
             one -> one.sender().equals(port.sender()) && (one.counts() || one.status().isOpen()))) {
       boolean wasOpen = journal.get(place).status().isOpen();
       TransactionRecord found = tracker.lookUp(port, place);
-      if (found.status() == Status.UNKNOWN || found.status() == Status.OTHER_CHAIN) {
+      if (found.status().isUndecided()) {
         onUndecided(found);
         continue;
       }
@@ -346,6 +374,9 @@ public final class Runner {
       String remedy =
           switch (found.status()) {
             case REVERTING -> "repeat this once that block is final";
+            case BEHIND_GAP ->
+                "repeat this with the same key once the node shows all nonces below "
+                    + found.signed().slot();
             case UNKNOWN ->
                 "repeat this later or with an archive node, or check the account and choose a new key";
             default -> "choose a new key";
@@ -353,7 +384,7 @@ public final class Runner {
       throw new IOException(
           "the idempotency key's " + found.describe() + ". No new payment was sent: " + remedy);
     }
-    if (found.status() == Status.UNKNOWN) {
+    if (found.status() == Status.UNKNOWN || found.status() == Status.BEHIND_GAP) {
       user.warn("an earlier run's " + found.describe());
     }
   }
@@ -442,8 +473,10 @@ public final class Runner {
         resumeOnce(wallet.port());
         if (invocation.isPayment()) {
           // Other arguments can spell the same payment.
+          List<String> payments =
+              plan.steps().stream().map(Step::payment).filter(one -> !one.isEmpty()).toList();
           for (RunRecord run :
-              journal.others(one -> one.counts() && plan.descriptions().contains(one.step()))) {
+              journal.others(one -> one.counts() && payments.contains(one.payment()))) {
             warnOfDuplicate(wallet.port(), run);
           }
         } else if (journal.own().has(one -> one.status().isOpen())) {

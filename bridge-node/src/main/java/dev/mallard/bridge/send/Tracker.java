@@ -64,8 +64,7 @@ record Tracker(Journal journal, Invocation.User user, InstantSource clock) {
 
   TransactionRecord lookUp(TransactionPort<?> port, Place place) throws IOException {
     TransactionRecord found = lookUp(port, journal.get(place.key()), journal.get(place));
-    // These two describe the node that was asked, and another node may know more.
-    if (found.status() != Status.UNKNOWN && found.status() != Status.OTHER_CHAIN) {
+    if (!found.status().isUndecided()) {
       journal.settle(place, found);
     }
     return found;

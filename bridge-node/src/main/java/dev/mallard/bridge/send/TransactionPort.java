@@ -17,11 +17,12 @@ public interface TransactionPort<U> {
   /**
    * Signs a transaction, and sends nothing.
    *
-   * @param earlier a transaction that may still execute. With nonces, the result outbids it.
-   *     Without, the result is that transaction if it makes the same calls
-   * @param isVaried whether to change a detail at random, because the usual id is another record's
+   * @param earlier a transaction that may still execute. The result outbids it if that is possible,
+   *     or else is that transaction if it makes the same calls, or else is an ordinary new one
+   * @param collisions how many results have had another record's id. After one, a detail changes at
+   *     random
    */
-  SignedTransaction sign(U unsigned, Optional<TransactionRecord> earlier, boolean isVaried)
+  SignedTransaction sign(U unsigned, Optional<TransactionRecord> earlier, int collisions)
       throws IOException;
 
   /** Returns the lowest slot in which a transaction can still execute. */

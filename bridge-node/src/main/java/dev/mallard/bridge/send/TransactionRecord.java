@@ -6,6 +6,7 @@ import java.util.Map;
  * A transaction, and what is known of its fate.
  *
  * @param step the description of the plan's step that sent it
+ * @param payment that step's identity as a payment, or empty
  * @param label identifies an action that must happen once, whatever bytes a repeat would sign;
  *     empty if the chain's state shows whether the step is done
  * @param sentMillis when a run last began to send it
@@ -15,6 +16,7 @@ import java.util.Map;
 public record TransactionRecord(
     TransactionPort.Sender sender,
     String step,
+    String payment,
     String label,
     Kind kind,
     long sentMillis,
@@ -55,6 +57,11 @@ public record TransactionRecord(
     DROPPED("was not executed"),
     /** The node lags or has pruned the blocks that would tell. */
     UNKNOWN("may have executed: the chain node lacks the final blocks that would tell"),
+    /**
+     * The node lacks an earlier nonce. It lags, or a pool may keep this until the gap is filled.
+     */
+    BEHIND_GAP(
+        "may have executed, or may still execute: the chain node lacks an earlier nonce of the account"),
     /** The chain has other final blocks than the one for which it was signed. */
     OTHER_CHAIN("belongs to another chain with this ID, or the chain was reset");
 
@@ -66,6 +73,11 @@ public record TransactionRecord(
 
     boolean isOpen() {
       return this == SIGNED || this == POOLED || this == MISSING;
+    }
+
+    /** Returns whether it describes only the node that was asked. Another node may know more. */
+    boolean isUndecided() {
+      return this == UNKNOWN || this == BEHIND_GAP || this == OTHER_CHAIN;
     }
 
     boolean isVoid() {
@@ -81,12 +93,12 @@ public record TransactionRecord(
   /** Returns this transaction with the status of the given version. */
   public TransactionRecord with(Status next, String version) {
     return new TransactionRecord(
-        sender, step, label, kind, sentMillis, checkpoints, signed, next, version);
+        sender, step, payment, label, kind, sentMillis, checkpoints, signed, next, version);
   }
 
   TransactionRecord sentAt(long millis) {
     return new TransactionRecord(
-        sender, step, label, kind, millis, checkpoints, signed, status, id);
+        sender, step, payment, label, kind, millis, checkpoints, signed, status, id);
   }
 
   /** Returns this transaction with other versions. */
@@ -94,6 +106,7 @@ public record TransactionRecord(
     return new TransactionRecord(
         sender,
         step,
+        payment,
         label,
         kind,
         sentMillis,

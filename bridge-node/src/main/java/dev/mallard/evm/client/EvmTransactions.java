@@ -33,6 +33,9 @@ record EvmTransactions(Wallet wallet, ChainClient chain)
   /** A varied gas limit is lower by less than this, which the estimate's margin covers. */
   private static final int GAS_VARIATION = 2_048;
 
+  /** After this many collisions, the lower gas limits count as used up. */
+  private static final int LOWERINGS_MAX = 16;
+
   @Override
   public TransactionPort.Sender sender() {
     return new TransactionPort.Sender(
@@ -41,18 +44,39 @@ record EvmTransactions(Wallet wallet, ChainClient chain)
 
   @Override
   public SignedTransaction sign(
-      TransactionTemplate unsigned, Optional<TransactionRecord> earlier, boolean isVaried)
+      TransactionTemplate unsigned, Optional<TransactionRecord> earlier, int collisions)
       throws IOException {
-    long gas =
-        unsigned.gas() - (isVaried ? ThreadLocalRandom.current().nextInt(1, GAS_VARIATION) : 0);
-    TransactionTemplate call =
-        new TransactionTemplate(unsigned.to(), unsigned.value(), unsigned.data(), gas);
-    if (earlier.isPresent()) {
-      return encode(
-          chain.transactions().outbid(wallet.signer(), decode(earlier.get().signed()), call));
+    TransactionTemplate call = withGas(unsigned, vary(unsigned.gas(), collisions));
+    long nonce = wallet.nonce().longValueExact();
+    boolean isPooled = earlier.filter(one -> one.status() == Status.POOLED).isPresent();
+    // Some nodes hide their pool, so a missing transaction may hold the nonce that looks free.
+    if (earlier.isPresent() && (isPooled || earlier.get().signed().slot() == nonce)) {
+      Versions old = decode(earlier.get().signed());
+      Optional<Versions> higher = chain.transactions().outbid(wallet.signer(), old, call);
+      if (higher.isPresent()) {
+        return encode(higher.get());
+      }
+      if (collisions == 0 && withGas(call, old.template().gas()).equals(old.template())) {
+        return earlier.get().signed();
+      }
+      nonce = Math.max(nonce, chain.nonce(wallet.address()).longValueExact());
     }
-    return encode(
-        chain.transactions().sign(wallet.signer(), wallet.nonce().longValueExact(), call));
+    return encode(chain.transactions().sign(wallet.signer(), nonce, call));
+  }
+
+  private long vary(long gas, int collisions) throws IOException {
+    ThreadLocalRandom random = ThreadLocalRandom.current();
+    if (collisions <= LOWERINGS_MAX) {
+      return collisions == 0 ? gas : gas - random.nextInt(1, GAS_VARIATION);
+    }
+    // A chain that is often reset sees one payment thousands of times. The balance must cover a
+    // higher limit, so the range grows only as it fills.
+    long range = (long) GAS_VARIATION << (collisions - LOWERINGS_MAX);
+    return Math.min(gas + random.nextLong(1, range), chain.transactions().gasMax());
+  }
+
+  private static TransactionTemplate withGas(TransactionTemplate call, long gas) {
+    return new TransactionTemplate(call.to(), call.value(), call.data(), gas);
   }
 
   @Override
@@ -99,6 +123,7 @@ record EvmTransactions(Wallet wallet, ChainClient chain)
     } catch (UnconfirmedException pending) {
       throw pending;
     } catch (NonceTakenException taken) {
+      wallet.onNonceTaken(transaction.signed().slot());
       return adoptCopy(transaction.with(encode(versions.getLast())), replacements, taken);
     } catch (IOException failure) {
       throw progress == Progress.UNSENT
@@ -168,7 +193,7 @@ record EvmTransactions(Wallet wallet, ChainClient chain)
       return transaction.with(Status.REVERTED);
     }
     if (chain.nonce(wallet.address()).longValueExact() < signed.nonce()) {
-      return transaction.with(Status.UNKNOWN); // The node lacks even its predecessors.
+      return transaction.with(Status.BEHIND_GAP);
     }
     if (!isNonceUsed) {
       return transaction.with(

@@ -61,6 +61,9 @@ public final class Wallet implements TransactionPort.Payer {
   private final AccountKey key;
   private BigInteger nonce;
 
+  /** The nonce that was lost last. A replacement's is below {@link #nonce}. */
+  private long takenNonce;
+
   private record Signer(BridgeKey key) implements TransactionSigner {
     @Override
     public BridgeAddress address() {
@@ -216,6 +219,10 @@ public final class Wallet implements TransactionPort.Payer {
     return BridgeAddress.fromHex(ContractUtils.generateContractAddress(address(), deploymentNonce));
   }
 
+  void onNonceTaken(long taken) {
+    takenNonce = taken;
+  }
+
   void advanceTo(BigInteger firstFree) {
     nonce = nonce.max(firstFree);
   }
@@ -249,7 +256,7 @@ public final class Wallet implements TransactionPort.Payer {
         if (!isPreempted && (isNonceFixed || attempt == NONCES_TRIED_MAX)) {
           throw taken;
         }
-        BigInteger used = nonce;
+        BigInteger used = BigInteger.valueOf(takenNonce);
         advanceTo(via.nonce(address()).max(used.add(BigInteger.ONE)));
         if (isPreempted) {
           return Optional.empty();

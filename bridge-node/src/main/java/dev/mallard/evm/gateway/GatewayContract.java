@@ -206,14 +206,16 @@ public final class GatewayContract {
               + chainLabel(chain())
               + ": name the application that calls the gateway there");
     }
-    return planCall(
-        payer,
-        "deposit "
-            + side.currency().exact(wei)
-            + " as its credit for the messages of "
-            + Eip55.checksummed(app),
-        wei,
-        contract.deposit(app.toHex(), BigInteger.ZERO));
+    Plan plan =
+        planCall(
+            payer,
+            "deposit "
+                + side.currency().exact(wei)
+                + " as its credit for the messages of "
+                + Eip55.checksummed(app),
+            wei,
+            contract.deposit(app.toHex(), BigInteger.ZERO));
+    return plan.with(List.of(plan.steps().getFirst().paying("deposit " + wei + " " + app.toHex())));
   }
 
   /**

@@ -85,7 +85,7 @@ public final class EvmNetwork implements Network {
       BigInteger amount,
       BiConsumer<String, String> onPaid)
       throws IOException {
-    ChainClient chain = client(profile);
+    ChainClient chain = client(paymentProfile());
     Wallet wallet = Wallet.open(chain, payer);
     List<Step> steps = new ArrayList<>();
     for (String to : recipients) {
@@ -99,11 +99,23 @@ public final class EvmNetwork implements Network {
       }
       steps.add(
           new Step(
-              "send " + chain.currency().exact(amount) + " to " + to + " on " + id().label(),
-              TRANSFER_GAS,
-              () -> onPaid.accept(to, chain.transfer(wallet, recipient.toHex(), amount))));
+                  "send " + chain.currency().exact(amount) + " to " + to + " on " + id().label(),
+                  TRANSFER_GAS,
+                  () -> onPaid.accept(to, chain.transfer(wallet, recipient.toHex(), amount)))
+              .paying(amount + " " + recipient.toHex()));
     }
     return new Plan(wallet, amount.multiply(BigInteger.valueOf(steps.size())), steps);
+  }
+
+  /** Without a chain file, only a probe shows that blocks are final although no tag says so. */
+  private ChainProfile paymentProfile() {
+    try {
+      return label.isEmpty() && client(profile).profile().isFinalityInstant()
+          ? ChainProfile.INSTANT
+          : profile;
+    } catch (IOException unprobed) {
+      return profile; // A payment needs finality only if it loses its nonce or reverts.
+    }
   }
 
   @Override

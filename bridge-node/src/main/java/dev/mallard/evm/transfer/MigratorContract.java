@@ -94,16 +94,19 @@ public final class MigratorContract {
     if (isNew) {
       steps.add(
           new Step(
-              "deploy a Migrator at " + address().toHex(),
-              DEPLOY_GAS,
-              Runner.labelled(DEPLOYMENT, this::deploy)));
+                  "deploy a Migrator at " + address().toHex(),
+                  DEPLOY_GAS,
+                  Runner.labelled(DEPLOYMENT, this::deploy))
+              .paying("migrator " + address().toHex()));
     }
     if (wei.signum() > 0) {
       steps.add(
           new Step(
-              "prepay the successor's fee to the Migrator",
-              FEE_GAS,
-              () -> payer.send(contract, wei, contract.deposit(payer.address(), BigInteger.ZERO))));
+                  "prepay the successor's fee to the Migrator",
+                  FEE_GAS,
+                  () ->
+                      payer.send(contract, wei, contract.deposit(payer.address(), BigInteger.ZERO)))
+              .paying("prepayment"));
     }
     return Runner.once(
         new Plan(payer, wei, steps), wei.signum() > 0 ? List.of("prepayment") : List.of());

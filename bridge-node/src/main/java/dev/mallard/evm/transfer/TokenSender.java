@@ -109,7 +109,10 @@ public record TokenSender(DeployedChain source) {
     }
     steps.add(
         new Step(
-            last.what(), last.gas(), () -> onSent.accept(sentIn(submit(wallet, last)).getFirst())));
+                last.what(),
+                last.gas(),
+                () -> onSent.accept(sentIn(submit(wallet, last)).getFirst()))
+            .paying(transfer.identity()));
     return new Plan(wallet, last.value(), steps);
   }
 

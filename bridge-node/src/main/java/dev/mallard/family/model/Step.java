@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * @param isDone checks the chain for the step's effect, so that a repeated command skips the step
  * @param sent the exact amount of the chain's currency that the step transfers in addition
  * @param permanentEffects the effects that cannot be undone, which the user sees before confirming
+ * @param payment see {@link #paying}; empty if the step is no payment
  */
 public record Step(
     String description,
@@ -21,19 +22,20 @@ public record Step(
     Check isDone,
     Task task,
     BigInteger sent,
-    List<String> permanentEffects) {
+    List<String> permanentEffects,
+    String payment) {
   public Step {
     permanentEffects = List.copyOf(permanentEffects);
   }
 
   /** Creates a step that transfers no currency. */
   public Step(String description, long cost, Check isDone, Task task, List<String> effects) {
-    this(description, cost, isDone, task, BigInteger.ZERO, effects);
+    this(description, cost, isDone, task, BigInteger.ZERO, effects, "");
   }
 
   /** Creates a step that transfers no currency and has no permanent effects. */
   public Step(String description, long cost, Check isDone, Task task) {
-    this(description, cost, isDone, task, BigInteger.ZERO, List.of());
+    this(description, cost, isDone, task, BigInteger.ZERO, List.of(), "");
   }
 
   /** Creates a step without a completion check, so that it is never skipped. */
@@ -43,18 +45,27 @@ public record Step(
 
   /** Returns this step with another check and task. */
   public Step with(Check check, Task work) {
-    return new Step(description, cost, check, work, sent, permanentEffects);
+    return new Step(description, cost, check, work, sent, permanentEffects, payment);
   }
 
   /** Returns this step with the amount that it transfers in addition to its fees. */
   public Step sending(long amount) {
-    return new Step(description, cost, isDone, task, BigInteger.valueOf(amount), permanentEffects);
+    return new Step(
+        description, cost, isDone, task, BigInteger.valueOf(amount), permanentEffects, payment);
   }
 
   /** Returns this step with one more effect that cannot be undone, given as a clause. */
   public Step permanent(String effect) {
     List<String> effects = Stream.concat(permanentEffects.stream(), Stream.of(effect)).toList();
-    return new Step(description, cost, isDone, task, sent, effects);
+    return new Step(description, cost, isDone, task, sent, effects, payment);
+  }
+
+  /**
+   * Returns this step with an identity that one account's equal payments share. It is stored, so it
+   * must not depend on names, or on how the user has spelled the payment.
+   */
+  public Step paying(String identity) {
+    return new Step(description, cost, isDone, task, sent, permanentEffects, identity);
   }
 
   /** Checks on chain whether a step is complete. */

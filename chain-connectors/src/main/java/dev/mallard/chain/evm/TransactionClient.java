@@ -208,14 +208,16 @@ public final class TransactionClient {
     }
   }
 
-  /** Like {@link #sign}, with the nonce of a pooled transaction and fees that replace it. */
-  public Versions outbid(TransactionSigner signer, Versions pooled, TransactionTemplate template)
-      throws IOException {
+  /**
+   * Like {@link #sign}, with the nonce of a pooled transaction and fees that replace it. Returns
+   * empty if gas is free, or the maximum fee does not allow that.
+   */
+  public Optional<Versions> outbid(
+      TransactionSigner signer, Versions pooled, TransactionTemplate template) throws IOException {
     requirePayable();
-    SenderAccount.Signed signed =
-        pending(signer, pooled.nonce(), template, _ -> {})
-            .outbid(new Fees(pooled.priorityFee(), pooled.feePerGas()));
-    return versions(template, List.of(signed.hash()), signed);
+    return pending(signer, pooled.nonce(), template, _ -> {})
+        .outbid(new Fees(pooled.priorityFee(), pooled.feePerGas()))
+        .map(signed -> versions(template, List.of(signed.hash()), signed));
   }
 
   /** The transaction that has a nonce in a finalized block. */

@@ -1,6 +1,7 @@
 package dev.mallard.testnet.repeat;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -46,6 +47,7 @@ final class AlgorandRunnerTest {
   @AutoClose private StubHttpServer proxy;
   private AlgorandWallet wallet;
   private volatile String lost;
+  private boolean isUrgent;
 
   private record Script() implements Invocation.User {
     @Override
@@ -111,7 +113,7 @@ final class AlgorandRunnerTest {
     List<Plan> plans =
         List.of(wallet.plan("7", List.of(new Step("bind", 0, task).permanent("it stays"))));
     Invocation invocation =
-        new Invocation("connect", false, false, Optional.empty(), false, new Script());
+        new Invocation("connect", false, isUrgent, Optional.empty(), false, new Script());
     Runner runner =
         new Runner(
             folder.resolve("state"),
@@ -124,12 +126,25 @@ final class AlgorandRunnerTest {
     });
   }
 
+  @Test
+  void theBytesAreSentAgainOnlyAfterTheChecks() throws IOException {
+    run(1, () -> assertEquals(List.of(), sent));
+    assertEquals(List.of(lost), sent);
+  }
+
   @ParameterizedTest
-  @ValueSource(longs = {1, 2})
-  void theBytesAreSentAgainOnlyAfterTheChecksAndForTheSameCalls(long amount) throws IOException {
-    run(amount, () -> assertEquals(List.of(), sent));
+  @ValueSource(booleans = {false, true})
+  void otherCallsWaitForTheExpiryUnlessTheyAreUrgent(boolean isPause) throws IOException {
+    long lastValid = wallet.algod().status().lastRound() - 1 + VALID_ROUNDS;
+    String refusal = String.valueOf(assertThrows(IOException.class, () -> run(2, () -> {})));
+    assertTrue(refusal.contains("round " + lastValid), refusal);
+    isUrgent = isPause;
+    while (!isPause && wallet.algod().status().lastRound() < lastValid) {
+      algod.makeBlock();
+    }
+    run(2, () -> assertEquals(List.of(), sent));
     assertEquals(1, sent.size());
-    assertEquals(amount == 1, sent.contains(lost));
+    assertNotEquals(lost, sent.getFirst());
   }
 
   @Test

@@ -7,21 +7,31 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.send.Invocation;
 import dev.mallard.bridge.send.Runner;
+import dev.mallard.bridge.send.TransactionPort;
+import dev.mallard.chain.evm.ChainProfile;
+import dev.mallard.chain.evm.ProfileKey;
+import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.port.EvmNetwork;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.Step;
 import dev.mallard.fixture.StubHttpServer;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -34,6 +44,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.web3j.crypto.Hash;
 
 /** Tests the runner with rivals for a nonce, reorgs, pruned history and stuck transactions. */
 @Tag("system")
@@ -50,6 +61,7 @@ final class EvmRunnerTest {
   private volatile UnaryOperator<String> requests = UnaryOperator.identity();
   private volatile boolean isStalled;
   private Duration elapsed = Duration.ZERO;
+  private ChainProfile profile = ChainProfile.NONE;
 
   /** A command whose one step sends one wei. */
   private final class Command implements Invocation.User {
@@ -73,7 +85,7 @@ final class EvmRunnerTest {
           new Invocation(name, key.isPresent(), name.equals("pause"), key, isDryRun, this);
       Runner runner =
           new Runner(folder.resolve("state"), invocation, () -> Instant.now().plus(elapsed));
-      try (ChainClient client = ChainClient.open(chain.chainId(), proxy.url())) {
+      try (ChainClient client = ChainClient.connect(URI.create(proxy.url()), profile)) {
         runner.run(() -> {
           atStart.execute();
           Wallet wallet = Wallet.open(client, 0);
@@ -153,6 +165,7 @@ final class EvmRunnerTest {
                 if (isStalled && body.contains("eth_sendRawTransaction")) {
                   isStalled = false;
                   node.includePending();
+                  anvil.makeFinal();
                 }
                 exchange.getResponseHeaders().add("Connection", "close");
                 exchange.sendResponseHeaders(200, response.length);
@@ -172,6 +185,16 @@ final class EvmRunnerTest {
     Command command = new Command(name);
     command.to = OTHER;
     return command;
+  }
+
+  private Command guarded() {
+    Command command = new Command("activate");
+    command.shape = plan -> plan.permanent("it stays");
+    return command;
+  }
+
+  private void capFees() throws IOException {
+    profile = profile.with(ProfileKey.FEE_WEI_MAX, chain.feePerGas());
   }
 
   private String sendElsewhere(String to, long gas) throws IOException {
@@ -298,6 +321,128 @@ final class EvmRunnerTest {
     anvil.makeFinal();
     payment("a").run();
     assertPaid(1);
+  }
+
+  @Test
+  void aPauseQueuesBehindWhatItCannotOutbid() throws IOException {
+    capFees();
+    payment("a").strand();
+    unrelated("pause").run();
+    assertEquals(BigInteger.ONE, chain.balance(OTHER));
+    assertPaid(1);
+  }
+
+  @Test
+  void aGuardedStepThatCannotOutbidSendsOnlyTheRecordedCall() throws IOException {
+    capFees();
+    guarded().strand();
+    Command changed = guarded();
+    changed.to = OTHER;
+    assertThrows(IOException.class, changed::run);
+    guarded().run();
+    assertPaid(1);
+    assertEquals(BigInteger.ONE, Wallet.open(chain, 0).nonce());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pause", "activate"})
+  void aTransactionInAHiddenPoolIsOutbid(String name) throws IOException {
+    guarded().strand();
+    requests =
+        body ->
+            !isStalled
+                ? body
+                : body.replace("pending", "latest")
+                    .replaceAll("(TransactionByHash.*?0x)\\w{8}", "$100000000");
+    unrelated(name).run();
+    assertEquals(BigInteger.ONE, chain.balance(OTHER));
+    assertPaid(0);
+  }
+
+  @Test
+  void aGuardedStepThatLosesToItsOriginalStops() throws IOException {
+    guarded().strand();
+    Command repeat = guarded();
+    repeat.beforeSending = anvil::makeFinal;
+    assertThrows(IOException.class, repeat::run);
+    assertPaid(1);
+  }
+
+  @Test
+  void aPauseThatLosesToTheStuckTransactionLeavesNoGap() throws IOException {
+    payment("a").strand();
+    Command pause = unrelated("pause");
+    pause.beforeSending = anvil::makeFinal;
+    pause.run();
+    assertEquals(BigInteger.ONE, chain.balance(OTHER));
+  }
+
+  @Test
+  void aPaymentBehindANonceGapKeepsItsKey() throws IOException {
+    String account = Wallet.open(chain, 0).address();
+    chain.node().order("anvil_setNonce", account, "0x1");
+    payment("a").kill();
+    chain.node().order("anvil_setNonce", account, "0x0");
+    String refusal = String.valueOf(assertThrows(IOException.class, payment("a")::run));
+    assertTrue(refusal.contains("may still execute") && !refusal.contains("new key"), refusal);
+    takeNonce(OTHER);
+    payment("a").run();
+    assertPaid(1);
+  }
+
+  @Test
+  void aPaymentWithoutAChainFileUsesTheProbedFinality() throws IOException {
+    payment("a").kill();
+    takeNonce(OTHER);
+    requests =
+        body ->
+            body.replace("finalized", "unknown")
+                .replaceAll("qbft_\\w+([^\\[]*)\\[[^]]*", "eth_accounts$1[");
+    try (EvmNetwork network = new EvmNetwork(URI.create(proxy.url()))) {
+      BridgeKey key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0));
+      Command pay = payment("a");
+      pay.atStart = () -> network.planPayments(key, List.of(), BigInteger.ONE, (_, _) -> {});
+      pay.run();
+    }
+    assertPaid(1);
+  }
+
+  @Test
+  @SuppressWarnings("unchecked")
+  void thousandsOfEqualPaymentsBeforeResetsDoNotBlockAnother() throws IOException {
+    payment("a").kill();
+    var port = (TransactionPort<TransactionTemplate>) Wallet.open(chain, 0).port();
+    List<Path> claims = new ArrayList<>();
+    for (long gas = PLANNED_GAS; gas > PLANNED_GAS - 2_048; gas--) {
+      var call = new TransactionTemplate(PAYEE, BigInteger.ONE, "0x", gas);
+      String alias = "transaction " + port.sign(call, Optional.empty(), 0).reference();
+      String name = HexFormat.of().formatHex(Hash.sha256(alias.getBytes(StandardCharsets.UTF_8)));
+      claims.add(
+          Files.createDirectories(folder.resolve("state", "done", name.substring(0, 2)))
+              .resolve(name));
+      Files.copy(claims.getFirst(), claims.getLast());
+    }
+    payment("b").run();
+    assertPaid(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aDuplicateIsRecognizedWhateverItsDescription(boolean isEqual) throws IOException {
+    identified("Alpha", "1").kill();
+    Command repeat = identified("Renamed", isEqual ? "1" : "2");
+    repeat.run();
+    assertEquals(isEqual ? 1 : 0, repeat.warnings.size());
+  }
+
+  private Command identified(String name, String identity) {
+    Command command = new Command(name);
+    command.key = Optional.of(name);
+    command.shape =
+        plan ->
+            Runner.once(
+                plan.with(List.of(plan.steps().getFirst().paying(identity))), List.of("payment"));
+    return command;
   }
 
   @Test

@@ -19,6 +19,18 @@ public record TransferPlan(
     calls = List.copyOf(calls);
   }
 
+  /**
+   * Returns what equal transfers of one account share, however their chains and tokens are named.
+   */
+  public String identity() {
+    return String.join(
+        " ",
+        request.amount().toString(),
+        request.token().toHex(),
+        Long.toString(request.to().value()),
+        request.recipient().orElseThrow().bytes().toHexString());
+  }
+
   /** Returns the description of a transfer, given its formatted amount. */
   public static String describe(
       TransferRequest request, String amount, ChainDescriptor destination) {

@@ -89,17 +89,12 @@ public final class PendingTransaction {
     return account.sign(template, nonce, sender.suggest(price), sender.isLegacy(price));
   }
 
-  /** Like {@link #sign}, with fees that replace a pooled transaction. */
-  public SenderAccount.Signed outbid(Fees pooled) throws IOException {
-    Fees higher =
-        sender
-            .raise(pooled, price)
-            .orElseThrow(() ->
-                new IOException(
-                    "the pending transaction with nonce "
-                        + nonce
-                        + " cannot be outbid: raise fee-wei-max"));
-    return account.sign(template, nonce, higher, sender.isLegacy(price));
+  /** Like {@link #sign}, with fees that replace a pooled transaction; empty if they cannot rise. */
+  public Optional<SenderAccount.Signed> outbid(Fees pooled) throws ChainUnavailableException {
+    Optional<Fees> higher = sender.raise(pooled, price);
+    return higher.isEmpty()
+        ? Optional.empty()
+        : Optional.of(account.sign(template, nonce, higher.get(), sender.isLegacy(price)));
   }
 
   /**
