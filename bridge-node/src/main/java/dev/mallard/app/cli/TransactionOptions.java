@@ -232,7 +232,8 @@ public final class TransactionOptions extends CommandSupport {
     }
     return terminal
         .ask(question + " [y/N] ")
-        .orElseThrow(NoTerminalException::new)
+        .orElseThrow(
+            () -> new NoTerminalException(Runner.current().filter(Runner::mayPayAgain).isPresent()))
         .strip()
         .toLowerCase(Locale.ROOT)
         .startsWith("y");
@@ -274,8 +275,12 @@ public final class TransactionOptions extends CommandSupport {
   public static final class NoTerminalException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    NoTerminalException() {
-      super("there is no terminal to confirm on: add --yes");
+    NoTerminalException(boolean mayPayAgain) {
+      super(
+          "there is no terminal to confirm on: "
+              + (mayPayAgain
+                  ? "follow the warning above, because adding only --yes pays again"
+                  : "add --yes"));
     }
   }
 }

@@ -66,7 +66,9 @@ public final class OverdueSearch {
   private Optional<Quote.Warning> search() throws IOException {
     StreamId stream = new StreamId(source.id(), destination.id());
     String cause =
-        "it has not arrived on " + destination.label() + "; only the nodes' status shows why";
+        "it has not arrived on "
+            + destination.label()
+            + "; see the status of both chains' nodes for the cause";
     long next = destination.inbox().stream(source.id()).accepted().last() + 1;
     return age(new MessageId(stream, next))
         .map(age -> Quote.Warning.overdue(stream, age.toSeconds(), cause));

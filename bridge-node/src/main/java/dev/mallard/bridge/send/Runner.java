@@ -402,7 +402,7 @@ public final class Runner {
           duplicated.add(recorded.id());
           repeated.add(run.key());
           user.warn(
-              "this repeats an unfinished payment, and pays again: the earlier "
+              "this repeats an unfinished payment, and would pay again: the earlier "
                   + found.describe()
                   + ". "
                   + advice(run));

@@ -167,7 +167,10 @@ record EvmTransactions(Wallet wallet, ChainClient chain)
     } catch (IOException failure) {
       throw new UncheckedIOException(failure.getMessage(), failure);
     }
-    chain.report("sending transaction " + next.hashes().getLast().toHex());
+    chain.report(
+        "raising the fees: sending transaction "
+            + next.hashes().getLast().toHex()
+            + " in its place");
   }
 
   @Override

@@ -83,9 +83,14 @@ final class InterruptedPaymentTest {
   @Test
   void aRepeatWithoutAKeyAsksOrWarnsOnce() throws Exception {
     kill(pay, Point.WHILE_PENDING);
-    assertContains(run(pay.replace(" --yes", "")).expect(1).err(), "is pending", "no terminal");
+    assertContains(
+        run(pay.replace(" --yes", "")).expect(1).err(),
+        "is pending",
+        "no terminal",
+        "--yes pays again");
     assertPaid(0);
-    assertContains(run(pay.replace("--amount 1", "--amount 1.0")).expect(0).err(), "pays again");
+    assertContains(
+        run(pay.replace("--amount 1", "--amount 1.0")).expect(0).err(), "would pay again");
     assertPaid(2);
     assertEquals("", run(pay).expect(0).err());
   }

@@ -18,8 +18,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.web3j.abi.datatypes.Address;
+import org.web3j.crypto.Hash;
 import org.web3j.crypto.TransactionDecoder;
 import org.web3j.protocol.core.methods.response.Transaction;
+import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
 /** A development chain whose transactions a test can delay and list. */
 public interface ObservedChain {
@@ -39,6 +42,7 @@ public interface ObservedChain {
 
   /** An anvil that mines each transaction at once. */
   final class Evm implements ObservedChain {
+    private static final String TRANSFER = Hash.sha3String("Transfer(address,address,uint256)");
     private static final Pattern SENT = Pattern.compile("eth_sendRawTransaction.*?(0x\\w+)");
 
     private final URI url;
@@ -103,6 +107,14 @@ public interface ObservedChain {
           });
     }
 
+    /** Lists the ERC-20 transfers, so that a wrong amount or recipient shows. */
+    private List<String> tokenMoves(TransactionReceipt receipt) {
+      return receipt.getLogs().stream()
+          .filter(log -> log.getTopics().indexOf(TRANSFER) == 0)
+          .map(log -> log.getData() + " to " + name(new Address(log.getTopics().get(2)).getValue()))
+          .toList();
+    }
+
     private String name(String contract) {
       return names.computeIfAbsent(contract, _ -> "contract " + names.size());
     }
@@ -148,7 +160,8 @@ public interface ObservedChain {
                       + receipt.getStatus()
                       + ", "
                       + receipt.getLogs().size()
-                      + " events"));
+                      + " events"
+                      + tokenMoves(receipt)));
         }
       }
       return found;

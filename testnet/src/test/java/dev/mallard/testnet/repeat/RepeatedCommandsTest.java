@@ -150,7 +150,9 @@ final class RepeatedCommandsTest {
     }
     String context = line + ", after " + kills + " kills:\n" + result.out() + result.err();
     Effect effect = new Effect(command, interrupter.newTransactions());
-    assertTrue(result.code() == 0 || (kills > 0 && command.matches(REFUSING)), context);
+    assertTrue(
+        result.code() == 0 || (result.code() == 1 && kills > 0 && command.matches(REFUSING)),
+        context);
     assertFalse(effect.transactions().isEmpty(), context);
     if (isPayment) {
       interrupter.run(keyed, points).expect(0);
