@@ -247,6 +247,14 @@ public final class Runner {
       throw new IOException(
           text + ", and cannot be outbid: wait for it, or raise fee-wei-max unless gas is free");
     }
+    if (earlier.sender().hasNonces() && next.slot() > slot) {
+      throw new IOException(
+          "the earlier "
+              + earlier.describe()
+              + ", and a copy of it may be pending: repeat this command once nonce "
+              + slot
+              + " is mined");
+    }
     if (!earlier.sender().hasNonces() && kind == Kind.GUARDED && !next.equals(earlier.signed())) {
       throw new IOException(text + ": repeat this command after round " + slot);
     }

@@ -53,15 +53,22 @@ record EvmTransactions(Wallet wallet, ChainClient chain)
     if (earlier.isPresent() && (isPooled || earlier.get().signed().slot() == nonce)) {
       Versions old = decode(earlier.get().signed());
       Optional<Versions> higher = chain.transactions().outbid(wallet.signer(), old, call);
-      if (higher.isPresent()) {
+      if (higher.isPresent() && canAfford(higher.get())) {
         return encode(higher.get());
       }
-      if (collisions == 0 && withGas(call, old.template().gas()).equals(old.template())) {
+      if (collisions == 0
+          && withGas(call, old.template().gas()).equals(old.template())
+          && canAfford(old)) {
         return earlier.get().signed();
       }
       nonce = Math.max(nonce, chain.nonce(wallet.address()).longValueExact());
     }
     return encode(chain.transactions().sign(wallet.signer(), nonce, call));
+  }
+
+  private boolean canAfford(Versions signed) throws IOException {
+    BigInteger fees = signed.feePerGas().multiply(BigInteger.valueOf(signed.template().gas()));
+    return fees.add(signed.template().value()).compareTo(chain.balance(wallet.address())) <= 0;
   }
 
   private long vary(long gas, int collisions) throws IOException {

@@ -360,6 +360,35 @@ final class EvmRunnerTest {
   }
 
   @Test
+  void aGuardedStepDoesNotQueueBehindAWalletsCopy() throws IOException {
+    guarded().kill();
+    chain.node().order("evm_setAutomine", false);
+    sendElsewhere(PAYEE, 30_000);
+    isStalled = true;
+    assertThrows(IOException.class, guarded()::run);
+    anvil.makeFinal();
+    assertPaid(1);
+  }
+
+  @Test
+  void aPauseDoesNotOutbidBeyondItsBalance() throws IOException {
+    BigInteger balance = chain.feePerGas().multiply(BigInteger.valueOf(2 * PLANNED_GAS));
+    mineWithBaseFee(100_000_000_000L);
+    payment("a").kill();
+    mineWithBaseFee(7);
+    chain
+        .node()
+        .order("anvil_setBalance", Wallet.open(chain, 0).address(), "0x" + balance.toString(16));
+    unrelated("pause").run();
+    assertEquals(BigInteger.ONE, chain.balance(OTHER));
+  }
+
+  private void mineWithBaseFee(long wei) throws IOException {
+    chain.node().order("anvil_setNextBlockBaseFeePerGas", "0x" + Long.toHexString(wei));
+    chain.node().order("anvil_mine", 1);
+  }
+
+  @Test
   void aGuardedStepThatLosesToItsOriginalStops() throws IOException {
     guarded().strand();
     Command repeat = guarded();
