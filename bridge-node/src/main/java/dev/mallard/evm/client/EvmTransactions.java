@@ -16,12 +16,12 @@ import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.web3j.protocol.core.DefaultBlockParameter;
 import org.web3j.protocol.core.DefaultBlockParameterName;
@@ -72,7 +72,7 @@ record EvmTransactions(Wallet wallet, ChainClient chain)
   }
 
   private long vary(long gas, int collisions) throws IOException {
-    ThreadLocalRandom random = ThreadLocalRandom.current();
+    SecureRandom random = new SecureRandom();
     if (collisions <= LOWERINGS_MAX) {
       return collisions == 0 ? gas : gas - random.nextInt(1, GAS_VARIATION);
     }
