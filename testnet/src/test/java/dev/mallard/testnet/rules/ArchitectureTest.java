@@ -216,7 +216,7 @@ final class ArchitectureTest {
             "(TransactionPort|EvmTransactions|AlgorandTransactions)[.]send");
     // ChainClient.send serves the load generators of test networks.
     String allowed =
-        ".*[.](Runner[.]\\w+|(EvmTransactions|AlgorandTransactions|ChainClient)[.]send)[(].*";
+        ".*[.](Tracker[.]broadcast|(Runner|EvmTransactions|AlgorandTransactions|ChainClient)[.]send)[(].*";
     List<String> bypasses =
         all.stream()
             .filter(not(resideInAnyPackage("dev.mallard.chain..", "dev.mallard.testnet..")))
