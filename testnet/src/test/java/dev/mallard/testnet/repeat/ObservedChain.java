@@ -98,11 +98,14 @@ public interface ObservedChain {
               emptyNonce = sent.getNonce();
               return "a block on " + url;
             }
-            // A call whose nonce went to the empty transfer of its fresh checks is not a new one.
+            // A call whose nonce went to the empty transfer of its fresh checks is not a new one,
+            // nor is one with the same nonce and higher fees.
             String call = sent.getTo() + " " + sent.getValue() + " " + sent.getData();
-            boolean isDisplaced =
-                last != null && last.call().equals(call) && last.nonce().equals(emptyNonce);
-            last = new Sent(call, sent.getNonce(), isDisplaced ? last.id() : raw);
+            boolean isSame =
+                last != null
+                    && last.call().equals(call)
+                    && (last.nonce().equals(emptyNonce) || last.nonce().equals(sent.getNonce()));
+            last = new Sent(call, sent.getNonce(), isSame ? last.id() : raw);
             return last.id();
           });
     }
