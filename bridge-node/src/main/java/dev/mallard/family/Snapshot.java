@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  * block's state only briefly, so read the state before a long search. Not thread-safe.
  */
 public interface Snapshot {
-  /** What a snapshot must be able to read. */
+  /** The state that a snapshot covers. */
   enum Scope {
     /** Only the streams, their entries and their certificates, which are quick to pin. */
     STREAMS,

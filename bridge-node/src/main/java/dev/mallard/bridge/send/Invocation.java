@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * What the runner needs to know about a command.
+ * The properties of a command that the runner uses.
  *
  * @param request the command and the arguments that decide what it sends; a repeat has the same
  * @param isPayment whether the command pays again when it is repeated without a key

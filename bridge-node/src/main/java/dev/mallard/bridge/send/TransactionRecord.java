@@ -25,7 +25,7 @@ public record TransactionRecord(
     Status status,
     String id) {
 
-  /** What a later run may do with a transaction. */
+  /** Determines how a later run may resend a transaction. */
   public enum Kind {
     /** It may be sent again, and its fees may rise. */
     PLAIN,
