@@ -142,7 +142,8 @@ paths:
       description: |
         Server-sent events. A `message` event carries the Message as JSON, immediately and after each change; the stream
         ends after an event with `isFinal`. An `unknown` event means that the node does not know the message yet; the stream
-        stays open. Comment lines are keep-alives.
+        stays open. Its data is `{"unknown": Unknown}` if the message exists or may exist, and otherwise `{}`.
+        Comment lines are keep-alives.
       parameters:
         - name: id
           in: path
@@ -166,6 +167,8 @@ paths:
       description: |
         Server-sent events, as for one message. A message must match all given parameters. If too many messages change at
         once, a `skipped` event reports the number of omitted changes in `messages`; query `/v1/messages` to catch up.
+        An `incomplete` event with `{"unknown": Unknown}` means that the index has gaps, so changes may be missing or late.
+        One with `{}` follows when they are filled.
       parameters:
         - name: account
           in: query
@@ -507,6 +510,9 @@ components:
         status: { type: integer }
         detail: { type: string }
         remedy: { type: string, description: How to fix the problem. }
+        unknown:
+          $ref: "#/components/schemas/Unknown"
+          description: For status 404, present if the message exists or may exist.
         errors:
           type: array
           description: For status 400, all invalid parameters.
@@ -807,6 +813,56 @@ components:
         reads a message by its id, the node requests the missing facts from the other chain's nodes, and a later read shows
         them. A fact is accepted once the nodes that report it hold enough stake to include an honest node.
       enum: [sent, finalized, certified, crossed, held, quacked, executed, delayed, failed, expired, receipt]
+    MessageStatus:
+      type: string
+      description: |
+        What to tell a user about a message. Nodes up to 0.3.0 do not send it.
+
+        * `pending`: in flight, without an outcome.
+        * `delivered`: its recipient ran and returned, and any tokens were paid out. If the recipient is the ERC-7786 gateway,
+          the details show whether the application ran.
+        * `payout-delayed`: executed, but a rate limit or a pause holds the tokens (`transfer.waits`).
+        * `failed`, `expired`: it has that outcome, and no automatic refund follows: it has no tokens, or `isReportedByClaim`.
+          A failed message with `isRetryable` can still become `delivered`.
+        * `refund-pending`: the transfer failed or expired, and the source chain has not reported its refund.
+        * `refund-needs-retry`: the source's TokenBridge could not process the refund (`untakenAnswer`). Only source nodes see
+          this; destination nodes report `refund-pending`.
+        * `refund-delayed`: the source's TokenBridge holds the refund (`transfer.waits`).
+        * `refunded`: the refund was paid.
+        * `cancelled`: the administrator cancelled the delayed payout or refund. `mallard claim` refunds it. Nodes do not track
+          claims, so the status can stay afterwards.
+        * `unknown`: this node lacks a fact that decides the status; see `unknown`. It is never final.
+      enum: [pending, delivered, payout-delayed, failed, expired, refund-pending, refund-needs-retry, refund-delayed, refunded, cancelled, unknown]
+    Unknown:
+      type: object
+      description: Why this node cannot give a complete answer.
+      required: [reason, detail]
+      properties:
+        reason:
+          type: string
+          description: |
+            Wait on `not-read`. On any other reason, ask another node, or the chains with `mallard message`.
+
+            * `not-read`: the node is still reading it, from its chain or from other nodes.
+            * `pruned`: neither the node's RPC endpoints nor its peers have it.
+            * `not-kept`: it is older than the history that this node keeps.
+            * `remote`: the other chain's nodes do not report it.
+          enum: [not-read, pruned, not-kept, remote]
+        detail: { type: string, description: The explanation for a user. }
+    Wait:
+      type: object
+      description: What a message is waiting for. `waitsOn` is the same as a sentence.
+      required: [kind]
+      properties:
+        kind:
+          type: string
+          description: |
+            `bundle` is an announced bundle's arrival, `release` the release of delayed tokens, `remote-status` the response of
+            the other chain's nodes to a status request, and `node` this node's start or its connection to the other chain.
+          enum: [finality, attestations, acks, bundle, submission, execution, receipt, release, remote-status, node]
+        bundle: { type: integer, description: "The bundle at which the stream waits, which may precede the message's own." }
+        replicas: { type: string, description: "The replicas that must act, for display. A public API omits their network addresses." }
+        error: { type: string, description: This node's last error. A public API omits it. }
     Outcome:
       type: string
       enum: [executed, failed, expired]
@@ -821,9 +877,14 @@ components:
         at:
           type: string
           description: |
-            ISO 8601 UTC, by this node's clock. `sent` and the stages that the other chain's nodes report have block
-            timestamps instead; those are `executed` on source nodes and `receipt` on destination nodes.
+            ISO 8601 UTC, by the clock that `clock` names.
         millis: { type: integer }
+        clock:
+          type: string
+          description: |
+            `block` is a block's timestamp, on which all nodes agree. `node` is the time at which this node observed the stage.
+            `sent`, `executed` and `receipt` have block times. Nodes up to 0.3.0 do not send this field.
+          enum: [block, node]
     Message:
       type: object
       required: [id, stream, index, state, isFinal, stages, bundle, epoch, sender, recipient, wantsReceipt, isSystem, payloadBytes]
@@ -832,6 +893,12 @@ components:
         stream: { $ref: "#/components/schemas/StreamId" }
         index: { type: integer, minimum: 1, description: The message's position in the stream. }
         state: { $ref: "#/components/schemas/MessageState" }
+        status: { $ref: "#/components/schemas/MessageStatus" }
+        unknown:
+          $ref: "#/components/schemas/Unknown"
+          description: |
+            Present if `status` is `unknown`, or if the status is known but the node cannot tell whether the receipt has arrived.
+            `isFinal` is then false, and the other fields show the last facts that the node has.
         isFinal:
           type: boolean
           description: |
@@ -858,6 +925,7 @@ components:
               description: The first 256 bytes of the recipient's revert data, from which you can decode your own errors.
         transfer: { $ref: "#/components/schemas/Transfer" }
         waitsOn: { type: string, description: "For a pending message, a sentence that states what it is waiting for and why." }
+        wait: { $ref: "#/components/schemas/Wait" }
         stages:
           type: array
           description: The stages that the message has reached, in order.
@@ -1015,6 +1083,9 @@ components:
       type: object
       required: [transfers]
       properties:
+        unknown:
+          $ref: "#/components/schemas/Unknown"
+          description: Present if messages may be missing from the results.
         transfers:
           type: array
           items: { $ref: "#/components/schemas/Message" }
@@ -1066,6 +1137,9 @@ components:
       type: object
       required: [messages]
       properties:
+        unknown:
+          $ref: "#/components/schemas/Unknown"
+          description: Present if messages may be missing from the results.
         messages:
           type: array
           items: { $ref: "#/components/schemas/Message" }
