@@ -2,14 +2,12 @@ package dev.mallard.store.index;
 
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.MessageId;
-import dev.mallard.chain.OutboxEntry;
-import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.chain.UnfinalEntries;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.store.index.coverage.Coverage;
 import dev.mallard.store.kv.StoreException;
 import java.util.List;
 import java.util.Map;
@@ -22,57 +20,33 @@ import org.apache.tuweni.bytes.Bytes;
  * without fsync, so the newest stages may be missing after a crash; no guarantee depends on them.
  * The {@code on…} methods never block; reads do.
  */
-public interface MessageIndex {
+public interface MessageIndex extends IndexWriter {
   /**
-   * Indexes entries that were read on the source chain, or that arrived at the destination in a
-   * stored bundle.
-   *
-   * @param epoch the epoch whose validators certify the bundle
-   * @param transactions the source transaction of each entry; empty if this node does not know them
+   * Queues facts that are stored, and become visible, together. Returns false and queues none of
+   * them if the queue is full or the index has stopped. Never blocks.
    */
-  void onEntries(
-      StreamId stream,
-      long sequence,
-      long epoch,
-      List<OutboxEntry> entries,
-      List<Hash32> transactions);
+  default boolean offer(Consumer<IndexWriter> facts) {
+    facts.accept(this);
+    return true;
+  }
 
   /**
-   * Records that all entries of an index range have reached a stage. The first report for each
-   * entry and stage wins.
+   * Stores facts as {@link #offer} does, but waits until they are written, and uses none of the
+   * queue's capacity. Returns false if they were not written. For background threads only.
    */
-  void onStage(
-      StreamId stream, long firstIndex, long lastIndex, MessageStage stage, long wallMillis);
+  default boolean write(Consumer<IndexWriter> facts) {
+    return offer(facts);
+  }
 
-  /**
-   * Records the outcomes of consecutive entries: at stage {@link MessageStage#EXECUTED} from a
-   * delivery, or at stage {@link MessageStage#RECEIPT} from a receipt.
-   *
-   * @param transaction the transaction that carried the delivery or the receipt
-   */
-  void onOutcomes(
-      StreamId stream,
-      long firstIndex,
-      List<Outcome> outcomes,
-      MessageStage stage,
-      Hash32 transaction,
-      long wallMillis);
+  /** Returns the entries and blocks that the index holds of a stream. Never blocks. */
+  default Coverage coverage(StreamId stream) {
+    return Coverage.NONE;
+  }
 
-  /**
-   * Records that the local chain reported an entry as failed.
-   *
-   * @param reason the revert data, of which the first {@link EntryFact#REASON_BYTES_MAX} bytes are
-   *     kept
-   */
-  void onFailure(StreamId stream, long index, Bytes reason);
-
-  /**
-   * Records that a failed entry was retried successfully.
-   *
-   * @param isFinal whether the retry is in a finalized block
-   */
-  default void onRetried(
-      StreamId stream, long index, Hash32 transaction, long chainMillis, boolean isFinal) {}
+  /** Returns the record that {@link #onProgress} has stored. */
+  default Optional<Bytes> progress(StreamId stream, String name) throws StoreException {
+    return Optional.empty();
+  }
 
   /**
    * Returns whether an entry can be retried if it fails; false if the entry is not in the index.
@@ -82,57 +56,10 @@ public interface MessageIndex {
   }
 
   /**
-   * Records that a delivery or a receipt is in a finalized block, which no reorg can undo.
-   *
-   * @param stage {@code EXECUTED} for a delivery, or {@code RECEIPT} for a receipt
-   * @param chainMillis the block's timestamp
-   */
-  default void onFinal(
-      StreamId stream,
-      long firstIndex,
-      List<Outcome> outcomes,
-      MessageStage stage,
-      Hash32 transaction,
-      long chainMillis) {}
-
-  /**
-   * Records that an entry reached a lifecycle stage on the remote chain, with the transaction, time
-   * and outcome. It is called only after enough of that chain's replicas have reported identical
-   * data.
-   */
-  default void onFact(StreamId stream, long index, MessageStage stage, EntryFact fact) {}
-
-  /**
-   * Records that the payout or refund of an entry's tokens is delayed on the local chain, or that
-   * the delay has ended.
-   *
-   * @param isFinal whether the event is in a finalized block
-   */
-  default void onDelay(StreamId stream, long index, TransferDelay delay, boolean isFinal) {}
-
-  /**
-   * Records that the application which sent message {@code index} failed to handle the
-   * destination's response to that message, or that it has handled the response.
-   *
-   * @param entry the index of the reverse stream's entry that carried the response; 0 once the
-   *     response is handled
-   */
-  default void onAnswer(StreamId stream, long index, long entry) {}
-
-  /**
    * Replaces the complete set of messages sent in unfinalized blocks. These messages are kept only
    * in memory, but {@link #find} returns them, and {@link #search} lists them on its first page.
    */
   default void onUnfinalized(List<UnfinalEntries> blocks) {}
-
-  /**
-   * Records that the stream's Inbox was rewound to {@code count} entries, and deletes the recorded
-   * delivery progress and outcomes of all later entries ([EPOCH-9]).
-   *
-   * @param isIncoming whether the local chain is the destination; if so, the later entries
-   *     themselves are deleted, because they may be forged
-   */
-  default void onRewound(StreamId stream, long count, boolean isIncoming) {}
 
   /**
    * Sets a listener that is called whenever {@link #find} returns a stored message. The listener
@@ -204,12 +131,6 @@ public interface MessageIndex {
    * read. It must not block.
    */
   default void setTicketListener(Consumer<MessageRecord> listener) {}
-
-  /**
-   * Records the sender and the refund's owner of a transfer with a ticket, as far as they are
-   * known.
-   */
-  default void onAccounts(StreamId stream, long index, TransferAccounts accounts) {}
 
   /** Returns a message, if it is in the index. */
   Optional<MessageRecord> find(StreamId stream, long index) throws StoreException;

@@ -6,6 +6,7 @@ import dev.mallard.chain.TransferDelay;
 import dev.mallard.stake.Hash32;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -18,9 +19,9 @@ import org.apache.tuweni.bytes.Bytes;
  * @param delay the delay of the message's token payout or refund, if there was one
  * @param untakenAnswer the id of the destination's response to this message; present only while the
  *     sending application has failed to handle that response
- * @param times the time at which each stage was reached, in milliseconds since 1970. Times are from
- *     this node's clock, except that {@link MessageStage#SENT} and the stages learned from remote
- *     nodes have block timestamps
+ * @param times the time at which each stage was reached, in milliseconds since 1970. See {@link
+ *     #isBlockTime} for their clock
+ * @param blockStages the stages whose time is a block's timestamp
  */
 public record MessageOutcome(
     Optional<Hash32> deliveryTransaction,
@@ -29,12 +30,42 @@ public record MessageOutcome(
     Optional<Bytes> reason,
     Optional<TransferDelay> delay,
     Optional<MessageId> untakenAnswer,
-    Map<MessageStage, Long> times) {
+    Map<MessageStage, Long> times,
+    Set<MessageStage> blockStages) {
   /** The state of a message for which no stage is known. */
   public static final MessageOutcome UNKNOWN = reached(Map.of());
 
   public MessageOutcome {
     times = Map.copyOf(times);
+    blockStages = Set.copyOf(blockStages);
+  }
+
+  /** Creates a state in which only {@link MessageStage#SENT} has a block's timestamp. */
+  public MessageOutcome(
+      Optional<Hash32> deliveryTransaction,
+      Optional<Hash32> receiptTransaction,
+      Optional<Outcome> outcome,
+      Optional<Bytes> reason,
+      Optional<TransferDelay> delay,
+      Optional<MessageId> untakenAnswer,
+      Map<MessageStage, Long> times) {
+    this(
+        deliveryTransaction,
+        receiptTransaction,
+        outcome,
+        reason,
+        delay,
+        untakenAnswer,
+        times,
+        Set.of(MessageStage.SENT));
+  }
+
+  /**
+   * Returns whether a stage's time is a block's timestamp, and not this node's observation. An
+   * execution or a receipt has one once its block is known to be finalized.
+   */
+  public boolean isBlockTime(MessageStage stage) {
+    return has(stage) && blockStages.contains(stage);
   }
 
   /** Returns a state that holds only the given stage times. */
