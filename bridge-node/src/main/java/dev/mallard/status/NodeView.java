@@ -67,6 +67,11 @@ public interface NodeView {
   /** Returns the index of each message's progress. Its reads block. */
   MessageIndex messages();
 
+  /** Returns how much of the chain's history {@link #messages} holds. */
+  default IndexStatus indexStatus() {
+    return IndexStatus.UNTRACKED;
+  }
+
   /** Returns whether payloads are confidential, in which case the API must not serve bundles. */
   default boolean hasPrivatePayloads() {
     return false;

@@ -79,6 +79,11 @@ public record RedactedView(NodeView view) implements NodeView {
   }
 
   @Override
+  public IndexStatus indexStatus() {
+    return view.indexStatus();
+  }
+
+  @Override
   public boolean hasPrivatePayloads() {
     return view.hasPrivatePayloads();
   }
