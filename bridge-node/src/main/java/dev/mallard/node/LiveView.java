@@ -19,6 +19,7 @@ import dev.mallard.status.GovernanceStatus;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.status.NodeView;
 import dev.mallard.status.Overdue;
+import dev.mallard.status.PeerSide;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageOutcome;
@@ -119,7 +120,14 @@ final class LiveView implements NodeView {
         chainStatus.status(chain.health()),
         links.stream().map(link -> link.replica().source().status()).toList(),
         links.stream().map(link -> link.replica().destination().status()).toList(),
-        node == null ? checks.healthBeforeStart(startFailure) : checks.health(node, unconnected));
+        node == null ? checks.healthBeforeStart(startFailure) : health(node));
+  }
+
+  private List<NodeStatus.Health> health(RunningNode node) {
+    List<PeerSide> sides = PeerSide.of(identity(node), peers());
+    return checks.health(node, unconnected).stream()
+        .map(check -> PeerSide.withQuorum(check, sides))
+        .toList();
   }
 
   /** Returns the number of the local chain's finalized block, or 0 if it is not known yet. */

@@ -28,6 +28,7 @@ public enum HealthCode {
   NET_PROTECTION("net.protection"),
   TRUSTING_PERIOD("validators"),
   STREAM("stream"),
+  STREAM_NO_QUORUM("stream"),
   STREAM_WAITING("stream"),
   STREAM_CANNOT_DELIVER("stream"),
   STREAM_HALTED("stream"),

@@ -2,6 +2,7 @@ package dev.mallard.status;
 
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
+import dev.mallard.stake.StreamId;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,5 +81,36 @@ public record PeerSide(
     BigInteger steps =
         connectedStake.units().multiply(BigInteger.valueOf(SHARE_STEPS)).divide(stake.units());
     return steps.longValueExact() / (double) SHARE_STEPS;
+  }
+
+  /**
+   * Returns whether the connected validators cannot certify the stream's bundles as its source, or
+   * cannot acknowledge them as its destination.
+   */
+  public boolean blocks(StreamId stream) {
+    return peers > 0
+        && ((rsm.equals(stream.source()) && !hasQuorum())
+            || (rsm.equals(stream.destination()) && !canQuack()));
+  }
+
+  /**
+   * Replaces the check of a running stream by a notice if one of the sides blocks that stream. It
+   * does not fail, because the {@code peers} checks decide readiness.
+   */
+  public static NodeStatus.Health withQuorum(NodeStatus.Health check, List<PeerSide> sides) {
+    if (!check.is(HealthCode.STREAM)) {
+      return check;
+    }
+    StreamId stream = StreamId.parse(check.stream().orElseThrow());
+    return sides.stream()
+        .filter(side -> side.blocks(stream))
+        .findFirst()
+        .map(side ->
+            HealthCode.STREAM_NO_QUORUM
+                .of(stream)
+                .notice(
+                    "no quorum: this node reaches too few validators of chain " + side.rsm(),
+                    "/v1/peers shows which are unreachable; messages wait while they are offline"))
+        .orElse(check);
   }
 }

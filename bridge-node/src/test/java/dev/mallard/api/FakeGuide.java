@@ -16,6 +16,7 @@ import dev.mallard.family.model.guide.TransferRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -54,6 +55,7 @@ public final class FakeGuide implements BridgeGuide {
           List.of(new Quote.Warning("limit", "It waits.", "Send less.", false)));
   private final CountDownLatch quoteLatch = new CountDownLatch(1);
   private volatile boolean isSlow;
+  private volatile long overdueSeconds;
 
   synchronized List<QuoteRequest> quoteRequests() {
     return List.copyOf(quoteRequests);
@@ -197,5 +199,14 @@ public final class FakeGuide implements BridgeGuide {
 
   void addWarning(Quote.Warning warning) {
     warnings.add(warning);
+  }
+
+  void setOverdueSeconds(long seconds) {
+    overdueSeconds = seconds;
+  }
+
+  @Override
+  public long overdueSeconds(StreamId stream) {
+    return overdueSeconds;
   }
 }

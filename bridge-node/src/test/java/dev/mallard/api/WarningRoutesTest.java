@@ -135,6 +135,14 @@ final class WarningRoutesTest {
   }
 
   @Test
+  void theNodesWarningKeepsTheGreaterAgeThatTheChainsShow() throws Exception {
+    guide.setOverdueSeconds(47 * 60);
+    rest.view().setOverdue(true);
+    String quote = rest.get("/v1/quote?from=1&to=2" + NATIVE_AMOUNT).body();
+    assertTrue(quote.contains("overdue after 47 minutes: it waits for chain 2"), quote);
+  }
+
+  @Test
   void aRepeatedQuoteWarnsAtOnceInTheOverdueDirectionAndOmitsTheDuration() throws Exception {
     recordALatencySample();
     String transfer = "/v1/quote?from=1&to=2" + NATIVE_AMOUNT;

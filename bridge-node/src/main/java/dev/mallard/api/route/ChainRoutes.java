@@ -143,10 +143,14 @@ public final class ChainRoutes {
   }
 
   private Optional<Quote.Warning> overdue(StreamId stream) {
+    // The node counts only from when it saw the message, so the chains may show a greater age.
+    long onChains = guide.overdueSeconds(stream);
     return view.overdue().stream()
         .filter(late -> late.stream().equals(stream))
         .findFirst()
-        .map(late -> Quote.Warning.overdue(stream, late.waitedMillis() / 1_000, late.summary()));
+        .map(late ->
+            Quote.Warning.overdue(
+                stream, Math.max(onChains, late.waitedMillis() / 1_000), late.summary()));
   }
 
   /**
@@ -205,10 +209,7 @@ public final class ChainRoutes {
    */
   private Optional<Quote.Warning> noQuorum(StreamId stream, NodeStatus.Identity self) {
     return PeerSide.of(self, view.peers()).stream()
-        .filter(side -> side.peers() > 0)
-        .filter(side ->
-            (side.rsm().equals(stream.source()) && !side.hasQuorum())
-                || (side.rsm().equals(stream.destination()) && !side.canQuack()))
+        .filter(side -> side.blocks(stream))
         .findFirst()
         .map(side -> Quote.Warning.noQuorum(side.rsm()));
   }

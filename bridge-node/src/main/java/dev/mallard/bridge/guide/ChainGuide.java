@@ -106,6 +106,12 @@ public final class ChainGuide implements BridgeGuide {
   }
 
   @Override
+  public long overdueSeconds(StreamId stream) {
+    OverdueSearch search = searches.get(stream);
+    return search == null ? 0 : search.ageSeconds();
+  }
+
+  @Override
   public Optional<MessageDetails> details(MessageId id, Hash32 sentIn, Optional<Hash32> deliveredIn)
       throws IOException {
     Deployment source = chain(id.stream().source());

@@ -42,7 +42,11 @@ public final class OverdueSearch {
   private @Nullable Run newest;
 
   /** An overdue message, and its age when it was found. */
-  private record Sighting(long index, Duration age, long atNanos) {}
+  private record Sighting(long index, Duration age, long atNanos) {
+    Duration ageAt(long nanos) {
+      return age.plusNanos(nanos - atNanos);
+    }
+  }
 
   private record Result(Optional<Quote.Warning> warning, long atNanos) {}
 
@@ -82,7 +86,7 @@ public final class OverdueSearch {
     }
     Sighting known = last;
     if (known != null && known.index() == id.index()) {
-      return Optional.of(known.age().plusNanos(nanoClock.getAsLong() - known.atNanos()));
+      return Optional.of(known.ageAt(nanoClock.getAsLong()));
     }
     Optional<Duration> age = source.history().overdue(id);
     last = age.map(found -> new Sighting(id.index(), found, nanoClock.getAsLong())).orElse(null);
@@ -128,6 +132,14 @@ public final class OverdueSearch {
     return earlier
         .warning()
         .filter(_ -> nanoClock.getAsLong() - earlier.atNanos() < FALLBACK_TTL.toNanos());
+  }
+
+  /** Returns the present age of the message that a recent search has found, or 0. */
+  long ageSeconds() {
+    Sighting known = last;
+    long now = nanoClock.getAsLong();
+    boolean isRecent = now - completed.atNanos() < FALLBACK_TTL.toNanos();
+    return known != null && isRecent ? known.ageAt(now).toSeconds() : 0;
   }
 
   /** Interrupts a running search. */

@@ -14,6 +14,7 @@ import dev.mallard.family.model.traits.FamilyTraits;
 import dev.mallard.family.model.transfer.Inbound;
 import dev.mallard.family.model.transfer.LimitBucket;
 import dev.mallard.family.model.transfer.Outbound;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -158,7 +159,9 @@ public final class TransferQuote {
     long delay = inbound.limit().map(limit -> limit.delaySeconds(received)).orElse(0L);
     if (delay > 0) {
       warnings.add(
-          inbound.canDelay() ? delayed(inbound.limit().orElseThrow(), received, delay) : noSlot());
+          inbound.canDelay()
+              ? overLimit(request.to(), inbound.limit().orElseThrow(), received, request.isCall())
+              : noSlot());
     }
     warnings.addAll(cost.warnings());
     warnings.addAll(payment.warnings());
@@ -168,7 +171,7 @@ public final class TransferQuote {
         cost.balance(),
         cost.allowance(),
         payment.balance(),
-        inbound.canDelay() ? delay : 0,
+        inbound.canDelay() && !request.isCall() ? delay : 0,
         warnings,
         Optional.of(new Quote.Transfer(sent, dust, received, inbound.tokenText(), cost.call())));
   }
@@ -196,7 +199,9 @@ public final class TransferQuote {
                 false));
   }
 
-  private Warning delayed(LimitBucket bucket, BigInteger amount, long seconds) {
+  /** Warns of an amount above the rate limit. The bridge delays a payout, but refunds a call. */
+  static Warning overLimit(
+      RsmId destination, LimitBucket bucket, BigInteger amount, boolean isCall) {
     boolean isFull = bucket.used().compareTo(bucket.capacity()) >= 0;
     String advice =
         bucket
@@ -205,35 +210,40 @@ public final class TransferQuote {
                 "Send it in " + roundedUp(wait) + " (it then fits, unless others come first)")
             .orElse(
                 isFull && amount.compareTo(bucket.capacity()) <= 0 ? "Send later" : "Send less");
+    String wait = roundedUp(bucket.delaySeconds(amount)) + (bucket.isExact() ? "" : " or longer");
     return new Warning(
         "limit",
         String.format(
             Locale.ROOT,
-            "%s has a rate limit on this token%s: your transfer would wait there for %s%s.",
-            chainTitle(request.to()),
+            "%s has a rate limit on this token%s: your transfer would %s.",
+            chainTitle(destination),
             isFull ? ", and earlier transfers have exhausted it" : "",
-            roundedUp(seconds),
-            bucket.isExact() ? "" : " or longer"),
+            isCall ? "fail there and be refunded" : "wait there for " + wait),
         advice
-            + (request.isCall()
+            + (isCall
                 ? ", or without a call: a call cannot be delayed."
                 : ", or accept the delay; then any account can release it."),
-        request.isCall());
+        isCall);
   }
 
-  /** Formats a wait, rounded up to whole minutes or hours. The web UI's format.ts must agree. */
+  /**
+   * Formats a wait, rounded up to whole minutes, or from two days on to whole hours. The web UI's
+   * format.ts must agree.
+   */
   static String roundedUp(long seconds) {
     long minutes = Math.ceilDiv(seconds, 60);
     if (minutes < 120) {
       return minutes == 1 ? "a minute" : minutes + " minutes";
     }
-    long hours = Math.ceilDiv(minutes, 60);
-    if (hours < 48) {
-      return hours + " hours";
+    if (minutes < 48 * 60) {
+      return minutes / 60 + " hours" + remainder(minutes % 60, "minute");
     }
-    long rest = hours % 24;
-    String days = hours / 24 + " days";
-    return rest == 0 ? days : days + " and " + rest + (rest == 1 ? " hour" : " hours");
+    long hours = Math.ceilDiv(minutes, 60);
+    return hours / 24 + " days" + remainder(hours % 24, "hour");
+  }
+
+  private static String remainder(long count, String unit) {
+    return count == 0 ? "" : " and " + count + " " + unit + (count == 1 ? "" : "s");
   }
 
   private Warning noSlot() {

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
 
 /**
  * The health checks of the pair of streams with one remote chain. A stream's check fails if the
@@ -29,16 +30,25 @@ final class LinkHealth {
       "follow the recovery runbook in docs/SECURITY.md; keep the node running and keep its data"
           + " folder";
 
+  static final String RECEIPT_REMEDY =
+      "see /v1/peers, and ask the other chain's operators: a receipt needs a quorum of their"
+          + " validators";
+
   private final ChainStatus chainStatus;
+
+  /** The index up to which the remote chain's nodes report the outgoing stream as executed. */
+  private final LongSupplier executedRemotely;
+
   private final WaitClock acknowledged;
   private final WaitClock reported;
   private final WaitClock executed;
   private final WaitClock unsent;
   private final InactivityTimer deliveries = new InactivityTimer();
 
-  LinkHealth(ChainStatus chainStatus, int waitSecondsMax) {
+  LinkHealth(ChainStatus chainStatus, LongSupplier executedRemotely, int waitSecondsMax) {
     long millis = waitSecondsMax * 1000L;
     this.chainStatus = chainStatus;
+    this.executedRemotely = executedRemotely;
     this.acknowledged = new WaitClock(millis);
     this.reported = new WaitClock(millis);
     this.executed = new WaitClock(millis);
@@ -62,6 +72,11 @@ final class LinkHealth {
       return waiting(stream.stream(), unackedMillis, stream.waitsOn(), remedy);
     }
     if (stream.halted().isEmpty() && reported.isTooLong(unreportedMillis)) {
+      long executedTo = executedRemotely.getAsLong();
+      if (executedTo > chainStatus.reported(stream.stream())) {
+        return waiting(
+            stream.stream(), unreportedMillis, missingReceipt(executedTo), RECEIPT_REMEDY);
+      }
       return waiting(
           stream.stream(),
           unreportedMillis,
@@ -74,6 +89,12 @@ final class LinkHealth {
               + ": its nodes' health checks show why deliveries are delayed");
     }
     return stream(stream.stream(), stream.halted(), stream.isReorg());
+  }
+
+  static String missingReceipt(long executedTo) {
+    return "the other chain has executed the messages up to "
+        + executedTo
+        + ", but a receipt has not arrived";
   }
 
   Health destination(DestinationStatus stream, long nowMillis) {

@@ -3,6 +3,7 @@ package dev.mallard.node.health;
 import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.SendingProblem;
 import dev.mallard.replica.BridgeReplica;
+import dev.mallard.replica.RemoteStatusQuery;
 import dev.mallard.replica.destination.DestinationStream;
 import dev.mallard.replica.source.SourceStatus;
 import dev.mallard.status.NodeStatus.Health;
@@ -22,7 +23,7 @@ final class LinkMonitor {
   private final ChainStatus chainStatus;
   private final LinkHealth health;
   private final PruningHealth pruning;
-  private final FreeMessages free;
+  private final RemoteExecution execution;
   private final OverdueWatch overdue;
   private final boolean isBetweenLedgers;
 
@@ -40,10 +41,12 @@ final class LinkMonitor {
       boolean isBetweenLedgers) {
     this.replica = replica;
     this.chainStatus = chainStatus;
-    this.health = new LinkHealth(chainStatus, waitSecondsMax);
+    RemoteStatusQuery remote = replica.remoteStatus();
+    this.execution =
+        new RemoteExecution(replica.source().stream(), remote::request, remote::executedTo);
+    this.health = new LinkHealth(chainStatus, execution::executed, waitSecondsMax);
     this.pruning = pruning;
-    this.free = new FreeMessages(replica.source().stream(), replica.remoteStatus());
-    this.overdue = new OverdueWatch(chainStatus, replica, free);
+    this.overdue = new OverdueWatch(chainStatus, execution);
     this.isBetweenLedgers = isBetweenLedgers;
   }
 
@@ -58,7 +61,9 @@ final class LinkMonitor {
   /** Called when the follower has read the given blocks of the Outbox. */
   void onRead(List<BlockEntries> blocks) {
     if (!isBetweenLedgers) {
-      chainStatus.heads().ifPresent(at -> free.onRead(blocks, at.finalized().timestampSeconds()));
+      chainStatus
+          .heads()
+          .ifPresent(at -> execution.onRead(blocks, at.finalized().timestampSeconds()));
     }
   }
 
@@ -72,7 +77,10 @@ final class LinkMonitor {
    * Called on the follower's thread after each poll.
    */
   void onPoll(long nowMillis) {
-    free.onPoll(nowMillis);
+    if (!isBetweenLedgers) {
+      long reported = chainStatus.reported(replica.source().stream());
+      execution.onPoll(() -> replica.source().status().count(), reported, nowMillis);
+    }
     replica.remoteStatus().retryDue();
   }
 
@@ -120,7 +128,11 @@ final class LinkMonitor {
                         new ChainStatus.Fault(Overdue.Cause.RPC, check.detail(), check.remedy())));
     Optional<Health> wrongClock =
         chainStatus.clockHealth(replica.source().stream().destination(), clock);
-    return overdue.find(new OverdueWatch.Findings(reading, wrongClock, sending), now);
+    return overdue.find(
+        replica.source().status(),
+        replica.destination().status(),
+        new OverdueWatch.Findings(reading, wrongClock, sending),
+        now);
   }
 
   List<NodeView.StreamWait> waits(long nowMillis) {

@@ -1,7 +1,6 @@
 package dev.mallard.node.health;
 
 import dev.mallard.chain.SendingProblem;
-import dev.mallard.replica.BridgeReplica;
 import dev.mallard.replica.destination.DestinationStatus;
 import dev.mallard.replica.source.SourceStatus;
 import dev.mallard.stake.RsmId;
@@ -22,13 +21,19 @@ import java.util.stream.LongStream;
 final class OverdueWatch {
 
   private final ChainStatus chain;
-  private final BridgeReplica replica;
-  private final FreeMessages free;
+  private final RemoteExecution execution;
   private final WaitClock unread = new WaitClock(OverdueClock.OVERDUE_MILLIS);
   private final OverdueClock unacknowledged = new OverdueClock();
   private final OverdueClock unreported = new OverdueClock();
   private final OverdueClock unconfirmed = new OverdueClock();
   private final OverdueClock undelivered = new OverdueClock();
+  private final OverdueClock unexecuted = new OverdueClock();
+
+  /** Times the return of a receipt, from when its message is known to be executed. */
+  private final OverdueClock returning = new OverdueClock();
+
+  /** Times all stages together, so that a message's age does not restart with each stage. */
+  private final WaitClock age = new WaitClock(OverdueClock.OVERDUE_MILLIS);
 
   /** The number of entries that the Outbox has at the newest block. */
   private volatile long sent;
@@ -55,10 +60,9 @@ final class OverdueWatch {
    */
   private record Reason(Cause cause, RsmId chain, String detail, String remedy) {}
 
-  OverdueWatch(ChainStatus chain, BridgeReplica replica, FreeMessages free) {
+  OverdueWatch(ChainStatus chain, RemoteExecution execution) {
     this.chain = chain;
-    this.replica = replica;
-    this.free = free;
+    this.execution = execution;
   }
 
   void onSent(long count) {
@@ -68,17 +72,19 @@ final class OverdueWatch {
   /**
    * Checks the outgoing and the incoming stream, and returns a warning for each one that has an
    * overdue message. Also advances the wait timers, so it must be called every few seconds.
+   *
+   * <p>An executed message is not overdue. Its missing receipt is an entry of the incoming stream,
+   * and is reported there, because new outgoing messages do not wait behind it.
    */
-  List<Overdue> find(Findings findings, long nowMillis) {
-    SourceStatus source = replica.source().status();
-    DestinationStatus destination = replica.destination().status();
+  List<Overdue> find(
+      SourceStatus source, DestinationStatus destination, Findings findings, long nowMillis) {
     long known = Math.max(destination.announced(), destination.held());
     OptionalLong arriving = undelivered.overdue(known, destination.delivered(), nowMillis);
     Optional<Reason> blocked =
         arriving.isPresent() ? Optional.of(incoming(destination, findings)) : Optional.empty();
 
     long reported = chain.reported(source.stream());
-    long executed = Math.max(free.executed(), chain.receipted(source.stream()));
+    long executed = Math.max(execution.executed(), chain.receipted(source.stream()));
     // The receipt may be among the unread events. If the whole chain is unreadable, that fault is
     // reported as the cause, and its warning lasts until those events are read.
     boolean isReceiptUnknown =
@@ -91,14 +97,22 @@ final class OverdueWatch {
                 .map(fault -> fault.cause() == Cause.RPC)
                 .orElse(isReceiptUnknown && wasRpcAtFault);
     wasRpcAtFault = isRpcAtFault;
+    boolean areReceiptsCounted = !isReceiptUnknown || isRpcAtFault;
+    boolean isReceiptLate = noReceipt.isPresent() && areReceiptsCounted;
+    long done = Math.max(reported, executed);
     OptionalLong remote =
         LongStream.concat(
-                noReceipt.stream().filter(_ -> !isReceiptUnknown || isRpcAtFault),
-                unconfirmed.overdue(free.newest(), executed, nowMillis).stream())
+                unexecuted.overdue(source.count(), done, nowMillis).stream()
+                    .filter(_ -> isReceiptLate),
+                unconfirmed.overdue(execution.newestFree(), executed, nowMillis).stream())
             .max();
     OptionalLong unacked = unacknowledged.overdue(source.built(), source.quacked(), nowMillis);
     long unfinal = unread.waited(sent, source.count(), nowMillis);
     boolean isUnfinal = unfinal > chain.finalityMillisMax() + OverdueClock.OVERDUE_MILLIS;
+    long total = age.waited(Math.max(sent, source.count()), done, nowMillis);
+    OptionalLong receipt =
+        returning.overdue(executed, reported, nowMillis).stream().filter(_ -> isReceiptLate).max();
+    RsmId local = source.stream().source();
 
     List<Overdue> found = new ArrayList<>();
     if (remote.isPresent() || unacked.isPresent() || isUnfinal) {
@@ -111,15 +125,20 @@ final class OverdueWatch {
         stage = remote.isPresent() ? blocked.orElseGet(() -> unexecuted(source)) : unread(source);
       }
       long waited = Math.max(Math.max(remote.orElse(0), unacked.orElse(0)), unfinal);
-      RsmId local = source.stream().source();
       found.add(
           overdue(
               source.stream(),
-              waited,
+              areReceiptsCounted ? Math.max(waited, total) : waited,
               local(local, source.halted(), source.isReorg(), findings).orElse(stage)));
     }
-    blocked.ifPresent(
-        reason -> found.add(overdue(destination.stream(), arriving.getAsLong(), reason)));
+    if (blocked.isPresent() || receipt.isPresent()) {
+      Reason reason =
+          blocked
+              .or(() -> local(local, destination.halted(), /* isReorg= */ false, findings))
+              .orElseGet(() -> isRpcAtFault ? unreadEvents(source) : unreturned(source, executed));
+      found.add(
+          overdue(destination.stream(), Math.max(arriving.orElse(0), receipt.orElse(0)), reason));
+    }
     return found;
   }
 
@@ -191,6 +210,14 @@ final class OverdueWatch {
         stream.stream().source(),
         "this node has not yet read the events that may hold its receipt",
         "wait while it catches up; if the RPC fails often, add another to " + chain.rpcKey());
+  }
+
+  private static Reason unreturned(SourceStatus stream, long executed) {
+    return new Reason(
+        Cause.REMOTE_CHAIN,
+        stream.stream().destination(),
+        LinkHealth.missingReceipt(executed),
+        LinkHealth.RECEIPT_REMEDY);
   }
 
   private static Reason unexecuted(SourceStatus stream) {

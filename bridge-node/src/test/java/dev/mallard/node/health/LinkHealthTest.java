@@ -11,7 +11,10 @@ import dev.mallard.family.model.traits.ChainTraits;
 import dev.mallard.replica.destination.DestinationStatus;
 import dev.mallard.replica.source.SourceStatus;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.Stake;
 import dev.mallard.status.NodeStatus;
+import dev.mallard.status.PeerSide;
 import java.math.BigInteger;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -25,9 +28,10 @@ class LinkHealthTest {
   private static final long SECOND = 1_000;
 
   private final ChainStatus chainStatus = ChainStatusTest.status(60, true);
-  private final LinkHealth health = new LinkHealth(chainStatus, 60);
+  private long executedRemotely;
+  private final LinkHealth health = new LinkHealth(chainStatus, () -> executedRemotely, 60);
 
-  private static SourceStatus source(long count, long built, long certified, long quacked) {
+  static SourceStatus source(long count, long built, long certified, long quacked) {
     return new SourceStatus(
         Blocks.STREAM,
         9,
@@ -146,6 +150,11 @@ class LinkHealthTest {
         health.source(source(7, 3, 3, 2), 62 * SECOND), "who is awaited", "do not acknowledge");
     assertUnhealthy(
         health.source(source(7, 3, 3, 3), 63 * SECOND), "no receipt", "ask an operator");
+    executedRemotely = 7;
+    assertUnhealthy(
+        health.source(source(7, 3, 3, 3), 63 * SECOND),
+        "has executed the messages up to 7",
+        "quorum");
     chainStatus.onReported(Blocks.STREAM, 7);
     assertTrue(health.source(source(7, 3, 3, 3), 64 * SECOND).ok());
   }
@@ -290,7 +299,7 @@ class LinkHealthTest {
             () -> true,
             List::of,
             RestoreDiagnosis.NONE);
-    LinkHealth link = new LinkHealth(ledger, 60);
+    LinkHealth link = new LinkHealth(ledger, () -> 0, 60);
     DestinationStatus full = destination(2, 2, 1, "the copy is full");
     ledger.onUnavailable("connection refused", 0);
     for (NodeStatus.Health check :
@@ -299,5 +308,21 @@ class LinkHealthTest {
       assertTrue(check.remedy().contains("chain.ledger"), check.remedy());
       assertFalse(check.remedy().matches("(?i).*(rpc|accounts).*"), check.remedy());
     }
+  }
+
+  @Test
+  void aStreamWithoutAQuorumIsNotCalledRunning() {
+    NodeStatus.Health idle = health.source(source(0, 0, 0, 0), 0);
+    NodeStatus.Health blocked = PeerSide.withQuorum(idle, connected(Blocks.STREAM.source(), 2));
+    assertEquals("stream-no-quorum", blocked.code());
+    assertTrue(blocked.ok() && blocked.isNotice());
+    assertEquals(idle, PeerSide.withQuorum(idle, connected(Blocks.STREAM.source(), 3)));
+    assertEquals(idle, PeerSide.withQuorum(idle, connected(Blocks.STREAM.destination(), 2)));
+    assertTrue(PeerSide.withQuorum(idle, connected(Blocks.STREAM.destination(), 1)).isNotice());
+  }
+
+  /** Returns a chain of four equal validators, of which {@code count} are connected. */
+  private static List<PeerSide> connected(RsmId chain, int count) {
+    return List.of(new PeerSide(chain, false, 4, count, Stake.of(4), Stake.of(count), Stake.of(3)));
   }
 }

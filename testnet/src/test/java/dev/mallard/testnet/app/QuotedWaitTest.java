@@ -76,6 +76,13 @@ final class QuotedWaitTest extends HolderTestBase {
     return sent;
   }
 
+  /** Asserts the printed wait, allowing for the bucket to drain while the test runs. */
+  private static void assertWait(Result sent, int hours, int minutes) {
+    int printed =
+        Integer.parseInt(sent.find("wait there for " + hours + " hours and ([0-9]+) minutes[.]"));
+    assertTrue(printed <= minutes && printed > minutes - 7, printed + " minutes");
+  }
+
   @Test
   void inOlderContractsASmallPayoutWaitsBehindALargeOne() throws Exception {
     assertOneBucket(v1);
@@ -87,26 +94,26 @@ final class QuotedWaitTest extends HolderTestBase {
   private void assertOneBucket(HolderBridge bridge) throws Exception {
     limit(bridge, PER_SECOND);
     assertEquals(0, quotedSeconds(bridge, 1));
-    sendAsQuoted(bridge, 11).expect(0, "wait there for 3 hours.");
+    assertWait(sendAsQuoted(bridge, 11), 2, 47);
     chains.b.advanceTime(Duration.ofMinutes(30));
-    sendAsQuoted(bridge, 1)
-        .expect(0, "earlier transfers have exhausted it", "wait there for 3 hours.");
+    assertWait(sendAsQuoted(bridge, 1).expect(0, "earlier transfers have exhausted it"), 2, 34);
   }
 
   @Test
   void smallPayoutsPassAQueuedLargeOne() throws Exception {
     limit(v2, PER_SECOND);
-    sendAsQuoted(v2, 21).expect(0, "wait there for 6 hours.");
+    assertWait(sendAsQuoted(v2, 21), 5, 34);
     chains.b.advanceTime(Duration.ofMinutes(30));
     // The capacity is free, and shortens the wait of a second large payout without being used.
-    sendAsQuoted(v2, 10).expect(0, "wait there for 8 hours.");
+    assertWait(sendAsQuoted(v2, 10), 7, 50);
     assertEquals(0, quotedSeconds(v2, 1));
     v2.deliver(v2.transfer("--amount 1")).expect(0);
     assertEquals(tokens(1), wrappedBalance(v2));
 
     sendAsQuoted(v2, 3).expect(0, "earlier transfers have exhausted it", " minutes.", "Send less");
     // One more token would wait over an hour in the first bucket, so it joins the queue.
-    Result queued = sendAsQuoted(v2, 1).expect(0, "wait there for 9 hours.");
+    Result queued = sendAsQuoted(v2, 1);
+    assertWait(queued, 8, 24);
     // The first bucket has held four tokens, and drains one in 1,000 s.
     int minutes = Integer.parseInt(queued.find("Send it in ([0-9]+) minutes"));
     assertTrue(minutes > 60 && minutes <= 67, minutes + " minutes");

@@ -20,7 +20,7 @@ final class CodesTest {
         chain-restored remote-not-served rpc clock balance transactions signer follower
         submitter peers remote-inbox net-protection trusting-period stream stream-waiting
         stream-cannot-deliver stream-halted stream-restored forgery forgery-restored history
-        events overdue governance price fees connector service
+        events overdue governance price fees connector service stream-no-quorum
         """,
         Stream.of(HealthCode.values()).map(HealthCode::id),
         "Health checks");

@@ -3,6 +3,7 @@ package dev.mallard.family.model.guide;
 import dev.mallard.chain.MessageId;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -40,6 +41,14 @@ public interface BridgeGuide extends AutoCloseable {
    * @throws IOException if either chain is unreachable
    */
   Quote quote(QuoteRequest request) throws IOException;
+
+  /**
+   * Returns the age of the overdue message that a recent {@link #quote} has found on the chains, or
+   * 0 if there is none. Does not block.
+   */
+  default long overdueSeconds(StreamId stream) {
+    return 0;
+  }
 
   /**
    * Returns the details of a message, or empty if the source chain does not show the message in the

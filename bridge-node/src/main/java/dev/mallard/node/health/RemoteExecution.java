@@ -3,17 +3,19 @@ package dev.mallard.node.health;
 import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.replica.RemoteStatusQuery;
 import dev.mallard.stake.StreamId;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 
 /**
- * Tracks outgoing messages that get no receipt, because they paid no fee and requested none. Only
- * the remote chain's nodes know whether such messages were executed, so this class queries them.
- * Confined to the follower's thread, except for {@link #newest()} and {@link #executed()}.
+ * Asks the remote chain's nodes how far they have executed the outgoing stream, when no receipt
+ * shows it. A free message, which paid no fee and requested no receipt, never gets one. The
+ * receipts of other messages are late if the remote chain executes but cannot certify. Confined to
+ * the follower's thread, except for {@link #newestFree()} and {@link #executed()}.
  */
-final class FreeMessages {
+final class RemoteExecution {
 
   private static final long QUERY_INTERVAL_MILLIS = 10_000;
 
@@ -24,8 +26,10 @@ final class FreeMessages {
   private static final long AGE_SECONDS_MAX = 3_600;
 
   private final StreamId outgoing;
-  private final RemoteStatusQuery remote;
-  private volatile long newest;
+  private final Consumer<MessageId> request;
+  private final LongSupplier executedTo;
+  private final WaitClock unreported = new WaitClock(QUERY_INTERVAL_MILLIS);
+  private volatile long newestFree;
 
   /**
    * The index of a message whose status is requested repeatedly, until the remote chain's nodes
@@ -36,9 +40,10 @@ final class FreeMessages {
 
   private long nextQueryMillis = Long.MIN_VALUE;
 
-  FreeMessages(StreamId outgoing, RemoteStatusQuery remote) {
+  RemoteExecution(StreamId outgoing, Consumer<MessageId> request, LongSupplier executedTo) {
     this.outgoing = outgoing;
-    this.remote = remote;
+    this.request = request;
+    this.executedTo = executedTo;
   }
 
   /**
@@ -53,28 +58,40 @@ final class FreeMessages {
         block.entries().stream()
             .filter(entry -> entry.fee().signum() == 0)
             .filter(entry -> (entry.flags() & (OutboxEntry.RECEIPT | OutboxEntry.SYSTEM)) == 0)
-            .forEach(entry -> newest = entry.index());
+            .forEach(entry -> newestFree = entry.index());
       }
     }
   }
 
-  void onPoll(long nowMillis) {
-    if (newest > executed() && nowMillis >= nextQueryMillis) {
-      nextQueryMillis = nowMillis + QUERY_INTERVAL_MILLIS;
+  /**
+   * Sends the requests that are due. A stream whose receipts arrive promptly causes none.
+   *
+   * @param count supplies the number of entries that were read from the Outbox
+   * @param reported the index up to which no message awaits a receipt
+   */
+  void onPoll(LongSupplier count, long reported, long nowMillis) {
+    if (nowMillis < nextQueryMillis) {
+      return;
+    }
+    nextQueryMillis = nowMillis + QUERY_INTERVAL_MILLIS;
+    long last = count.getAsLong();
+    boolean isReceiptLate = unreported.isTooLong(unreported.waited(last, reported, nowMillis));
+    long newest = isReceiptLate ? last : newestFree;
+    if (newest > executed()) {
       awaited = awaited > executed() ? awaited : newest;
       LongStream.of(awaited, newest)
           .distinct()
-          .forEach(index -> remote.request(new MessageId(outgoing, index)));
+          .forEach(index -> request.accept(new MessageId(outgoing, index)));
     }
   }
 
   /** Returns the index of the newest message that gets no receipt, or 0 if there is none. */
-  long newest() {
-    return newest;
+  long newestFree() {
+    return newestFree;
   }
 
   /** Returns the index up to which the remote chain's nodes have reported execution. */
   long executed() {
-    return remote.executedTo();
+    return executedTo.getAsLong();
   }
 }
