@@ -14,8 +14,8 @@ import dev.mallard.api.route.NodeRoutes;
 import dev.mallard.api.route.SearchRoutes;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.family.model.guide.BridgeGuide;
+import dev.mallard.status.MessageReader;
 import dev.mallard.status.NodeView;
-import dev.mallard.status.RedactedView;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,11 +61,11 @@ public final class ApiServer implements AutoCloseable {
   ApiServer(
       NodeConfig.Api config,
       ApiLimits limits,
-      NodeView nodeView,
+      NodeView view,
       Supplier<String> metrics,
       BridgeGuide guide,
       WebUi webUi) {
-    NodeView view = config.isPublic() ? new RedactedView(nodeView) : nodeView;
+    MessageReader reader = new MessageReader(view, config.isPublic());
     this.config = config;
     this.limits = limits;
     this.webUi = webUi;
@@ -74,9 +74,10 @@ public final class ApiServer implements AutoCloseable {
     this.queries = new ChainQueries(guide, eventLoop, limits, errorLog);
     operations.addAll(new NodeRoutes(view).operations(metrics));
     // /v1/messages/search must be registered before /v1/messages/:id, which would also match it.
-    operations.addAll(new SearchRoutes(view, reads, guide).operations());
-    operations.addAll(new EventRoutes(view, reads, guide, eventLoop, limits.events()).operations());
-    operations.addAll(new ChainRoutes(view, reads, guide, queries).operations());
+    operations.addAll(new SearchRoutes(view, reader, reads, guide).operations());
+    operations.addAll(
+        new EventRoutes(reader, reads, guide, eventLoop, limits.events()).operations());
+    operations.addAll(new ChainRoutes(reader, reads, guide, queries).operations());
     operations.addAll(new BundleRoutes(view, reads).operations());
   }
 

@@ -3,13 +3,26 @@ package dev.mallard.client;
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.mallard.chain.Printable;
+import dev.mallard.chain.TimedWait;
 import dev.mallard.family.model.token.TokenMetadata;
+import dev.mallard.replica.stream.Wait;
+import dev.mallard.status.MessageFacts;
+import dev.mallard.status.MessageGaps;
+import dev.mallard.status.MessageStatus;
+import dev.mallard.status.MessageVerdict;
+import dev.mallard.status.Unknown;
+import dev.mallard.store.index.MessageStage;
 import dev.mallard.text.TextTable;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -26,12 +39,9 @@ public final class MessageLifecycle {
 
   private static final List<String> FIELDS =
       List.of(
-          "outcome",
-          "reason",
           "sender",
           "recipient",
           "sourceTransaction",
-          "deliveryTransaction",
           "receiptTransaction",
           "sourceFamily",
           "destinationFamily",
@@ -39,9 +49,19 @@ public final class MessageLifecycle {
           "bundle",
           "epoch");
 
+  /** The fields that a retry changes. */
+  private static final List<String> RESULT_FIELDS =
+      List.of("outcome", "reason", "deliveryTransaction");
+
   /** The line that explains a system entry. */
   public static final String SYSTEM_LINE =
       "  a system entry: the bridge's own message, such as a validator set update or a response";
+
+  private static final Duration REMOTE_STATUS_TIMEOUT = Duration.ofSeconds(1);
+
+  private static final Unknown REFUND_UNCONFIRMED =
+      new Unknown(
+          Unknown.REMOTE_SILENT.reason(), "no node of the source chain has confirmed the refund");
 
   private final String id;
   private final Map<Integer, Reached> stages = new TreeMap<>();
@@ -53,12 +73,11 @@ public final class MessageLifecycle {
 
   private final MessageWaits waits = new MessageWaits();
   private long payloadBytes;
-  private boolean receiptWanted;
-  private boolean isReportedDelayed;
   private boolean isSystem;
-  private boolean isPaid;
-  private boolean isCancelled;
-  private boolean isReportedByClaim;
+  private MessageFacts facts = MessageFacts.NONE;
+  private Optional<Unknown> gap = Optional.empty();
+  private boolean isRefundObserved;
+  private boolean isReceiptObserved;
   private Optional<String> untakenAnswer = Optional.empty();
 
   MessageLifecycle(String id) {
@@ -68,10 +87,18 @@ public final class MessageLifecycle {
   /**
    * A node's report of a stage.
    *
-   * @param isRelayed whether the node has only the block's time, from the other chain's nodes
+   * @param clock absent for nodes up to 0.3.0
+   * @param isRelayed whether such a node has the time only from the other chain's nodes
    */
-  private record Reached(long millis, String node, boolean isRelayed) {
+  private record Reached(long millis, String node, Optional<String> clock, boolean isRelayed) {
+    boolean isBlockTime() {
+      return clock.equals(Optional.of("block"));
+    }
+
     Reached preferred(Reached other) {
+      if (isBlockTime() != other.isBlockTime()) {
+        return isBlockTime() ? this : other;
+      }
       if (isRelayed != other.isRelayed) {
         return isRelayed ? other : this;
       }
@@ -83,9 +110,20 @@ public final class MessageLifecycle {
    * The machine-readable form of a message's lifecycle. {@code fields} holds fields of {@code
    * /v1/messages/{id}} as the nodes sent them.
    */
-  @JsonPropertyOrder({"state", "settled", "stages", "fields", "untakenAnswer", "waitsOn"})
+  @JsonPropertyOrder({
+    "state",
+    "status",
+    "unknown",
+    "settled",
+    "stages",
+    "fields",
+    "untakenAnswer",
+    "waitsOn"
+  })
   public record Summary(
       String state,
+      String status,
+      Optional<Unknown> unknown,
       boolean settled,
       List<Stage> stages,
       @JsonAnyGetter Map<String, JsonNode> fields,
@@ -93,10 +131,10 @@ public final class MessageLifecycle {
       List<String> waitsOn) {}
 
   /**
-   * A step in a message's lifecycle, such as "certified", with the earliest time at which a node
-   * observed it, or else its block's time, and that node's name.
+   * A step in a message's lifecycle, such as "certified", with its block's time, or else the
+   * earliest time at which a node observed it, and the reporting node's name.
    */
-  public record Stage(String stage, Instant at, String node) {}
+  public record Stage(String stage, Instant at, String node, Optional<String> clock) {}
 
   /**
    * Queries all nodes for a message and merges their responses. Returns empty if no reachable node
@@ -106,9 +144,19 @@ public final class MessageLifecycle {
    * @param id the message id, in the form {@code SOURCE-DESTINATION-INDEX}
    */
   public static Optional<MessageLifecycle> read(Map<String, NodeApi> nodes, String id) {
-    MessageLifecycle lifecycle = new MessageLifecycle(id);
-    nodes.forEach(
-        (name, node) -> node.message(id).ifPresent(json -> lifecycle.onMessage(name, json)));
+    Map<String, JsonNode> reports = new LinkedHashMap<>();
+    TimedWait waiting = new TimedWait(REMOTE_STATUS_TIMEOUT, _ -> {}, InstantSource.system());
+    nodes.forEach((name, node) -> node.message(id).ifPresent(json -> reports.put(name, json)));
+    if (reports.isEmpty()) {
+      return Optional.empty();
+    }
+    // A read makes a node ask the other chain's nodes, so a later read usually has the answer.
+    while (reports.values().stream().allMatch(MessageLifecycle::isAskingRemote)
+        && waiting.pause("")) {
+      reports.replaceAll(
+          (name, last) -> Objects.requireNonNull(nodes.get(name)).message(id).orElse(last));
+    }
+    MessageLifecycle lifecycle = of(id, reports);
     if (lifecycle.display.containsKey("sourceTransaction")
         && !lifecycle.display.containsKey("sender")) {
       // The entry holds only a hash of the sending account, whose address is in the transaction.
@@ -118,7 +166,32 @@ public final class MessageLifecycle {
           .ifPresent(details -> lifecycle.addDisplay("sender", details));
     }
     lifecycle.nameToken(nodes.values().stream().flatMap(node -> node.deployment().stream()));
-    return lifecycle.stages.isEmpty() ? Optional.empty() : Optional.of(lifecycle);
+    return Optional.of(lifecycle)
+        .filter(merged -> !merged.stages.isEmpty() || merged.gap.isPresent());
+  }
+
+  private static boolean isAskingRemote(JsonNode message) {
+    return message.at("/wait/kind").asString("").equals(Wait.Kind.REMOTE_STATUS.word());
+  }
+
+  /**
+   * Merges the nodes' reports. A node that does not know the status may have outdated facts, so it
+   * supplies only the facts that never change if another node knows the status.
+   */
+  static MessageLifecycle of(String id, Map<String, JsonNode> reports) {
+    MessageLifecycle lifecycle = new MessageLifecycle(id);
+    boolean isKnown =
+        reports.values().stream().anyMatch(json -> new ReportedMessage(json).gap().isEmpty());
+    reports.forEach((node, json) -> {
+      Optional<Unknown> reported = new ReportedMessage(json).gap();
+      if (isKnown && reported.isPresent()) {
+        lifecycle.addHistory(node, json);
+      } else {
+        lifecycle.onMessage(node, json);
+        lifecycle.gap = lifecycle.gap.filter(Unknown::resolvesItself).or(() -> reported);
+      }
+    });
+    return lifecycle;
   }
 
   /** Takes a transfer's symbol and decimals from the first deployment that lists its token. */
@@ -143,136 +216,84 @@ public final class MessageLifecycle {
   }
 
   void onMessage(String node, JsonNode message) {
+    addHistory(node, message);
+    MessageFacts reported = new ReportedMessage(message).facts();
+    if (reported.isExecuted() && !facts.isExecuted()) {
+      fields.remove("reason");
+      values.remove("reason");
+    }
+    facts = facts.merge(reported);
+    if (reported.outcome().equals(facts.outcome())) {
+      addFields(RESULT_FIELDS, message);
+    }
+    JsonNode transfer = message.path("transfer");
+    if (!transfer.isMissingNode()
+        && transfer.path("display").size()
+            >= values.getOrDefault("transfer", transfer).path("display").size()) {
+      fields.put("transfer", TransferText.of(transfer, TokenMetadata.UNKNOWN));
+      values.put("transfer", transfer);
+    }
+    if (message.has("untakenAnswer")) {
+      untakenAnswer = Optional.of(message.path("untakenAnswer").asString(""));
+    }
+    if (OlderNodes.observesRefund(message)) {
+      isRefundObserved = true;
+      isReceiptObserved |= reported.has(MessageStage.RECEIPT);
+    }
+    waits.add(node, message);
+  }
+
+  private void addHistory(String node, JsonNode message) {
     isSystem |= message.path("isSystem").asBoolean(false);
-    List<String> relayed = relayedStages(message);
+    payloadBytes = Math.max(payloadBytes, message.path("payloadBytes").asLong(0));
     for (JsonNode stage : message.path("stages")) {
-      int stageIndex = STAGES.indexOf(stage.path("stage").asString(""));
-      if (stageIndex >= 0) {
+      String name = stage.path("stage").asString("");
+      if (STAGES.contains(name)) {
+        Optional<String> clock =
+            stage.optional("clock").map(word -> Printable.of(word.asString("")));
+        boolean isRelayed = clock.isEmpty() && OlderNodes.relayedStages(message).contains(name);
         stages.merge(
-            stageIndex,
-            new Reached(
-                stage.path("millis").asLong(0), node, relayed.contains(STAGES.get(stageIndex))),
+            STAGES.indexOf(name),
+            new Reached(stage.path("millis").asLong(0), node, clock, isRelayed),
             Reached::preferred);
       }
     }
-    for (String field : FIELDS) {
+    addFields(FIELDS, message);
+  }
+
+  private void addFields(List<String> names, JsonNode message) {
+    for (String field : names) {
       if (message.has(field)) {
         fields.put(field, message.path(field).asString(""));
         values.put(field, message.path(field));
       }
       addDisplay(field, message);
     }
-    JsonNode transfer = message.path("transfer");
-    if (!transfer.isMissingNode()) {
-      if (transfer.path("display").size()
-          >= values.getOrDefault("transfer", transfer).path("display").size()) {
-        fields.put("transfer", TransferText.of(transfer, TokenMetadata.UNKNOWN));
-        values.put("transfer", transfer);
-      }
-      isCancelled |= "Cancelled".equals(message.at("/error/name").asString(""));
-      boolean isWaiting = transfer.has("waits");
-      isReportedDelayed |= isWaiting;
-      isPaid |= !isWaiting && isExecutedAtDestination(message);
-    }
-    if (message.has("untakenAnswer")) {
-      untakenAnswer = Optional.of(message.path("untakenAnswer").asString(""));
-    }
-    payloadBytes = Math.max(payloadBytes, message.path("payloadBytes").asLong(0));
-    isReportedByClaim |= message.path("isReportedByClaim").asBoolean(false);
-    receiptWanted |= message.path("wantsReceipt").asBoolean(false);
-    if (message.has("waitsOn")) {
-      waits.add(node, message.path("waitsOn").asString(""), message.has("outcome"));
-    }
   }
 
-  /**
-   * Returns whether a destination node reports the message as executed. If it shows no delayed
-   * payout, it overrides other nodes' reports of a delay, because destination nodes are the first
-   * to learn that a payout has been released.
-   */
-  private static boolean isExecutedAtDestination(JsonNode message) {
-    return "executed".equals(message.path("outcome").asString("")) && isFromDestination(message);
+  /** Returns whether no node knows the status or expects to learn it. */
+  public boolean isUnknownToNodes() {
+    return gap.filter(why -> !why.resolvesItself()).isPresent();
   }
 
-  /** Only destination nodes report the stage "held". */
-  private static boolean isFromDestination(JsonNode message) {
-    return hasStage(message, "held");
+  private MessageVerdict verdict() {
+    boolean isRefundAutomatic =
+        EnumSet.of(MessageStatus.REFUND_PENDING, MessageStatus.REFUNDED)
+            .contains(new MessageVerdict(facts, MessageGaps.NONE).status());
+    boolean isObserved = facts.has(MessageStage.RECEIPT) ? isReceiptObserved : isRefundObserved;
+    Optional<Unknown> source =
+        gap.or(() -> Optional.of(REFUND_UNCONFIRMED).filter(_ -> isRefundAutomatic && !isObserved));
+    return new MessageVerdict(
+        facts.with(MessageFacts.Flag.RESPONSE_UNSEEN, source.isPresent()),
+        new MessageGaps(source, gap));
   }
 
-  /**
-   * Returns the stages that the reporting node may have learned from the other chain's nodes. Only
-   * source nodes report the stage "finalized". A report without it or "held" can come from either
-   * chain: a destination node may have crashed before it stored the bundle.
-   */
-  private static List<String> relayedStages(JsonNode message) {
-    if (isFromDestination(message)) {
-      return List.of("sent", "receipt");
-    }
-    return hasStage(message, "finalized") ? List.of("executed") : List.of("executed", "receipt");
-  }
-
-  private static boolean hasStage(JsonNode message, String stage) {
-    return message
-        .path("stages")
-        .valueStream()
-        .anyMatch(s -> stage.equals(s.path("stage").asString("")));
-  }
-
-  private boolean isDelayed() {
-    return isReportedDelayed && !isPaid && !isPayoutCancelled();
-  }
-
-  /** A payout's cancellation is final, whereas a cancelled refund can be delayed again. */
-  private boolean isPayoutCancelled() {
-    return isCancelled && "executed".equals(fields.get("outcome"));
-  }
-
-  /**
-   * Returns "failed" if the payout was cancelled, and "delayed" while it is delayed; otherwise the
-   * outcome of the message's execution, such as "expired", if it is known; otherwise the last
-   * lifecycle stage that the message has reached.
-   */
   String state() {
-    if (isPayoutCancelled()) {
-      return "failed";
-    }
-    if (isDelayed()) {
-      return "delayed";
-    }
-    return stages.keySet().stream()
-        .reduce(Math::max)
-        .map(STAGES::get)
-        .map(stage ->
-            "executed".equals(stage) || "receipt".equals(stage)
-                ? fields.getOrDefault("outcome", stage)
-                : stage)
-        .orElse("unknown");
+    return verdict().commandState().word();
   }
 
-  /**
-   * Returns whether the message has reached its final state: the Inbox has processed it with any
-   * outcome, its receipt has arrived if one was requested, no payout is delayed, and no response to
-   * a failed or expired message needs a retry.
-   */
   boolean isSettled() {
-    return !isDelayed()
-        && (untakenAnswer.isEmpty() || "executed".equals(fields.get("outcome")))
-        && (stages.containsKey(STAGES.indexOf("receipt"))
-            || (!receiptWanted && stages.containsKey(STAGES.indexOf("executed"))));
-  }
-
-  /** A relayed receipt is no proof: nodes of 0.2.0 relay it even if the refund needs a retry. */
-  private boolean isRefunded() {
-    Reached receipt = stages.get(STAGES.indexOf("receipt"));
-    return isRefundAutomatic() && receipt != null && !receipt.isRelayed() && isSettled();
-  }
-
-  /** Returns whether this is a failed or expired transfer that is refunded without a claim. */
-  private boolean isRefundAutomatic() {
-    return fields.containsKey("transfer")
-        && List.of("failed", "expired").contains(state())
-        && !isCancelled
-        && !isReportedByClaim;
+    return gap.isEmpty() && new MessageVerdict(facts, MessageGaps.NONE).isSettled();
   }
 
   /** Destination nodes cannot tell a response that needs a retry from a receipt in flight. */
@@ -286,9 +307,21 @@ public final class MessageLifecycle {
     stages.forEach((stageIndex, reached) ->
         rows.add(
             new Stage(
-                STAGES.get(stageIndex), Instant.ofEpochMilli(reached.millis()), reached.node())));
+                STAGES.get(stageIndex),
+                Instant.ofEpochMilli(reached.millis()),
+                reached.node(),
+                reached.clock())));
     List<String> reasons = showsWaits() ? waits.verbatim() : List.of();
-    return new Summary(state(), isSettled(), rows, values, untakenAnswer, reasons);
+    MessageVerdict verdict = verdict();
+    return new Summary(
+        state(),
+        verdict.status().word(),
+        verdict.unknown(),
+        isSettled(),
+        rows,
+        values,
+        untakenAnswer,
+        reasons);
   }
 
   /**
@@ -309,18 +342,28 @@ public final class MessageLifecycle {
         + (" source chain. If it does not arrive, run `mallard claim " + id + "`");
   }
 
+  /** Returns the line with a message's status, and the reason if it is unknown. */
+  private static String statusLine(MessageVerdict verdict) {
+    return "  status: "
+        + verdict.status().word()
+        + verdict.unknown().map(gap -> " (" + gap.detail() + ")").orElse("");
+  }
+
   /** Returns the message's lifecycle as human-readable lines. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     lines.add("message " + id + ": " + state());
-    TextTable table = new TextTable(List.of("  stage", "at", "after", "first seen by"));
-    long begin = stages.values().iterator().next().millis();
+    MessageVerdict verdict = verdict();
+    lines.add(statusLine(verdict));
+    TextTable table = new TextTable(List.of("  stage", "at", "after", "clock", "first seen by"));
+    long begin = stages.values().stream().mapToLong(Reached::millis).findFirst().orElse(0);
     stages.forEach((stageIndex, reached) ->
         table.row(
             List.of(
                 "  " + STAGES.get(stageIndex),
                 Instant.ofEpochMilli(reached.millis()).toString(),
                 String.format(Locale.ROOT, "%.1f s", (reached.millis() - begin) / 1000.0),
+                reached.clock().orElse(""),
                 reached.node())));
     lines.addAll(table.lines());
     if (isSystem) {
@@ -339,12 +382,12 @@ public final class MessageLifecycle {
     if (showsWaits()) {
       waits.causes(fields.containsKey("outcome")).forEach(wait -> lines.add("  waits: " + wait));
     }
-    if (isRefunded()) {
+    if (verdict.status() == MessageStatus.REFUNDED) {
       lines.add("  the tokens were refunded");
-    } else if (isRefundAutomatic() && !stages.containsKey(STAGES.indexOf("finalized"))) {
+    } else if (!isRefundObserved && verdict.gaps().source().isPresent()) {
       lines.add(unconfirmedRefundLine(id)); // No node of the source chain has answered.
     }
-    if (isCancelled && !isDelayed()) {
+    if (verdict.status() == MessageStatus.CANCELLED) {
       lines.add("  if it is not refunded yet, see `mallard claim " + id + "`");
     }
     return lines;

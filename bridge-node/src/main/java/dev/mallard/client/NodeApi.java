@@ -13,6 +13,7 @@ import dev.mallard.chain.http.NoResponseException;
 import dev.mallard.config.ApiToken;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.Unknown;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URI;
@@ -202,6 +203,18 @@ public final class NodeApi implements BundleSource {
    */
   public Optional<JsonNode> message(String id) {
     return json("/v1/messages/" + id);
+  }
+
+  /** Returns why the node lacks a message that exists or may exist; empty if it gives no reason. */
+  public Optional<Unknown> whyMissing(String id) {
+    try {
+      String _ = send(node, "/v1/messages/" + id, JSON_MEDIA_TYPE);
+      return Optional.empty();
+    } catch (HttpStatusException refusal) {
+      return parse(refusal.rawBody()).flatMap(ReportedMessage::unknownIn);
+    } catch (IOException unreachable) {
+      return Optional.empty();
+    }
   }
 
   /**

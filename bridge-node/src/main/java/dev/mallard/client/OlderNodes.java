@@ -2,7 +2,14 @@ package dev.mallard.client;
 
 import dev.mallard.api.json.StreamJson;
 import dev.mallard.status.HealthCode;
+import dev.mallard.status.MessageFacts;
+import dev.mallard.status.MessageGaps;
+import dev.mallard.status.MessageStatus;
+import dev.mallard.status.MessageVerdict;
 import dev.mallard.status.NodeStatus.Health;
+import dev.mallard.status.Unknown;
+import dev.mallard.store.index.MessageStage;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
@@ -55,6 +62,46 @@ public final class OlderNodes {
     return stream.has("haltCode")
         ? stream.path("haltCode").asString("").equals(StreamJson.REORG)
         : stream.path("halted").asString("").startsWith("finalized block ");
+  }
+
+  /** Returns the status of a message in the response of a node of any release. */
+  public static MessageStatus status(JsonNode message) {
+    if (message.has("status")) {
+      return MessageStatus.parse(message.path("status").asString("")).orElse(MessageStatus.UNKNOWN);
+    }
+    MessageFacts facts = new ReportedMessage(message).facts();
+    // These nodes call a message final when they stop waiting for the other chain's nodes.
+    Optional<Unknown> gap =
+        Optional.of(Unknown.REMOTE_SILENT).filter(_ -> message.path("isFinal").asBoolean(false));
+    return new MessageVerdict(facts, new MessageGaps(gap, gap)).status();
+  }
+
+  /**
+   * Returns whether a node's report of a refund can be trusted. A relayed receipt is no proof:
+   * nodes of 0.2.0 relay it even if the refund needs a retry.
+   */
+  static boolean observesRefund(JsonNode message) {
+    return message.has("status") || !relayedStages(message).contains("receipt");
+  }
+
+  /**
+   * Returns the stages that a node without {@code clock} fields may have learned from the other
+   * chain's nodes. Only destination nodes report the stage "held", and only source nodes
+   * "finalized". A report with neither can come from either chain: a destination node may have
+   * crashed before it stored the bundle.
+   */
+  static List<String> relayedStages(JsonNode message) {
+    MessageFacts facts = new ReportedMessage(message).facts();
+    if (facts.has(MessageStage.HELD)) {
+      return List.of("sent", "receipt");
+    }
+    return facts.has(MessageStage.FINALIZED) ? List.of("executed") : List.of("executed", "receipt");
+  }
+
+  /** Reads a {@code waitsOn} sentence, and puts the node's name in place of "this node". */
+  static MessageWaits.Cause cause(String node, String waitsOn) {
+    String text = waitsOn.replace("this node", node).replace("; here: ", "; on " + node + ": ");
+    return new MessageWaits.Cause(text.replaceFirst("waiting for .* to submit it", ""), text);
   }
 
   private static HealthCode startCode(String detail) {

@@ -12,6 +12,7 @@ import dev.mallard.net.connection.PartialFrameBudget;
 import dev.mallard.net.connection.PeerAcceptor;
 import dev.mallard.net.connection.PeerDiscovery;
 import dev.mallard.net.connection.PeerListener;
+import dev.mallard.net.connection.PeerName;
 import dev.mallard.net.connection.PeerReconnector;
 import dev.mallard.net.connection.PeerStatus;
 import dev.mallard.net.connection.PeerTable;
@@ -432,10 +433,13 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   }
 
   @Override
-  public String name(ReplicaId replica) {
+  public PeerName name(ReplicaId replica) {
     return replica.equals(self)
-        ? "this node"
-        : peers.find(replica).map(KnownPeer::name).orElseGet(replica::toString);
+        ? new PeerName("this node", "")
+        : peers
+            .find(replica)
+            .map(KnownPeer::nameParts)
+            .orElseGet(() -> PeerTransport.super.name(replica));
   }
 
   /** Returns the status of every peer, ordered by chain and then by key. */

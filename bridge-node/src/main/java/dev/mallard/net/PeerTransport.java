@@ -1,12 +1,12 @@
 package dev.mallard.net;
 
 import dev.mallard.c3b.base.PeerFault;
+import dev.mallard.net.connection.PeerName;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.wire.PeerMessage;
 import dev.mallard.wire.WireFormat;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * The interface through which a node sends messages to peers and queries their state.
@@ -29,18 +29,16 @@ public interface PeerTransport {
    * Returns a replica's name for logs and error messages. {@link PeerNetwork} names a current
    * validator by its chain, its index in the validator set and its endpoint.
    */
-  default String name(ReplicaId replica) {
-    return replica.toString();
+  default PeerName name(ReplicaId replica) {
+    return new PeerName(replica.toString(), "");
   }
 
   /**
    * Returns the names of the first few replicas, followed by the number of the remaining replicas.
    */
-  default String names(List<ReplicaId> replicas) {
-    String named =
-        replicas.stream().limit(NAMED_MAX).map(this::name).collect(Collectors.joining(", "));
-    int others = replicas.size() - NAMED_MAX;
-    return others > 0 ? named + " and " + others + " more" : named;
+  default PeerNames names(List<ReplicaId> replicas) {
+    List<PeerName> named = replicas.stream().limit(NAMED_MAX).map(this::name).toList();
+    return new PeerNames(named, replicas.size() - named.size());
   }
 
   /** Adds the given validators as peers. Signs a Hello for each new peer, which may be slow. */

@@ -3,11 +3,11 @@ package dev.mallard.node;
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.EndpointStatus;
-import dev.mallard.chain.TransferDelay;
 import dev.mallard.chain.spi.IncomingStream;
 import dev.mallard.family.model.traits.BridgeTraits;
 import dev.mallard.net.connection.PeerStatus;
 import dev.mallard.node.health.ChainStatus;
+import dev.mallard.replica.stream.Wait;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;
@@ -22,11 +22,7 @@ import dev.mallard.status.Overdue;
 import dev.mallard.status.PeerSide;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.index.MessageIndex;
-import dev.mallard.store.index.MessageOutcome;
-import dev.mallard.store.index.MessageRecord;
-import dev.mallard.store.index.MessageStage;
 import dev.mallard.store.kv.StoreException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -233,52 +229,29 @@ final class LiveView implements NodeView {
   }
 
   @Override
-  public String waitsOn(MessageRecord message) {
+  public boolean isSource(StreamId stream) {
+    return stream.source().equals(rsm);
+  }
+
+  @Override
+  public Wait waitsOn(StreamId stream) {
+    if (running == null) {
+      return Wait.of(Wait.Kind.NODE, NodeHealth.STARTING)
+          .withError(startFailure.map(Throwable::getMessage).orElse(""));
+    }
+    return link(stream)
+        .map(ChainLink::replica)
+        .map(replica ->
+            isSource(stream)
+                ? replica.source().status().waiting()
+                : replica.destination().status().waiting())
+        .orElse(Wait.of(Wait.Kind.NODE, "its chain is not served yet"));
+  }
+
+  private Optional<ChainLink> link(StreamId stream) {
     RunningNode node = running;
-    if (node == null) {
-      return startFailure
-          .map(failure -> String.valueOf(failure.getMessage()))
-          .orElse(NodeHealth.STARTING);
-    }
-    Optional<ChainLink> link =
-        node.links().stream().filter(served -> served.carries(message.stream())).findFirst();
-    return link.map(served -> waitsOn(message, served)).orElse("its chain is not served yet");
-  }
-
-  private static String waitsOn(MessageRecord message, ChainLink link) {
-    MessageOutcome outcome = message.status();
-    if (message.delayedOn().isPresent()) {
-      boolean isRefund = message.delayedOn().get().equals(message.stream().source());
-      return outcome.delay().map(delay -> waitsOn(delay, isRefund)).orElse("");
-    }
-    if (outcome.has(MessageStage.RECEIPT)) {
-      return "";
-    }
-    if (outcome.has(MessageStage.EXECUTED)) {
-      return message.isAnswered() ? "it was delivered; waiting for the receipt" : "";
-    }
-    if (message.stream().source().equals(link.remoteChain())) {
-      return link.replica().destination().status().waitsOn();
-    }
-    if (!outcome.has(MessageStage.FINALIZED)) {
-      return "its block is not final yet";
-    }
-    return outcome.has(MessageStage.QUACKED)
-        ? "the destination holds it; waiting for execution"
-        : link.replica().source().status().waitsOn();
-  }
-
-  private static String waitsOn(TransferDelay delay, boolean isRefund) {
-    return switch (delay.state()) {
-      case LIMIT ->
-          "its payout is delayed by the rate limit until "
-              + Instant.ofEpochMilli(delay.untilMillis())
-              + "; then any account can release the tokens";
-      case PAUSE ->
-          isRefund
-              ? "its refund is delayed by a pause, or because the refund address could not receive it; any account can release the tokens once they can be paid"
-              : "its payout is delayed until a pause ends; then any account can release the tokens";
-      case RELEASED, CANCELLED -> "";
-    };
+    return node == null
+        ? Optional.empty()
+        : node.links().stream().filter(served -> served.carries(stream)).findFirst();
   }
 }

@@ -4,6 +4,7 @@ import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.chain.EndpointStatus;
 import dev.mallard.family.model.traits.BridgeTraits;
 import dev.mallard.net.connection.PeerStatus;
+import dev.mallard.replica.stream.Wait;
 import dev.mallard.stake.Quorum;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
@@ -82,10 +83,29 @@ public interface NodeView {
     return Optional.empty();
   }
 
+  /** Returns whether this node belongs to a stream's source chain. */
+  default boolean isSource(StreamId stream) {
+    return stream.source().equals(status().identity().rsm());
+  }
+
+  /** Returns what this node's side of a stream is waiting for. */
+  Wait waitsOn(StreamId stream);
+
+  /** Returns the result of this node's recent requests to its peers about a message. */
+  default PeerReports peerReports(MessageRecord message) {
+    return PeerReports.NONE;
+  }
+
   /**
-   * Explains in one sentence what an unfinished message is waiting for; empty if it is not waiting.
+   * The result of the requests about a message.
+   *
+   * @param isRemoteSilent whether the other chain's nodes were asked repeatedly without a result
+   * @param isConfirmedLocally whether other nodes of this chain have confirmed the stored facts, so
+   *     that this node's gaps hide nothing about the message
    */
-  String waitsOn(MessageRecord message);
+  record PeerReports(boolean isRemoteSilent, boolean isConfirmedLocally) {
+    public static final PeerReports NONE = new PeerReports(false, false);
+  }
 
   /**
    * Returns the failing health checks, for load balancers and operators; empty when the node is

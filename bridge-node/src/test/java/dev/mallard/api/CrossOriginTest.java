@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.api.http.ApiLimits;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.store.index.MessageStage;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -140,8 +141,13 @@ final class CrossOriginTest {
       String governance = rest.get("/v1/governance").body();
       assertTrue(governance.contains("\"dueAt\":\"2027-01-15T08:00:00Z\""), governance);
       assertFalse(governance.contains("secret.example"), governance);
-      rest.view().index().add(FakeNodeView.OUT, 1, MessageStage.SENT, Optional.empty());
-      assertEquals("the next ack of 2/0", rest.json("/v1/messages/1-2-1").getString("waitsOn"));
+      rest.view().index().add(FakeNodeView.OUT, 1, MessageStage.CROSSED, Optional.empty());
+      assertEquals(
+          "bundle 10 is waiting for acks from 2/0",
+          rest.json("/v1/messages/1-2-1").getString("waitsOn"));
+      assertEquals(
+          JsonObject.of("kind", "acks", "bundle", 10, "replicas", "2/0"),
+          rest.json("/v1/messages/1-2-1").getJsonObject("wait"));
       for (String path : List.of("/v1/status", "/v1/peers", "/v1/streams", "/metrics", "/x")) {
         assertEquals(401, rest.get(path).statusCode(), path);
       }

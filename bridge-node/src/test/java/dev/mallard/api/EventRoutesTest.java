@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.api.events.EventStream;
-import dev.mallard.api.events.Watcher;
+import dev.mallard.api.events.MessageSnapshot;
 import dev.mallard.api.http.ApiLimits;
 import dev.mallard.api.http.EventLimits;
 import dev.mallard.api.http.Response;
@@ -14,6 +14,8 @@ import dev.mallard.api.http.ResponseWriter;
 import dev.mallard.api.json.MessageJson;
 import dev.mallard.chain.MessageId;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.status.IndexStatus;
+import dev.mallard.status.MessageReader;
 import dev.mallard.store.index.MessageStage;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
@@ -124,6 +126,24 @@ final class EventRoutesTest {
           IOException.class,
           () -> listener.next("event: "),
           "the stream ends after the final event");
+    }
+  }
+
+  @Test
+  void streamsReportAGapAndItsEnd() throws Exception {
+    rest.view().setGaps(IndexStatus.StreamIndex.unread(FakeNodeView.OUT));
+    try (Listener one = listen("/v1/messages/1-2-8/events");
+        Listener all = listen("/v1/events")) {
+      assertEquals("unknown", one.next("event: "));
+      assertEquals("incomplete", all.next("event: "));
+      for (Listener listener : List.of(one, all)) {
+        assertEquals(
+            "not-read",
+            new JsonObject(listener.next("data: ")).getJsonObject("unknown").getString("reason"));
+      }
+      rest.view().setGaps();
+      assertEquals("{}", one.next("data: "));
+      assertEquals("{}", all.next("data: "));
     }
   }
 
@@ -290,9 +310,12 @@ final class EventRoutesTest {
     FakeWriter writer = new FakeWriter();
     EventStream stream = EventStream.of(writer, new MessageId(FakeNodeView.OUT, 1), SHORT_LIMITS);
     put(1, MessageStage.RECEIPT);
-    var message = rest.view().index().find(FakeNodeView.OUT, 1).orElseThrow();
-    MessageJson json = MessageJson.of(message, rest.view(), new FakeGuide());
-    stream.onUpdate(Optional.of(new Watcher.MessageSnapshot(message, json, Bytes.of(1))));
+    var answer = new MessageReader(rest.view(), false).find(new MessageId(FakeNodeView.OUT, 1));
+    var json =
+        answer
+            .report()
+            .map(report -> MessageJson.of(report, rest.view().traits(), new FakeGuide()));
+    stream.onUpdate(new MessageSnapshot(json, Optional.empty(), Bytes.of(1)));
     assertTrue(writer.hasEnded);
     assertFalse(stream.isWaiting());
     HttpResponse<String> again =

@@ -13,9 +13,12 @@ import dev.mallard.family.model.guide.Governance;
 import dev.mallard.family.model.guide.StakeCoverage;
 import dev.mallard.family.model.guide.StakeSource;
 import dev.mallard.family.model.traits.BridgeTraits;
+import dev.mallard.net.PeerNames;
+import dev.mallard.net.connection.PeerName;
 import dev.mallard.net.connection.PeerStatus;
 import dev.mallard.replica.destination.DestinationStatus;
 import dev.mallard.replica.source.SourceStatus;
+import dev.mallard.replica.stream.Wait;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
@@ -26,12 +29,12 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.status.CoverageStatus;
 import dev.mallard.status.GovernanceStatus;
 import dev.mallard.status.HealthCode;
+import dev.mallard.status.IndexStatus;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.status.NodeView;
 import dev.mallard.status.Overdue;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageRecord;
-import dev.mallard.store.index.MessageStage;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -68,6 +71,8 @@ public final class FakeNodeView implements NodeView {
       List.of(new EndpointStatus(RPC, EndpointStatus.State.HEALTHY, true, ""));
   private final FakeMessageIndex index = new FakeMessageIndex();
   private volatile CoverageStatus coverage = coverageOf(3, 4);
+  private volatile IndexStatus gaps = IndexStatus.UNTRACKED;
+  private volatile PeerReports peerReports = PeerReports.NONE;
   private volatile boolean isUnhealthy;
   private volatile RsmId weakened;
   private volatile boolean isStatusFailing;
@@ -198,8 +203,21 @@ public final class FakeNodeView implements NodeView {
         chain(),
         List.of(
             new SourceStatus(
-                OUT, 90, 31, 12, 11, 9, 2, 64, true, 3, 1, "acks of 2/0", outgoingHalt, isReorg)),
-        List.of(new DestinationStatus(IN, 8, 7, 6, 5, 20, 4, 2, 0, "", "", incomingHalt)),
+                OUT,
+                90,
+                31,
+                12,
+                11,
+                9,
+                2,
+                64,
+                true,
+                3,
+                1,
+                Wait.of(Wait.Kind.ACKS, "acks of 2/0"),
+                outgoingHalt,
+                isReorg)),
+        List.of(new DestinationStatus(IN, 8, 7, 6, 5, 20, 4, 2, 0, "", Wait.NONE, incomingHalt)),
         health);
   }
 
@@ -279,10 +297,32 @@ public final class FakeNodeView implements NodeView {
   }
 
   @Override
-  public String waitsOn(MessageRecord message) {
-    return message.status().has(MessageStage.RECEIPT)
-        ? ""
-        : "the next ack of 2/0 (127.0.0.1:7000); here: 0x12 has 5 wei";
+  public boolean isSource(StreamId stream) {
+    return stream.source().equals(LOCAL);
+  }
+
+  void setGaps(IndexStatus.StreamIndex... streams) {
+    gaps = new IndexStatus(List.of(streams));
+  }
+
+  @Override
+  public IndexStatus indexStatus() {
+    return gaps;
+  }
+
+  void setPeerReports(PeerReports reports) {
+    peerReports = reports;
+  }
+
+  @Override
+  public PeerReports peerReports(MessageRecord message) {
+    return peerReports;
+  }
+
+  @Override
+  public Wait waitsOn(StreamId stream) {
+    PeerNames peer = new PeerNames(List.of(new PeerName("2/0", "127.0.0.1:7000")), 0);
+    return new Wait(Wait.Kind.ACKS, 10, peer, "", "0x12 has 5 wei");
   }
 
   void makePayloadsPrivate() {

@@ -204,8 +204,11 @@ final class MessageRoutesTest {
     assertEquals("sent", stages.getJsonObject(0).getString("stage"));
     assertEquals("2023-11-14T22:13:20Z", stages.getJsonObject(0).getString("at"));
     assertEquals(1_700_000_000_000L, stages.getJsonObject(0).getLong("millis"));
+    assertEquals("block", stages.getJsonObject(0).getString("clock"));
+    assertEquals("node", stages.getJsonObject(1).getString("clock"));
     assertEquals(
-        "the next ack of 2/0 (127.0.0.1:7000); here: 0x12 has 5 wei", message.getString("waitsOn"));
+        "bundle 10 is waiting for acks from 2/0 (127.0.0.1:7000); here: 0x12 has 5 wei",
+        message.getString("waitsOn"));
     add(8, MessageStage.RECEIPT);
     assertFalse(rest.json("/v1/messages/1-2-8").containsKey("waitsOn"));
   }

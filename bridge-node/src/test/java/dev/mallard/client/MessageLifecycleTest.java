@@ -110,6 +110,69 @@ final class MessageLifecycleTest {
     assertEquals(4, lifecycle.summary().waitsOn().size());
   }
 
+  private static JsonNode parse(String json) {
+    return JsonMapper.shared().readTree(json.replace('\'', '"'));
+  }
+
+  @Test
+  void aNodeThatKnowsTheStatusOverridesANodeWithAGap() {
+    JsonNode stale =
+        parse(
+            """
+            {'status': 'unknown', 'unknown': {'reason': 'pruned', 'detail': 'gone'}, 'outcome': 'failed',
+             'transfer': {}, 'stages': [{'stage': 'receipt'}]}
+            """);
+    JsonNode current =
+        parse(
+            """
+            {'status': 'refund-pending', 'outcome': 'failed', 'transfer': {}, 'stages': [{'stage': 'executed'}]}
+            """);
+    MessageLifecycle alone = MessageLifecycle.of("1-2-7", Map.of("a", stale));
+    assertEquals("  status: unknown (gone)", alone.lines().get(1));
+    assertTrue(alone.isUnknownToNodes());
+    assertFalse(alone.isSettled());
+    assertEquals(
+        "refund-pending",
+        MessageLifecycle.of("1-2-7", Map.of("a", stale, "b", current)).summary().status());
+  }
+
+  @Test
+  void aRetryOverridesTheFailureThatOtherNodesStillReport() {
+    JsonNode failed =
+        parse("{'outcome': 'failed', 'reason': 'no', 'stages': [{'stage': 'executed'}]}");
+    lifecycle.onMessage("a", failed);
+    lifecycle.onMessage("b", parse("{'outcome': 'executed'}"));
+    lifecycle.onMessage("c", failed);
+    assertEquals("delivered", lifecycle.summary().status());
+    assertEquals("{outcome=\"executed\"}", lifecycle.summary().fields().toString());
+  }
+
+  @Test
+  void aMarkedBlockTimeIsPreferred() {
+    lifecycle.onMessage(
+        "a", parse("{'stages': [{'stage': 'executed', 'millis': 1, 'clock': 'node'}]}"));
+    lifecycle.onMessage(
+        "b", parse("{'stages': [{'stage': 'executed', 'millis': 2, 'clock': 'block'}]}"));
+    assertEquals("b", lifecycle.summary().stages().getFirst().node());
+  }
+
+  @Test
+  void structuredWaitsAreMergedWhateverTheirWording() {
+    String wait = "'wait': {'kind': 'submission', 'bundle': 3, 'replicas': '2/0'";
+    lifecycle.onMessage("a", parse("{'waitsOn': 'x', " + wait + "}}"));
+    lifecycle.onMessage("b", parse("{'waitsOn': 'y', " + wait + "}}"));
+    lifecycle.onMessage("c", parse("{'waitsOn': 'z', " + wait + ", 'error': 'no funds'}}"));
+    assertEquals(List.of("  waits: a reports: x", "  waits: c reports: z"), waits());
+  }
+
+  @Test
+  void anOlderNodeThatStoppedWaitingDoesNotKnowTheRefund() {
+    String failed =
+        "{'outcome': 'failed', 'transfer': {}, 'stages': [{'stage': 'executed'}], 'isFinal': ";
+    assertEquals("refund-pending", OlderNodes.status(parse(failed + "false}")).word());
+    assertEquals("unknown", OlderNodes.status(parse(failed + "true}")).word());
+  }
+
   private List<String> waits() {
     return lifecycle.lines().stream().filter(line -> line.contains("waits:")).toList();
   }

@@ -11,33 +11,34 @@ import dev.mallard.api.query.IndexReads;
 import dev.mallard.chain.MessageId;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.family.model.guide.BridgeGuide;
+import dev.mallard.status.MessageReader;
 import dev.mallard.status.NodeView;
-import dev.mallard.store.index.MessageRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** The REST operations with which a client waits for messages to change. */
 public final class EventRoutes {
   private final NodeView view;
   private final IndexReads reads;
-  private final Function<MessageRecord, MessageJson> toJson;
+  private final MessageReader reader;
+  private final BridgeGuide guide;
   private final MessagePoller poller;
   private final EventLimits limits;
 
   /** Creates the routes and subscribes to changes in the message index. */
   public EventRoutes(
-      NodeView view,
+      MessageReader reader,
       IndexReads reads,
       BridgeGuide guide,
       ScheduledExecutorService eventLoop,
       EventLimits limits) {
-    this.view = view;
+    this.view = reader.view();
     this.reads = reads;
-    this.toJson = message -> MessageJson.of(message, view, guide);
-    this.poller = new MessagePoller(view, reads, toJson, eventLoop, limits);
+    this.reader = reader;
+    this.guide = guide;
+    this.poller = new MessagePoller(reader, reads, this::snapshot, eventLoop, limits);
     this.limits = limits;
     view.messages().setChangeListener(poller::onChanges);
   }
@@ -62,23 +63,31 @@ public final class EventRoutes {
     if (!exchange.checkParameters() || id.isEmpty()) {
       return;
     }
-    Consumer<Optional<MessageRecord>> respond =
+    Consumer<MessageSnapshot> respond =
         found ->
             found
-                .map(toJson)
+                .json()
                 .ifPresentOrElse(
-                    exchange::sendJson, () -> exchange.sendProblem(Problem.NO_SUCH_MESSAGE));
+                    exchange::sendJson,
+                    () -> exchange.sendProblem(Problem.noSuchMessage(found.unknown())));
     reads.read(
         exchange,
-        () -> view.messages().find(id.get().stream(), id.get().index()),
-        found -> {
-          if (state.isPresent() && LongPoll.shouldWait(found.map(toJson), state.get())) {
+        () -> reader.find(id.get()),
+        answer -> {
+          MessageSnapshot found = snapshot(answer);
+          if (state.isPresent() && LongPoll.shouldWait(found.json(), state.get())) {
             poller.add(
                 new LongPoll(exchange.writer(), id.get(), state.get(), found, respond, limits));
           } else {
             respond.accept(found);
           }
         });
+  }
+
+  private MessageSnapshot snapshot(MessageReader.Answer answer) {
+    return MessageSnapshot.of(
+        answer.report().map(report -> MessageJson.of(report, view.traits(), guide)),
+        answer.unknown());
   }
 
   private void streamMessage(Exchange exchange) {
@@ -106,7 +115,7 @@ public final class EventRoutes {
           EventStream.of(
               exchange.writer(),
               any -> stream.isEmpty() || stream.get().equals(any),
-              snapshot -> account.isEmpty() || snapshot.json().involves(account.get()),
+              message -> account.isEmpty() || message.involves(account.get()),
               limits));
     }
   }

@@ -3,8 +3,11 @@ package dev.mallard.api.events;
 import dev.mallard.api.http.EventLimits;
 import dev.mallard.api.http.Response;
 import dev.mallard.api.http.ResponseWriter;
+import dev.mallard.api.json.MessageJson;
 import dev.mallard.chain.MessageId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.IndexStatus;
+import dev.mallard.status.Unknown;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -28,21 +31,21 @@ public final class EventStream implements Watcher {
 
   private static final Bytes BEGIN = bytes("retry: 2000\n\n");
   private static final Bytes KEEP_ALIVE = bytes(":\n\n");
-  private static final Bytes UNKNOWN = bytes("event: unknown\ndata: {}\n\n");
 
   private final ResponseWriter writer;
   private final Optional<MessageId> message;
   private final Predicate<StreamId> streams;
-  private final Predicate<MessageSnapshot> messages;
+  private final Predicate<MessageJson> messages;
   private final long quietNanosMax;
   private Bytes lastEvent = Bytes.EMPTY;
   private long lastSentNanos;
+  private boolean isIncomplete;
 
   private EventStream(
       ResponseWriter writer,
       Optional<MessageId> message,
       Predicate<StreamId> streams,
-      Predicate<MessageSnapshot> messages,
+      Predicate<MessageJson> messages,
       EventLimits limits) {
     this.writer = writer;
     this.message = message;
@@ -62,7 +65,7 @@ public final class EventStream implements Watcher {
   static EventStream of(
       ResponseWriter writer,
       Predicate<StreamId> streams,
-      Predicate<MessageSnapshot> messages,
+      Predicate<MessageJson> messages,
       EventLimits limits) {
     return new EventStream(writer, Optional.empty(), streams, messages, limits);
   }
@@ -87,9 +90,21 @@ public final class EventStream implements Watcher {
   }
 
   @Override
-  public void onUpdate(Optional<MessageSnapshot> snapshot) {
-    Bytes event = snapshot.map(MessageSnapshot::event).orElse(UNKNOWN);
-    if (snapshot.isPresent() && !messages.test(snapshot.get())) {
+  public void onIndex(IndexStatus index) {
+    boolean isFilling =
+        index.streams().stream().anyMatch(stream -> watches(stream.stream()) && stream.isFilling());
+    if (isFilling != isIncomplete) {
+      isIncomplete = isFilling;
+      Optional<Unknown> gap =
+          isFilling ? Optional.of(Unknown.of(IndexStatus.Reason.NOT_READ)) : Optional.empty();
+      sendEvent(MessageSnapshot.gapEvent("incomplete", gap));
+    }
+  }
+
+  @Override
+  public void onUpdate(MessageSnapshot snapshot) {
+    Bytes event = snapshot.event();
+    if (!snapshot.json().map(messages::test).orElse(true)) {
       return;
     }
     if (message.isEmpty()) {
@@ -97,7 +112,7 @@ public final class EventStream implements Watcher {
     } else if (!event.equals(lastEvent)) {
       lastEvent = event;
       sendEvent(event);
-      if (snapshot.map(known -> known.json().isFinal()).orElse(false)) {
+      if (snapshot.json().map(MessageJson::isFinal).orElse(false)) {
         writer.end();
       }
     }

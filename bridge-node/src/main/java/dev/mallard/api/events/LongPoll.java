@@ -6,7 +6,6 @@ import dev.mallard.api.json.MessageJson;
 import dev.mallard.chain.MessageId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.MessageState;
-import dev.mallard.store.index.MessageRecord;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -22,9 +21,9 @@ final class LongPoll implements Watcher {
   private final ResponseWriter writer;
   private final MessageId message;
   private final String state;
-  private final Consumer<Optional<MessageRecord>> respond;
+  private final Consumer<MessageSnapshot> respond;
   private final long deadlineNanos;
-  private Optional<MessageRecord> last;
+  private MessageSnapshot last;
 
   /**
    * Creates a long poll and starts its timeout.
@@ -35,8 +34,8 @@ final class LongPoll implements Watcher {
       ResponseWriter writer,
       MessageId message,
       String state,
-      Optional<MessageRecord> last,
-      Consumer<Optional<MessageRecord>> respond,
+      MessageSnapshot last,
+      Consumer<MessageSnapshot> respond,
       EventLimits limits) {
     this.writer = writer;
     this.message = message;
@@ -75,9 +74,9 @@ final class LongPoll implements Watcher {
   }
 
   @Override
-  public void onUpdate(Optional<MessageSnapshot> snapshot) {
-    last = snapshot.map(MessageSnapshot::message);
-    if (!shouldWait(snapshot.map(MessageSnapshot::json), state)) {
+  public void onUpdate(MessageSnapshot snapshot) {
+    last = snapshot;
+    if (!shouldWait(snapshot.json(), state)) {
       respond.accept(last);
     }
   }

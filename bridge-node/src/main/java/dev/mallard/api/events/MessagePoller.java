@@ -1,16 +1,13 @@
 package dev.mallard.api.events;
 
 import dev.mallard.api.http.EventLimits;
-import dev.mallard.api.json.Json;
-import dev.mallard.api.json.MessageJson;
 import dev.mallard.api.query.IndexReads;
 import dev.mallard.chain.MessageId;
 import dev.mallard.stake.StreamId;
-import dev.mallard.status.NodeView;
+import dev.mallard.status.IndexStatus;
+import dev.mallard.status.MessageReader;
 import dev.mallard.store.index.MessageIndex;
-import dev.mallard.store.index.MessageRecord;
 import dev.mallard.store.kv.StoreException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -55,9 +52,9 @@ final class MessagePoller {
    */
   private static final int EVENTS_MAX = 8_192;
 
-  private final NodeView view;
+  private final MessageReader reader;
   private final IndexReads reads;
-  private final Function<MessageRecord, MessageJson> toJson;
+  private final Function<MessageReader.Answer, MessageSnapshot> toSnapshot;
   private final ScheduledExecutorService eventLoop;
   private final EventLimits limits;
   private final List<Watcher> watchers = new ArrayList<>();
@@ -69,14 +66,14 @@ final class MessagePoller {
   private int pollCount;
 
   MessagePoller(
-      NodeView view,
+      MessageReader reader,
       IndexReads reads,
-      Function<MessageRecord, MessageJson> toJson,
+      Function<MessageReader.Answer, MessageSnapshot> toSnapshot,
       ScheduledExecutorService eventLoop,
       EventLimits limits) {
-    this.view = view;
+    this.reader = reader;
     this.reads = reads;
-    this.toJson = toJson;
+    this.toSnapshot = toSnapshot;
     this.eventLoop = eventLoop;
     this.limits = limits;
   }
@@ -122,6 +119,8 @@ final class MessagePoller {
       return;
     }
     schedulePoll();
+    IndexStatus index = reader.view().indexStatus();
+    watchers.forEach(watcher -> watcher.onIndex(index));
     if (!isReading) {
       Set<MessageId> wanted = selectMessagesToRead();
       if (!wanted.isEmpty()) {
@@ -177,20 +176,19 @@ final class MessagePoller {
     }
   }
 
-  private Map<MessageId, Optional<MessageRecord>> read(Set<MessageId> wanted)
-      throws StoreException {
-    Map<MessageId, Optional<MessageRecord>> found = new LinkedHashMap<>();
+  private Map<MessageId, MessageReader.Answer> read(Set<MessageId> wanted) throws StoreException {
+    Map<MessageId, MessageReader.Answer> found = new LinkedHashMap<>();
     for (MessageId id : wanted) {
-      found.put(id, view.messages().find(id.stream(), id.index()));
+      found.put(id, reader.find(id));
     }
     return found;
   }
 
-  private void onRead(Map<MessageId, Optional<MessageRecord>> found) {
+  private void onRead(Map<MessageId, MessageReader.Answer> found) {
     isReading = false;
-    found.forEach((id, message) -> {
-      Optional<Watcher.MessageSnapshot> snapshot = message.map(this::snapshotOf);
-      boolean hasChanged = snapshot.isPresent() && recordIfChanged(id, snapshot.get().event());
+    found.forEach((id, answer) -> {
+      MessageSnapshot snapshot = toSnapshot.apply(answer);
+      boolean hasChanged = snapshot.json().isPresent() && recordIfChanged(id, snapshot.event());
       for (Watcher watcher : List.copyOf(watchers)) {
         boolean watchesMessage = watcher.message().equals(Optional.of(id));
         boolean watchesStream = watcher.message().isEmpty() && watcher.watches(id.stream());
@@ -213,13 +211,5 @@ final class MessagePoller {
       lastEvents.remove(lastEvents.keySet().iterator().next());
     }
     return !event.equals(before);
-  }
-
-  private Watcher.MessageSnapshot snapshotOf(MessageRecord message) {
-    MessageJson json = toJson.apply(message);
-    String id = json.isFinal() ? "id: " + EventStream.FINAL + "\n" : "";
-    String event = "event: message\n" + id + "data: " + Json.write(json) + "\n\n";
-    return new Watcher.MessageSnapshot(
-        message, json, Bytes.wrap(event.getBytes(StandardCharsets.UTF_8)));
   }
 }

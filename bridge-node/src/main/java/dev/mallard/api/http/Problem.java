@@ -3,7 +3,9 @@ package dev.mallard.api.http;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.mallard.status.NodeStatus.Health;
+import dev.mallard.status.Unknown;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -20,6 +22,7 @@ public record Problem(
     String remedy,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Parameters.ParameterError> errors,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Health> reasons,
+    Optional<Unknown> unknown,
     @JsonIgnore OptionalInt retryAfterSeconds) {
 
   static final String MEDIA_TYPE = "application/problem+json";
@@ -75,13 +78,12 @@ public record Problem(
           "This node does not serve that path.",
           "See /openapi.yaml for the available paths.");
 
-  public static final Problem NO_SUCH_MESSAGE =
+  private static final Problem NO_SUCH_MESSAGE =
       of(
           404,
           "no-such-message",
           "No such message",
-          "This node does not know that message: it has not been sent yet, has been pruned,"
-              + " or was executed before it reached this node.",
+          "This node does not know that message: it has not been sent, or has not reached this node yet.",
           "Check the id; retry after a few blocks, or query a node of the other chain.");
 
   public static final Problem NO_DETAILS_YET =
@@ -172,18 +174,53 @@ public record Problem(
 
   private static Problem of(int status, String kind, String title, String detail, String remedy) {
     return new Problem(
-        URN + kind, title, status, detail, remedy, List.of(), List.of(), OptionalInt.empty());
+        URN + kind,
+        title,
+        status,
+        detail,
+        remedy,
+        List.of(),
+        List.of(),
+        Optional.empty(),
+        OptionalInt.empty());
   }
 
   private Problem retryAfter(int seconds) {
     return new Problem(
-        type, title, status, detail, remedy, errors, reasons, OptionalInt.of(seconds));
+        type, title, status, detail, remedy, errors, reasons, unknown, OptionalInt.of(seconds));
   }
 
   /** Returns a copy of this error response with a sentence appended to its {@code detail} text. */
   public Problem withNote(String sentence) {
     return new Problem(
-        type, title, status, detail + " " + sentence, remedy, errors, reasons, retryAfterSeconds);
+        type,
+        title,
+        status,
+        detail + " " + sentence,
+        remedy,
+        errors,
+        reasons,
+        unknown,
+        retryAfterSeconds);
+  }
+
+  /** Returns the 404 error response for a message, with the reason if it exists or may exist. */
+  public static Problem noSuchMessage(Optional<Unknown> unknown) {
+    return unknown
+        .map(gap ->
+            new Problem(
+                NO_SUCH_MESSAGE.type,
+                NO_SUCH_MESSAGE.title,
+                NO_SUCH_MESSAGE.status,
+                "That message may exist, but " + gap.detail() + ".",
+                gap.resolvesItself()
+                    ? "Retry later, or query another node."
+                    : "Query another node, or the chains with `mallard message`.",
+                List.of(),
+                List.of(),
+                unknown,
+                OptionalInt.empty()))
+        .orElse(NO_SUCH_MESSAGE);
   }
 
   static Problem badParameters(List<Parameters.ParameterError> errors) {
@@ -199,6 +236,7 @@ public record Problem(
         errors.getFirst().remedy(),
         errors,
         List.of(),
+        Optional.empty(),
         OptionalInt.empty());
   }
 
@@ -248,6 +286,7 @@ public record Problem(
         reasons.getFirst().remedy(),
         List.of(),
         reasons,
+        Optional.empty(),
         OptionalInt.of(5));
   }
 }

@@ -1,19 +1,23 @@
 package dev.mallard.api.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.family.model.guide.BridgeGuide;
+import dev.mallard.family.model.traits.BridgeTraits;
 import dev.mallard.family.model.traits.ChainTraits;
+import dev.mallard.replica.stream.Wait;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
-import dev.mallard.status.MessageState;
-import dev.mallard.status.NodeView;
+import dev.mallard.status.MessageFacts;
+import dev.mallard.status.MessageReport;
+import dev.mallard.status.MessageVerdict;
+import dev.mallard.status.Unknown;
+import dev.mallard.store.index.MessageOutcome;
 import dev.mallard.store.index.MessageRecord;
-import dev.mallard.store.index.MessageStage;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.tuweni.bytes.Bytes;
@@ -24,11 +28,14 @@ public record MessageJson(
     String stream,
     long index,
     String state,
+    String status,
+    Optional<Unknown> unknown,
     boolean isFinal,
     Optional<String> outcome,
     Optional<String> reason,
     Optional<Failure> error,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) String waitsOn,
+    @JsonProperty("wait") Optional<Waiting> waiting,
     List<Stage> stages,
     long bundle,
     long epoch,
@@ -55,48 +62,55 @@ public record MessageJson(
           "the delayed payout was cancelled because the transfer was forged",
           Optional.empty());
 
-  private static final String UNPAYABLE =
-      "its refund could not be paid, as when its owner has opted out or is frozen, or payouts are"
-          + " paused; `mallard release` pays it once that is fixed, or to another account that the owner names";
-
   record Failure(String name, String text, Optional<Bytes> data) {}
 
-  record Stage(String stage, String at, long millis) {}
+  record Stage(String stage, String at, long millis, String clock) {}
+
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  record Waiting(String kind, Optional<Long> bundle, String replicas, String error) {
+    static Optional<Waiting> of(Wait wait) {
+      return wait.kind() == Wait.Kind.NONE
+          ? Optional.empty()
+          : Optional.of(
+              new Waiting(
+                  wait.kind().word(),
+                  Json.unlessZero(wait.bundle()),
+                  wait.replicas().toString(),
+                  wait.error()));
+    }
+  }
 
   /**
-   * Converts the node's current record of a message to its JSON form, using {@code guide} to decode
-   * revert data.
+   * Converts the node's report of a message to its JSON form, using {@code guide} to decode revert
+   * data.
    */
-  public static MessageJson of(MessageRecord stored, NodeView view, BridgeGuide guide) {
-    ChainTraits source = view.traits().of(stored.stream().source());
-    ChainTraits destination = view.traits().of(stored.stream().destination());
-    MessageRecord message =
-        destination.capabilities().keepsFailedMessages()
-            ? stored
-            : stored.without(OutboxEntry.KEEP);
+  public static MessageJson of(MessageReport report, BridgeTraits traits, BridgeGuide guide) {
+    MessageRecord message = report.message();
+    MessageVerdict verdict = report.verdict();
+    ChainTraits source = traits.of(message.stream().source());
+    ChainTraits destination = traits.of(message.stream().destination());
     var outcome = message.status();
     Optional<Failure> error = error(message, guide);
     Optional<TransferJson> transfer =
         message
             .transfer()
             .map(sent ->
-                TransferJson.of(sent, message.accounts(), message.stream(), view.traits())
-                    .withDelay(message, view.traits()));
+                TransferJson.of(sent, message.accounts(), message.stream(), traits)
+                    .withDelay(message, traits));
     return new MessageJson(
         message.id(),
         message.stream().toString(),
         message.index(),
-        MessageState.of(message).word(),
-        MessageState.isFinal(message),
+        verdict.state().word(),
+        verdict.status().word(),
+        verdict.unknown(),
+        verdict.isFinal(),
         outcome.outcome().map(Json::word),
         error.map(Failure::text),
         error,
-        transfer
-            .flatMap(TransferJson::waits)
-            .filter(TransferJson.Delay::isUnpayable)
-            .map(_ -> UNPAYABLE)
-            .orElseGet(() -> view.waitsOn(message)),
-        stages(outcome.times()),
+        report.waiting().text(),
+        Waiting.of(report.waiting()),
+        stages(outcome),
         message.sequence(),
         message.epoch(),
         message.sender(),
@@ -104,8 +118,8 @@ public record MessageJson(
         message.has(OutboxEntry.RECEIPT),
         message.has(OutboxEntry.SYSTEM),
         Json.unlessZero(message.deadlineSeconds()).map(Json::timeOfSeconds),
-        message.isRetryable(),
-        isReportedByClaim(message, destination),
+        verdict.facts().isRetryable(),
+        verdict.facts().has(MessageFacts.Flag.REPORTED_BY_CLAIM),
         message.payloadBytes(),
         transfer,
         message.sourceTransaction(),
@@ -126,12 +140,6 @@ public record MessageJson(
         || transfer.filter(t -> t.involves(account)).isPresent();
   }
 
-  private static boolean isReportedByClaim(MessageRecord message, ChainTraits destination) {
-    return !message.has(OutboxEntry.SYSTEM)
-        && message.has(OutboxEntry.RECEIPT | OutboxEntry.REFUND)
-        && message.payloadBytes() > destination.capabilities().answeredBytesMax();
-  }
-
   private static Optional<Failure> error(MessageRecord message, BridgeGuide guide) {
     var outcome = message.status();
     if (outcome.delay().filter(d -> d.state() == TransferDelay.State.CANCELLED).isPresent()) {
@@ -146,10 +154,16 @@ public record MessageJson(
         });
   }
 
-  private static List<Stage> stages(Map<MessageStage, Long> times) {
+  private static List<Stage> stages(MessageOutcome progress) {
     List<Stage> rows = new ArrayList<>();
-    new TreeMap<>(times)
-        .forEach((stage, at) -> rows.add(new Stage(Json.word(stage), Json.timeOfMillis(at), at)));
+    new TreeMap<>(progress.times())
+        .forEach((stage, at) ->
+            rows.add(
+                new Stage(
+                    Json.word(stage),
+                    Json.timeOfMillis(at),
+                    at,
+                    progress.isBlockTime(stage) ? "block" : "node")));
     return rows;
   }
 }

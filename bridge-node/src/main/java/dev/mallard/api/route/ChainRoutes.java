@@ -17,6 +17,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.MessageReader;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.status.NodeView;
 import dev.mallard.status.PeerSide;
@@ -49,6 +50,7 @@ public final class ChainRoutes {
           true);
 
   private final NodeView view;
+  private final MessageReader reader;
   private final IndexReads reads;
   private final BridgeGuide guide;
   private final ChainQueries queries;
@@ -83,8 +85,10 @@ public final class ChainRoutes {
    *
    * @param queries runs the blocking calls to {@code guide} and limits their rate
    */
-  public ChainRoutes(NodeView view, IndexReads reads, BridgeGuide guide, ChainQueries queries) {
-    this.view = view;
+  public ChainRoutes(
+      MessageReader reader, IndexReads reads, BridgeGuide guide, ChainQueries queries) {
+    this.reader = reader;
+    this.view = reader.view();
     this.reads = reads;
     this.guide = guide;
     this.queries = queries;
@@ -219,11 +223,13 @@ public final class ChainRoutes {
     if (exchange.checkParameters() && id.isPresent()) {
       reads.read(
           exchange,
-          () -> view.messages().find(id.get().stream(), id.get().index()),
+          () -> reader.find(id.get()),
           found ->
-              found.ifPresentOrElse(
-                  message -> queryDetails(exchange, id.get(), message),
-                  () -> exchange.sendProblem(Problem.NO_SUCH_MESSAGE)));
+              found
+                  .report()
+                  .ifPresentOrElse(
+                      report -> queryDetails(exchange, id.get(), report.message()),
+                      () -> exchange.sendProblem(Problem.noSuchMessage(found.unknown()))));
     }
   }
 

@@ -9,20 +9,22 @@ import dev.mallard.config.input.Eip55;
 import dev.mallard.family.model.guide.BridgeGuide;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
+import dev.mallard.status.MessageReader;
 import dev.mallard.status.MessageState;
 import dev.mallard.status.NodeView;
+import dev.mallard.status.Unknown;
 import dev.mallard.store.index.MessageParty;
 import dev.mallard.store.index.MessageQuery;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import org.apache.tuweni.bytes.Bytes;
 
 /** The REST operations that search the message index and return pages of results, newest first. */
-public record SearchRoutes(NodeView view, IndexReads reads, BridgeGuide guide) {
+public record SearchRoutes(
+    NodeView view, MessageReader reader, IndexReads reads, BridgeGuide guide) {
 
   private static final int DEFAULT_PAGE_SIZE = 50;
 
@@ -33,9 +35,15 @@ public record SearchRoutes(NodeView view, IndexReads reads, BridgeGuide guide) {
   private static final Pattern BEFORE = Pattern.compile("[A-Za-z0-9._~-]{1,100}");
   private static final Pattern LIMIT = Pattern.compile("[0-9]{1,4}");
 
-  private record Messages(List<MessageJson> messages, Optional<String> next) {}
+  private record Messages(
+      List<MessageJson> messages, Optional<String> next, Optional<Unknown> unknown) {}
 
-  private record Transfers(List<MessageJson> transfers, Optional<String> next) {}
+  private record Transfers(
+      List<MessageJson> transfers, Optional<String> next, Optional<Unknown> unknown) {}
+
+  private interface Document {
+    Object of(List<MessageJson> rows, Optional<String> next, Optional<Unknown> unknown);
+  }
 
   /**
    * Returns the operations that list messages by filter, messages by sender or recipient, and an
@@ -65,9 +73,7 @@ public record SearchRoutes(NodeView view, IndexReads reads, BridgeGuide guide) {
                     matching(ACCOUNT, text)
                         .map(Bytes::fromHexString)
                         .or(() -> view.traits().parseAddress(text).map(SearchRoutes::bytes))),
-            parameters
-                .optional("state", STATES_REMEDY, MessageState::parse)
-                .map(state -> state::isOf),
+            parameters.optional("state", STATES_REMEDY, MessageState::parse).map(reader::inState),
             before(parameters),
             limit(parameters));
     if (exchange.checkParameters()) {
@@ -122,16 +128,16 @@ public record SearchRoutes(NodeView view, IndexReads reads, BridgeGuide guide) {
     return Bytes.wrap(address.toBytes());
   }
 
-  private void send(
-      Exchange exchange,
-      MessageQuery query,
-      BiFunction<List<MessageJson>, Optional<String>, Object> document) {
+  private void send(Exchange exchange, MessageQuery query, Document document) {
     reads.read(
         exchange,
-        () -> view.messages().search(query),
+        () -> reader.search(query),
         page -> {
-          var rows = page.messages().stream().map(row -> MessageJson.of(row, view, guide)).toList();
-          exchange.sendJson(document.apply(rows, page.next()));
+          var rows =
+              page.reports().stream()
+                  .map(row -> MessageJson.of(row, view.traits(), guide))
+                  .toList();
+          exchange.sendJson(document.of(rows, page.next(), page.unknown()));
         });
   }
 

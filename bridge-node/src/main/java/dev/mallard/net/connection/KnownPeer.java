@@ -96,8 +96,13 @@ public final class KnownPeer {
    * Returns the peer's name for logs and error messages, such as {@code 31338/2 (10.0.0.7:7001)}.
    */
   public String name() {
-    String address = endpoint.map(Endpoint::toString).orElse("no endpoint");
-    return context.peers().nameOf(id) + " (" + address + ")";
+    return nameParts().toString();
+  }
+
+  /** Returns the peer's name with its network address kept apart. */
+  public PeerName nameParts() {
+    return new PeerName(
+        context.peers().nameOf(id), endpoint.map(Endpoint::toString).orElse("no endpoint"));
   }
 
   /** Returns the peer's network address, if known. */

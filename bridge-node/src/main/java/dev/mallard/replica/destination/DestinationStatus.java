@@ -1,5 +1,6 @@
 package dev.mallard.replica.destination;
 
+import dev.mallard.replica.stream.Wait;
 import dev.mallard.stake.StreamId;
 
 /**
@@ -29,16 +30,10 @@ public record DestinationStatus(
     long submitted,
     long submittedFailed,
     String unable,
-    String waitsOn,
+    Wait waiting,
     String halted,
     long delivered,
     long acceptedCount) {
-  /**
-   * The separator in {@code waitsOn} that precedes the error of this node's last delivery attempt.
-   * The error must not be shown to the public, only to this node's operator.
-   */
-  public static final String LOCAL_ERROR_MARKER = "; here: ";
-
   /** Creates the status of a stream without pending entries. */
   public DestinationStatus(
       StreamId stream,
@@ -51,7 +46,7 @@ public record DestinationStatus(
       long submitted,
       long submittedFailed,
       String unable,
-      String waitsOn,
+      Wait waiting,
       String halted) {
     this(
         stream,
@@ -64,9 +59,14 @@ public record DestinationStatus(
         submitted,
         submittedFailed,
         unable,
-        waitsOn,
+        waiting,
         halted,
         executed,
         executedCount);
+  }
+
+  /** Returns what the stream is waiting for as a sentence; empty if it is not waiting. */
+  public String waitsOn() {
+    return waiting.text();
   }
 }

@@ -15,6 +15,7 @@ import dev.mallard.certify.CertificateVerifier;
 import dev.mallard.certify.SignedAttestation;
 import dev.mallard.chain.InboxState;
 import dev.mallard.keys.SignerCheck;
+import dev.mallard.net.PeerNames;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.replica.port.ReplicaPorts;
 import dev.mallard.replica.port.SharedBytes;
@@ -32,6 +33,7 @@ import dev.mallard.replica.stream.StateMachines;
 import dev.mallard.replica.stream.StreamJournal;
 import dev.mallard.replica.stream.Topology;
 import dev.mallard.replica.stream.ValidatorSetMonitor;
+import dev.mallard.replica.stream.Wait;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.EpochStart;
@@ -524,22 +526,18 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
   }
 
   /** Describes what the oldest unexecuted bundle is waiting for. */
-  private String waitsOn(long announced) {
+  private Wait waitsOn(long announced) {
     if (core.held() > delivery.executed()) {
-      String localError =
-          delivery.lastError().isEmpty()
-              ? ""
-              : DestinationStatus.LOCAL_ERROR_MARKER + delivery.lastError();
       return delivery
           .turn()
           .map(turn ->
-              "bundle "
-                  + (delivery.executed() + 1)
-                  + " is waiting for "
-                  + peers.name(turn)
-                  + " to submit it"
-                  + localError)
-          .orElse("");
+              new Wait(
+                  Wait.Kind.SUBMISSION,
+                  delivery.executed() + 1,
+                  peers.names(List.of(turn)),
+                  "",
+                  delivery.lastError()))
+          .orElse(Wait.NONE);
     }
     String pending =
         pendingAfter
@@ -547,12 +545,10 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
             .orElse("");
     if (announced > core.held()) {
       // Pending entries can be the cause, because they limit the receive window.
-      return "bundle "
-          + (core.held() + 1)
-          + " was announced and has not arrived"
-          + (pending.isEmpty() ? "" : "; " + pending);
+      String cause = pending.isEmpty() ? "" : "; " + pending;
+      return new Wait(Wait.Kind.BUNDLE, core.held() + 1, PeerNames.NONE, cause, "");
     }
-    return pending;
+    return pending.isEmpty() ? Wait.NONE : Wait.of(Wait.Kind.EXECUTION, pending);
   }
 
   /** Returns the state machine, for the simulator's checks. Call only on the event loop. */

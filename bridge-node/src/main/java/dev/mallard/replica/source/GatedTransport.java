@@ -1,7 +1,9 @@
 package dev.mallard.replica.source;
 
 import dev.mallard.c3b.base.PeerFault;
+import dev.mallard.net.PeerNames;
 import dev.mallard.net.PeerTransport;
+import dev.mallard.net.connection.PeerName;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.wire.PeerMessage;
@@ -34,12 +36,12 @@ final class GatedTransport implements PeerTransport {
   }
 
   @Override
-  public String name(ReplicaId replica) {
+  public PeerName name(ReplicaId replica) {
     return peers.name(replica);
   }
 
   @Override
-  public String names(List<ReplicaId> replicas) {
+  public PeerNames names(List<ReplicaId> replicas) {
     return peers.names(replicas);
   }
 

@@ -1,6 +1,7 @@
 package dev.mallard.replica.source;
 
 import dev.mallard.c3b.base.FlowLimits;
+import dev.mallard.replica.stream.Wait;
 import dev.mallard.stake.StreamId;
 
 /**
@@ -35,9 +36,13 @@ public record SourceStatus(
     boolean intakeOpen,
     long crossings,
     long resends,
-    String waitsOn,
+    Wait waiting,
     String halted,
     boolean isReorg) {
+  /** Returns what the stream is waiting for as a sentence; empty if it is not waiting. */
+  public String waitsOn() {
+    return waiting.text();
+  }
 
   /**
    * Returns whether the stream waits for attestations rather than for acks. In a backlog it does

@@ -30,6 +30,7 @@ import dev.mallard.replica.stream.StateMachines;
 import dev.mallard.replica.stream.StreamJournal;
 import dev.mallard.replica.stream.Topology;
 import dev.mallard.replica.stream.ValidatorSetMonitor;
+import dev.mallard.replica.stream.Wait;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.EpochStart;
 import dev.mallard.stake.ReplicaId;
@@ -529,21 +530,20 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
    * Describes what an unquacked bundle is waiting for: the missing attestations of the oldest
    * uncertified bundle, or else the missing acks of the oldest bundle.
    */
-  private String waitsOn() {
+  private Wait waitsOn() {
     if (SourceStatus.waitsForAttestations(intake.lastSequence(), core.top(), core.quacked())) {
-      return "bundle "
-          + (core.top() + 1)
-          + " is waiting for attestations from "
-          + peers.names(certification.missing());
+      return new Wait(
+          Wait.Kind.ATTESTATIONS, core.top() + 1, peers.names(certification.missing()), "", "");
     }
     return core.oldest()
         .map(oldest ->
-            "bundle "
-                + oldest.sequence()
-                + " is waiting for acks from "
-                + peers.names(oldest.missing())
-                + (oldest.round() == 0 ? "" : ", resend round " + oldest.round()))
-        .orElse("");
+            new Wait(
+                Wait.Kind.ACKS,
+                oldest.sequence(),
+                peers.names(oldest.missing()),
+                oldest.round() == 0 ? "" : ", resend round " + oldest.round(),
+                ""))
+        .orElse(Wait.NONE);
   }
 
   /** Returns the number of tasks queued on the event loop, for metrics. */

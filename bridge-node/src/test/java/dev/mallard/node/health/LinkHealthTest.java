@@ -10,6 +10,7 @@ import dev.mallard.chain.Funds;
 import dev.mallard.family.model.traits.ChainTraits;
 import dev.mallard.replica.destination.DestinationStatus;
 import dev.mallard.replica.source.SourceStatus;
+import dev.mallard.replica.stream.Wait;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
  * that it passes while the stream is merely idle.
  */
 class LinkHealthTest {
+  private static final Wait AWAITED = Wait.of(Wait.Kind.EXECUTION, "who is awaited");
   private static final long SECOND = 1_000;
 
   private final ChainStatus chainStatus = ChainStatusTest.status(60, true);
@@ -33,20 +35,7 @@ class LinkHealthTest {
 
   static SourceStatus source(long count, long built, long certified, long quacked) {
     return new SourceStatus(
-        Blocks.STREAM,
-        9,
-        count,
-        built,
-        certified,
-        quacked,
-        0,
-        64,
-        true,
-        0,
-        0,
-        "who is awaited",
-        "",
-        false);
+        Blocks.STREAM, 9, count, built, certified, quacked, 0, 64, true, 0, 0, AWAITED, "", false);
   }
 
   private static DestinationStatus destination(long announced, long held, long executed) {
@@ -56,18 +45,7 @@ class LinkHealthTest {
   private static DestinationStatus destination(
       long announced, long held, long executed, String submissionError) {
     return new DestinationStatus(
-        Blocks.STREAM,
-        announced,
-        held,
-        executed,
-        0,
-        0,
-        0,
-        0,
-        0,
-        submissionError,
-        "who is awaited",
-        "");
+        Blocks.STREAM, announced, held, executed, 0, 0, 0, 0, 0, submissionError, AWAITED, "");
   }
 
   private static void assertUnhealthy(NodeStatus.Health check, String detail, String remedy) {
@@ -231,8 +209,7 @@ class LinkHealthTest {
 
   /** Returns a stream with nine bundles, of which five are accepted and two are settled. */
   private static DestinationStatus withPendingEntries(long held) {
-    return new DestinationStatus(
-        Blocks.STREAM, 9, held, 2, 2, 20, 0, 0, 0, "", "who is awaited", "", 5, 50);
+    return new DestinationStatus(Blocks.STREAM, 9, held, 2, 2, 20, 0, 0, 0, "", AWAITED, "", 5, 50);
   }
 
   @Test
@@ -288,7 +265,7 @@ class LinkHealthTest {
   }
 
   private static DestinationStatus executed(long messages) {
-    return new DestinationStatus(Blocks.STREAM, 0, 0, 0, 0, messages, 0, 0, 0, "", "", "");
+    return new DestinationStatus(Blocks.STREAM, 0, 0, 0, 0, messages, 0, 0, 0, "", Wait.NONE, "");
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.mallard.bundle.Blocks;
 import dev.mallard.chain.MessageId;
 import dev.mallard.replica.destination.DestinationStatus;
 import dev.mallard.replica.source.SourceStatus;
+import dev.mallard.replica.stream.Wait;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.Overdue;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 final class OverdueWatchTest {
   private static final StreamId OUT = Blocks.STREAM;
   private static final DestinationStatus IDLE =
-      new DestinationStatus(OUT.reverse(), 0, 0, 0, 0, 0, 0, 0, 0, "", "", "");
+      new DestinationStatus(OUT.reverse(), 0, 0, 0, 0, 0, 0, 0, 0, "", Wait.NONE, "");
   private static final OverdueWatch.Findings HEALTHY =
       new OverdueWatch.Findings(Optional.empty(), Optional.empty(), Optional.empty());
 

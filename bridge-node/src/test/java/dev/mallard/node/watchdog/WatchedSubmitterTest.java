@@ -17,6 +17,7 @@ import dev.mallard.chain.Fence;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.replica.destination.DestinationStatus;
+import dev.mallard.replica.stream.Wait;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.status.HealthCode;
@@ -88,7 +89,7 @@ final class WatchedSubmitterTest {
   private Optional<DestinationStatus> stream() {
     return Optional.of(
             new DestinationStatus(
-                Blocks.STREAM, 1_000, 1_000, delivered, 0, 0, 0, 0, 0, "", "", ""))
+                Blocks.STREAM, 1_000, 1_000, delivered, 0, 0, 0, 0, 0, "", Wait.NONE, ""))
         .filter(_ -> !isChainAtFault);
   }
 

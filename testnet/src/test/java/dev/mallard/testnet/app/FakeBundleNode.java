@@ -5,6 +5,7 @@ import dev.mallard.bridge.guide.ChainGuide;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.replica.source.SourceStatus;
+import dev.mallard.replica.stream.Wait;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;
@@ -14,7 +15,6 @@ import dev.mallard.status.GovernanceStatus;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.status.NodeView;
 import dev.mallard.store.index.MessageIndex;
-import dev.mallard.store.index.MessageRecord;
 import dev.mallard.store.index.NoOpIndex;
 import java.io.IOException;
 import java.util.List;
@@ -55,7 +55,8 @@ public abstract class FakeBundleNode implements NodeView, AutoCloseable {
             Optional.empty(), Optional.empty(), 0, new ChainHealth(List.of(), 1), Optional.empty()),
         Stream.of(forward, forward.reverse())
             .map(stream ->
-                new SourceStatus(stream, 0, 0, 0, 0, quacked, 0, 64, true, 0, 0, "", "", false))
+                new SourceStatus(
+                    stream, 0, 0, 0, 0, quacked, 0, 64, true, 0, 0, Wait.NONE, "", false))
             .toList(),
         List.of(),
         List.of());
@@ -82,8 +83,8 @@ public abstract class FakeBundleNode implements NodeView, AutoCloseable {
   }
 
   @Override
-  public String waitsOn(MessageRecord message) {
-    return "";
+  public Wait waitsOn(StreamId stream) {
+    return Wait.NONE;
   }
 
   @Override

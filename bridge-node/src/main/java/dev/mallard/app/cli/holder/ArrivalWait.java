@@ -129,17 +129,11 @@ final class ArrivalWait {
   private Result reportArrival(ChainDescriptor destination, MessageId id, Arrival arrival)
       throws IOException {
     String transaction = arrival.mark().transaction();
-    State state = State.FAILED;
-    if (arrival.outcome() == Outcome.EXECUTED) {
-      state =
-          printPayout(
-              opened.open(destination).history().payout(id, arrival.mark()), destination, id);
-    } else {
-      out.println("  " + arrival.outcome().name().toLowerCase(Locale.ROOT));
-      out.println(
-          "  it will be refunded automatically"
-              + (arrival.reason().isEmpty() ? "" : ": " + arrival.reason()));
-    }
+    Optional<PayoutStatus> payout =
+        arrival.outcome() == Outcome.EXECUTED
+            ? Optional.of(opened.open(destination).history().payout(id, arrival.mark()))
+            : Optional.empty();
+    State state = printStatus(arrival, payout, destination, id);
     TransferReport.printLink(destination, transaction, out);
     return new Result(state, transaction);
   }
@@ -149,22 +143,31 @@ final class ArrivalWait {
     out.println("Don't send it again before you have checked the recipient's balance.");
   }
 
-  private State printPayout(PayoutStatus payout, ChainDescriptor destination, MessageId id) {
+  private State printStatus(
+      Arrival arrival, Optional<PayoutStatus> payout, ChainDescriptor destination, MessageId id) {
     String chain = destination.label();
-    return switch (payout.state()) {
-      case PAID -> {
+    String why = payout.map(PayoutStatus::why).orElse("");
+    return switch (ChainVerdict.ofArrival(arrival, payout).status()) {
+      case DELIVERED -> {
         out.println("  executed");
         yield State.ARRIVED;
       }
-      case DELAYED -> {
+      case PAYOUT_DELAYED -> {
         out.println(
             "  delayed: the recipient does not have the tokens yet; the payout waits on "
-                + (chain + " " + payout.why()));
+                + (chain + " " + why));
         out.println("Don't send it again. To release it:  mallard release " + id);
         yield State.DELAYED;
       }
-      case UNKNOWN -> {
-        printUnknown(payout.why());
+      case FAILED, EXPIRED, REFUND_PENDING, REFUND_NEEDS_RETRY, REFUND_DELAYED, REFUNDED -> {
+        out.println("  " + arrival.outcome().name().toLowerCase(Locale.ROOT));
+        out.println(
+            "  it will be refunded automatically"
+                + (arrival.reason().isEmpty() ? "" : ": " + arrival.reason()));
+        yield State.FAILED;
+      }
+      case PENDING, UNKNOWN -> {
+        printUnknown(why);
         yield State.SENT;
       }
       case CANCELLED -> {

@@ -16,6 +16,7 @@ import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.message.Arrival;
+import dev.mallard.status.Unknown;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -45,8 +46,8 @@ public final class MessageCommand extends BaseCommand {
   /**
    * The {@code --json} report.
    *
-   * @param message the status reported by the nodes or read from the chains; null if the message is
-   *     unknown
+   * @param message the status reported by the nodes or read from the chains; for a message that was
+   *     not found, the reason why it may exist, or null
    */
   record Report(
       String id,
@@ -55,6 +56,8 @@ public final class MessageCommand extends BaseCommand {
       @JsonUnwrapped GatewayOutcome.Fields gateway,
       @JsonUnwrapped Settlement settlement) {}
 
+  record Missing(Unknown unknown) {}
+
   @Override
   public Integer call() throws IOException {
     require(
@@ -62,20 +65,34 @@ public final class MessageCommand extends BaseCommand {
         "give a message ID, as in 31337-31338-7. To find a transaction's messages, use a node's"
             + " explorer or /v1/messages?tx=; for a transfer, also `mallard transfer --follow`");
     MessageId id = messageId(text);
-    boolean hasNodes;
     Map<String, NodeApi> apis = nodes.nodes(bridge.folder());
-    hasNodes = !apis.isEmpty();
-    if (showFromNodes(id, apis) || showFromChains(id)) {
+    Optional<MessageLifecycle> reported = MessageLifecycle.read(apis, id.toString());
+    if (reported.isPresent()) {
+      if (!reported.get().isUnknownToNodes() || !tryChains(id)) {
+        showFromNodes(id, reported.get(), apis);
+      }
       return ExitCode.OK;
     }
+    if (showFromChains(id)) {
+      return ExitCode.OK;
+    }
+    Optional<Unknown> gap =
+        apis.values().stream().flatMap(node -> node.whyMissing(id.toString()).stream()).findFirst();
     String advice =
-        !hasNodes && bridge.findDescriptors().isEmpty()
+        apis.isEmpty() && bridge.findDescriptors().isEmpty()
             ? "no node or chain file is known here; select them"
-            : "check the ID, or select the nodes or chains to query";
+            : gap.map(why ->
+                    "it may exist, but " + why.detail() + "; select other nodes or the chains")
+                .orElse("check the ID, or select the nodes or chains to query");
     json.printText(
         "message " + id + " was not found: " + advice + " with --config, --chain or --dir");
     json.print(
-        new Report(id.toString(), false, null, GatewayOutcome.NONE.toJson(id), Settlement.NONE));
+        new Report(
+            id.toString(),
+            false,
+            gap.map(Missing::new).orElse(null),
+            GatewayOutcome.NONE.toJson(id),
+            Settlement.NONE));
     return ExitCode.FAILED;
   }
 
@@ -94,19 +111,22 @@ public final class MessageCommand extends BaseCommand {
     json.print(new Report(id.toString(), true, message, gateway.toJson(id), settlement));
   }
 
-  /** Prints the message's status if a node knows the message, and returns whether one did. */
-  private boolean showFromNodes(MessageId id, Map<String, NodeApi> apis) throws IOException {
-    Optional<MessageLifecycle> lifecycle = MessageLifecycle.read(apis, id.toString());
-    if (lifecycle.isPresent()) {
-      GatewayOutcome gateway = gatewayOutcome(id, lifecycle.get(), apis.values());
-      show(
-          id,
-          lifecycle.get().lines(),
-          lifecycle.get().summary(),
-          gateway,
-          settlement(id, lifecycle.get()));
+  private void showFromNodes(MessageId id, MessageLifecycle lifecycle, Map<String, NodeApi> apis)
+      throws IOException {
+    GatewayOutcome gateway = gatewayOutcome(id, lifecycle, apis.values());
+    show(id, lifecycle.lines(), lifecycle.summary(), gateway, settlement(id, lifecycle));
+  }
+
+  /**
+   * Like {@link #showFromChains}, but only warns of an error, so that the nodes' report is shown.
+   */
+  private boolean tryChains(MessageId id) {
+    try {
+      return showFromChains(id);
+    } catch (IOException unreadable) {
+      warn(String.valueOf(unreadable.getMessage()));
+      return false;
     }
-    return lifecycle.isPresent();
   }
 
   /** Reads what the nodes do not report. Their report is shown even if a chain file is unusable. */

@@ -13,6 +13,9 @@ import dev.mallard.family.model.message.Arrival;
 import dev.mallard.family.model.message.ChainLocation;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
+import dev.mallard.status.MessageState;
+import dev.mallard.status.MessageVerdict;
+import dev.mallard.status.Unknown;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,6 +39,8 @@ record TraceReport(
    */
   record Fields(
       String state,
+      String status,
+      Optional<Unknown> unknown,
       List<Stage> stages,
       Optional<String> sourceTransaction,
       Optional<String> outcome,
@@ -49,8 +54,8 @@ record TraceReport(
 
   List<String> lines() {
     List<String> lines = new ArrayList<>();
-    String state = state().orElse("in flight");
-    lines.add("message " + id + ": " + tokens.state().orElse(state));
+    MessageVerdict verdict = ChainVerdict.of(trace.arrival(), tokens);
+    lines.add("message " + id + ": " + state(verdict).orElse("in flight"));
     trace
         .departure()
         .found()
@@ -60,7 +65,8 @@ record TraceReport(
         .obstacle()
         .ifPresent(why -> lines.add("  it was sent, but its transaction is unknown: " + why));
     delivery()
-        .ifPresent(mark -> lines.add(line(state, id.stream().destination(), mark, destination)));
+        .ifPresent(mark ->
+            lines.add(line(outcome().orElseThrow(), id.stream().destination(), mark, destination)));
     trace
         .arrival()
         .obstacle()
@@ -73,6 +79,7 @@ record TraceReport(
     if (hasFailed && tokens.transfer().isPresent() && tokens.refund().isEmpty()) {
       lines.add(MessageLifecycle.unconfirmedRefundLine(id.toString()));
     }
+    lines.add("  status: " + verdict.status().word()); // The lines above explain any gap.
     return lines;
   }
 
@@ -94,8 +101,11 @@ record TraceReport(
     Map<String, String> unavailable = new LinkedHashMap<>();
     trace.departure().obstacle().ifPresent(why -> unavailable.put("sent", why));
     trace.arrival().obstacle().ifPresent(why -> unavailable.put("executed", why));
+    MessageVerdict verdict = ChainVerdict.of(trace.arrival(), tokens);
     return new Fields(
-        tokens.state().or(this::state).orElse("sent"),
+        state(verdict).orElse("sent"),
+        verdict.status().word(),
+        verdict.unknown(),
         stages,
         trace.departure().found().map(ChainLocation::transaction),
         outcome(),
@@ -106,8 +116,12 @@ record TraceReport(
         tokens);
   }
 
-  private Optional<String> state() {
-    return outcome().or(() -> trace.arrival().obstacle().map(_ -> "arrived"));
+  /** Returns empty while the message is in flight. */
+  private Optional<String> state(MessageVerdict verdict) {
+    MessageState state = verdict.commandState();
+    return state == MessageState.SENT
+        ? trace.arrival().obstacle().map(_ -> "arrived")
+        : Optional.of(state.word());
   }
 
   private Optional<String> outcome() {

@@ -24,12 +24,14 @@ import dev.mallard.family.model.token.TokenId;
 import dev.mallard.family.model.token.TokenMetadata;
 import dev.mallard.family.model.traits.BridgeTraits;
 import dev.mallard.family.model.transfer.PayoutStatus;
+import dev.mallard.family.model.transfer.PayoutStatus.State;
 import dev.mallard.family.model.transfer.TransferRecord;
 import dev.mallard.stake.Hash32;
 import dev.mallard.store.index.TransferAccounts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
@@ -49,8 +51,8 @@ record TransferTrace(
    */
   record Fields(
       Optional<TransferJson> transfer,
-      Optional<String> payout,
-      Optional<String> refund,
+      Optional<State> payout,
+      Optional<State> refund,
       Optional<String> transferError,
       @JsonIgnore TokenMetadata token,
       @JsonIgnore boolean fromBridge) {
@@ -58,8 +60,8 @@ record TransferTrace(
 
     Fields(
         Optional<TransferJson> transfer,
-        Optional<String> payout,
-        Optional<String> refund,
+        Optional<State> payout,
+        Optional<State> refund,
         Optional<String> transferError,
         TokenMetadata token) {
       this(transfer, payout, refund, transferError, token, false);
@@ -75,14 +77,6 @@ record TransferTrace(
           fromBridge);
     }
 
-    /** Returns the message's state, if it differs from its outcome. */
-    Optional<String> state() {
-      if (payout.equals(Optional.of(CANCELLED))) {
-        return Optional.of("failed");
-      }
-      return refund.or(() -> payout).filter(DELAYED::equals);
-    }
-
     List<String> lines(MessageId id) {
       List<String> lines = new ArrayList<>();
       if (fromBridge) {
@@ -92,28 +86,28 @@ record TransferTrace(
           lines.add(
               "  transfer: "
                   + TransferText.of(JsonMapper.shared().readTree(Json.write(sent)), token)));
-      payout.ifPresent(
-          state -> lines.add("  payout: " + state + (refund.isEmpty() ? advice(state, id) : "")));
-      refund.ifPresent(state -> lines.add("  refund: " + state + advice(state, id)));
+      payout.ifPresent(state ->
+          lines.add("  payout: " + word(state) + (refund.isEmpty() ? advice(state, id) : "")));
+      refund.ifPresent(state -> lines.add("  refund: " + word(state) + advice(state, id)));
       transferError.ifPresent(error -> lines.add("  " + error));
       return lines;
     }
   }
 
-  private static final String PAID = "paid";
-  private static final String DELAYED = "delayed";
-  private static final String CANCELLED = "cancelled";
+  private static String word(State state) {
+    return state.name().toLowerCase(Locale.ROOT);
+  }
 
-  private static String advice(String state, MessageId id) {
-    return state.equals(PAID)
+  private static String advice(State state, MessageId id) {
+    return state == State.PAID
         ? ""
-        : "; see `mallard " + (state.equals(DELAYED) ? "release " : "claim ") + id + "`";
+        : "; see `mallard " + (state == State.DELAYED ? "release " : "claim ") + id + "`";
   }
 
   /** Returns no fields if the message carries no tokens. */
   Fields read() {
     Optional<TransferJson> transfer = Optional.empty();
-    Optional<String> refund = Optional.empty();
+    Optional<State> refund = Optional.empty();
     TokenMetadata token = TokenMetadata.UNKNOWN;
     ClaimChains chains = new ClaimChains(opened, List.of(source, destination), Optional.empty());
     try {
@@ -176,7 +170,7 @@ record TransferTrace(
         traits);
   }
 
-  private Optional<String> payout(ClaimChains chains, TransferEntry sent) throws IOException {
+  private Optional<State> payout(ClaimChains chains, TransferEntry sent) throws IOException {
     if (trace.arrival().obstacle().isPresent()) {
       return waiting(chains.payouts(destination.id(), sent));
     }
@@ -185,17 +179,13 @@ record TransferTrace(
       return Optional.empty();
     }
     PayoutStatus status = opened.open(destination).history().payout(id, executed.get().mark());
-    return Optional.of(
-        switch (status.state()) {
-          case PAID -> PAID;
-          case DELAYED -> DELAYED;
-          case CANCELLED -> CANCELLED;
-          case UNKNOWN ->
-              throw new IOException("it was released or cancelled, but " + status.why());
-        });
+    if (status.state() == State.UNKNOWN) {
+      throw new IOException("it was released or cancelled, but " + status.why());
+    }
+    return Optional.of(status.state());
   }
 
-  private Optional<String> refund(ClaimChains chains, TransferEntry sent) throws IOException {
+  private Optional<State> refund(ClaimChains chains, TransferEntry sent) throws IOException {
 
     if (!keepsRecords(source) && !keepsRecords(destination)) {
       // Between EVM chains, the state of a transfer that was not executed stays its outcome.
@@ -213,9 +203,9 @@ record TransferTrace(
         .flatMap(TransferRecord::refund)
         .map(refund ->
             switch (refund.state()) {
-              case RELEASED -> PAID;
-              case LIMIT, PAUSE -> DELAYED;
-              case CANCELLED -> CANCELLED;
+              case RELEASED -> State.PAID;
+              case LIMIT, PAUSE -> State.DELAYED;
+              case CANCELLED -> State.CANCELLED;
             });
   }
 
@@ -223,8 +213,8 @@ record TransferTrace(
     return trace.arrival().found().filter(arrival -> arrival.outcome() == Outcome.EXECUTED);
   }
 
-  private static Optional<String> waiting(List<Payout> payouts) {
-    return payouts.stream().findAny().map(_ -> DELAYED);
+  private static Optional<State> waiting(List<Payout> payouts) {
+    return payouts.stream().findAny().map(_ -> State.DELAYED);
   }
 
   private static boolean keepsRecords(ChainDescriptor chain) {

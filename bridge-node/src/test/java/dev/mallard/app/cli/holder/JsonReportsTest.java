@@ -131,6 +131,8 @@ final class JsonReportsTest {
     MessageLifecycle.Summary summary =
         new MessageLifecycle.Summary(
             "executed",
+            "delivered",
+            Optional.empty(),
             true,
             List.of(),
             Map.of("outcome", StringNode.valueOf("executed")),
@@ -138,7 +140,8 @@ final class JsonReportsTest {
             List.of());
     assertJson(
         """
-        {'id': '1-2-7', 'known': true, 'state': 'executed', 'settled': true, 'stages': [],
+        {'id': '1-2-7', 'known': true, 'state': 'executed', 'status': 'delivered',
+         'settled': true, 'stages': [],
          'outcome': 'executed', 'waitsOn': [], 'gatewayError': 'e'}
         """,
         new MessageCommand.Report(

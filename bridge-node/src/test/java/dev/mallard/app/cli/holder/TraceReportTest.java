@@ -17,12 +17,16 @@ import dev.mallard.family.model.message.ChainLocation;
 import dev.mallard.family.model.message.ClaimState;
 import dev.mallard.family.model.message.Lookup;
 import dev.mallard.family.model.token.TokenMetadata;
+import dev.mallard.family.model.transfer.PayoutStatus;
+import dev.mallard.family.model.transfer.PayoutStatus.State;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.status.MessageVerdict;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class TraceReportTest {
@@ -56,10 +60,12 @@ final class TraceReportTest {
         List.of(
             "message 1-2-7: arrived",
             "  it was sent, but its transaction is unknown: a",
-            "  it may have been executed, or have failed or expired: b"),
+            "  it may have been executed, or have failed or expired: b",
+            "  status: unknown"),
         report.lines());
     assertEquals(
-        "{'state':'arrived','stages':[],'unavailable':{'sent':'a','executed':'b'}}",
+        "{'state':'arrived','status':'unknown','unknown':{'reason':'pruned','detail':'b'},"
+            + "'stages':[],'unavailable':{'sent':'a','executed':'b'}}",
         Json.write(report.toJson()).replace('"', '\''));
   }
 
@@ -86,15 +92,19 @@ final class TraceReportTest {
   @Test
   void aWaitingOrCancelledPayoutIsNeverShownAsExecuted() {
     MessageId id = MessageId.parse("1-2-3").orElseThrow();
-    assertEquals(Optional.empty(), tokens("paid", Optional.empty()).state());
-    assertEquals(Optional.of("delayed"), tokens("delayed", Optional.empty()).state());
-    assertEquals(Optional.of("failed"), tokens("cancelled", Optional.of("paid")).state());
+    assertEquals(
+        "executed delivered", words(Outcome.EXECUTED, tokens(State.PAID, Optional.empty())));
+    assertEquals(
+        "delayed payout-delayed", words(Outcome.EXECUTED, tokens(State.DELAYED, Optional.empty())));
+    assertEquals(
+        "failed cancelled",
+        words(Outcome.EXECUTED, tokens(State.CANCELLED, Optional.of(State.PAID))));
     assertEquals(
         List.of("  payout: cancelled; see `mallard claim 1-2-3`"),
-        tokens("cancelled", Optional.empty()).lines(id));
+        tokens(State.CANCELLED, Optional.empty()).lines(id));
     assertEquals(
         List.of("  payout: cancelled", "  refund: delayed; see `mallard release 1-2-3`"),
-        tokens("cancelled", Optional.of("delayed")).lines(id));
+        tokens(State.CANCELLED, Optional.of(State.DELAYED)).lines(id));
   }
 
   @Test
@@ -102,7 +112,7 @@ final class TraceReportTest {
     assertTrue(explainsRefund(Outcome.FAILED, Optional.empty()));
     assertTrue(explainsRefund(Outcome.EXPIRED, Optional.empty()));
     assertFalse(explainsRefund(Outcome.EXECUTED, Optional.empty()));
-    assertFalse(explainsRefund(Outcome.FAILED, Optional.of("paid")));
+    assertFalse(explainsRefund(Outcome.FAILED, Optional.of(State.PAID)));
     Lookup<Arrival> failed = new Lookup.Found<>(new Arrival(MARK, Outcome.FAILED, "no"));
     assertFalse(report(new Lookup.Found<>(MARK), failed).lines().toString().contains("refund"));
   }
@@ -117,7 +127,39 @@ final class TraceReportTest {
     assertEquals(List.of("message 1-2-7: failed", "  " + ClaimState.EXPECTED.describe(ID)), lines);
   }
 
-  private static boolean explainsRefund(Outcome outcome, Optional<String> refund) {
+  @Test
+  void anUnreadablePayoutIsNotDelivered() {
+    TransferTrace.Fields unreadable =
+        new TransferTrace.Fields(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of("timeout"),
+            TokenMetadata.UNKNOWN);
+    assertEquals("executed unknown", words(Outcome.EXECUTED, unreadable));
+    assertEquals("failed unknown", words(Outcome.FAILED, unreadable));
+    assertEquals("failed failed", words(Outcome.FAILED, TransferTrace.Fields.NONE));
+  }
+
+  @Test
+  void aWaitEndsWithTheStatusOfThePayout() {
+    Arrival executed = new Arrival(MARK, Outcome.EXECUTED, "");
+    assertEquals(
+        List.of("delivered", "payout-delayed", "cancelled", "unknown"),
+        Stream.of(State.PAID, State.DELAYED, State.CANCELLED, State.UNKNOWN)
+            .map(
+                state -> ChainVerdict.ofArrival(executed, Optional.of(new PayoutStatus(state, ""))))
+            .map(verdict -> verdict.status().word())
+            .toList());
+  }
+
+  private static String words(Outcome outcome, TransferTrace.Fields tokens) {
+    MessageVerdict verdict =
+        ChainVerdict.of(new Lookup.Found<>(new Arrival(MARK, outcome, "")), tokens);
+    return verdict.commandState().word() + " " + verdict.status().word();
+  }
+
+  private static boolean explainsRefund(Outcome outcome, Optional<State> refund) {
     BridgeAddress account = BridgeAddress.fromHex("0x" + "11".repeat(20));
     TransferJson transfer =
         new TransferJson(
@@ -147,7 +189,7 @@ final class TraceReportTest {
         .contains(MessageLifecycle.unconfirmedRefundLine("1-2-7"));
   }
 
-  private static TransferTrace.Fields tokens(String payout, Optional<String> refund) {
+  private static TransferTrace.Fields tokens(State payout, Optional<State> refund) {
     return new TransferTrace.Fields(
         Optional.empty(), Optional.of(payout), refund, Optional.empty(), TokenMetadata.UNKNOWN);
   }

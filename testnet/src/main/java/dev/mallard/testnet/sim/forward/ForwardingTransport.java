@@ -2,6 +2,7 @@ package dev.mallard.testnet.sim.forward;
 
 import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.net.PeerTransport;
+import dev.mallard.net.connection.PeerName;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.wire.PeerMessage;
@@ -26,7 +27,7 @@ public class ForwardingTransport implements PeerTransport {
   }
 
   @Override
-  public String name(ReplicaId replica) {
+  public PeerName name(ReplicaId replica) {
     return delegate.name(replica);
   }
 

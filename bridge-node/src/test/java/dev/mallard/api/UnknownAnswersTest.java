@@ -1,0 +1,121 @@
+package dev.mallard.api;
+
+import static dev.mallard.api.FakeNodeView.IN;
+import static dev.mallard.api.FakeNodeView.OUT;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.mallard.chain.Outcome;
+import dev.mallard.client.NodeApi;
+import dev.mallard.stake.StreamId;
+import dev.mallard.status.IndexStatus.Gap;
+import dev.mallard.status.IndexStatus.Reason;
+import dev.mallard.status.IndexStatus.StreamIndex;
+import dev.mallard.status.NodeView.PeerReports;
+import dev.mallard.store.index.MessageStage;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests what REST says about messages while the index has gaps. */
+final class UnknownAnswersTest {
+  private static final List<Gap> PRUNED = List.of(new Gap(1, 3, Reason.PRUNED));
+
+  private final RestFixture rest;
+
+  UnknownAnswersTest() throws IOException {
+    rest = new RestFixture();
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    rest.close();
+  }
+
+  /** The local chain has five entries of the stream. */
+  private void setGaps(StreamId stream, List<Gap> entries, List<Gap> blocks) {
+    rest.view()
+        .setGaps(
+            new StreamIndex(
+                stream, OptionalLong.of(5), stream.equals(IN) ? 5 : 0, entries, blocks));
+  }
+
+  /** Returns a response's status and its reason for an unknown, as far as they are present. */
+  private String answer(String path) throws Exception {
+    JsonObject json = new JsonObject(rest.get("/v1/" + path).body());
+    return (json.getValue("status", "")
+            + " "
+            + json.getJsonObject("unknown", new JsonObject()).getString("reason", ""))
+        .strip();
+  }
+
+  @Test
+  void aMissingMessageThatExistsHasAReason() throws Exception {
+    setGaps(IN, PRUNED, List.of());
+    assertEquals("404 pruned", answer("messages/2-1-3"));
+    assertEquals("404 pruned", answer("messages/2-1-3/details"));
+    assertEquals("404 not-read", answer("messages/2-1-5"));
+    assertEquals("404", answer("messages/2-1-6"));
+    NodeApi node = new NodeApi("http://127.0.0.1:" + rest.port());
+    assertEquals("pruned", node.whyMissing("2-1-3").orElseThrow().reason());
+  }
+
+  @Test
+  void theInboxCounterDecidesWhetherAMessageIsPending() throws Exception {
+    rest.view().index().add(IN, 5, MessageStage.HELD, Optional.empty());
+    rest.view().index().add(IN, 6, MessageStage.HELD, Optional.empty());
+    setGaps(IN, List.of(), PRUNED);
+    assertEquals("unknown pruned", answer("messages/2-1-5"));
+    assertFalse(rest.json("/v1/messages/2-1-5").containsKey("waitsOn"));
+    assertEquals("pending", answer("messages/2-1-6"));
+    setGaps(IN, List.of(), List.of());
+    assertEquals("unknown not-read", answer("messages/2-1-5"));
+    rest.view().setGaps(StreamIndex.unread(IN));
+    assertEquals("unknown not-read", answer("messages/2-1-6"));
+  }
+
+  @Test
+  void aRefundIsPendingOnlyIfNoGapCanHideIt() throws Exception {
+    rest.view().index().add(OUT, 1, MessageStage.EXECUTED, Optional.of(Outcome.FAILED));
+    setGaps(OUT, List.of(), List.of(new Gap(1, 3, Reason.PRUNED, 1_000)));
+    assertEquals("refund-pending", answer("messages/1-2-1"), "the gap precedes the message");
+    setGaps(OUT, List.of(), PRUNED);
+    assertEquals("unknown pruned", answer("messages/1-2-1"));
+    rest.view().setPeerReports(new PeerReports(false, true));
+    assertEquals("refund-pending", answer("messages/1-2-1"));
+  }
+
+  @Test
+  void aReceiptDoesNotProveARefundWhileItsResponseIsUnread() throws Exception {
+    rest.view().index().add(OUT, 1, MessageStage.RECEIPT, Optional.of(Outcome.FAILED));
+    setGaps(OUT, List.of(), List.of(new Gap(1, 3, Reason.NOT_READ)));
+    assertEquals("unknown not-read", answer("messages/1-2-1"));
+    assertFalse(rest.json("/v1/messages/1-2-1").getBoolean("isFinal"));
+  }
+
+  @Test
+  void silentRemoteNodesMatterOnlyIfTheLocalChainWillNotTell() throws Exception {
+    rest.view().index().add(OUT, 1, MessageStage.QUACKED, Optional.empty());
+    rest.view().index().add(IN, 1, MessageStage.EXECUTED, Optional.of(Outcome.FAILED));
+    rest.view().setPeerReports(new PeerReports(true, false));
+    assertEquals("pending", answer("messages/1-2-1"));
+    assertEquals("unknown remote", answer("messages/2-1-1"));
+    assertFalse(rest.json("/v1/messages/2-1-1").getBoolean("isFinal"), "although it is years old");
+  }
+
+  @Test
+  void aPageNamesOnlyTheGapsThatAffectIt() throws Exception {
+    rest.view().index().add(OUT, 4, MessageStage.SENT, Optional.empty());
+    rest.view().index().add(OUT, 5, MessageStage.SENT, Optional.empty());
+    setGaps(OUT, List.of(new Gap(1, 3, Reason.NOT_KEPT)), PRUNED);
+    assertEquals("", answer("messages?limit=1"));
+    assertEquals("", answer("messages?stream=2-1"));
+    assertEquals("not-kept", answer("messages"));
+    assertEquals("not-kept", answer("transfers?account=" + FakeMessageIndex.ACCOUNT));
+    assertEquals("pruned", answer("messages?state=failed"));
+  }
+}
