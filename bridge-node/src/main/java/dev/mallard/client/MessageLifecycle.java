@@ -342,10 +342,14 @@ public final class MessageLifecycle {
         + (" source chain. If it does not arrive, run `mallard claim " + id + "`");
   }
 
+  /** Returns the line that shows a status. */
+  public static String statusLine(MessageStatus status) {
+    return "  status: " + status.word();
+  }
+
   /** Returns the line with a message's status, and the reason if it is unknown. */
   private static String statusLine(MessageVerdict verdict) {
-    return "  status: "
-        + verdict.status().word()
+    return statusLine(verdict.status())
         + verdict.unknown().map(gap -> " (" + gap.detail() + ")").orElse("");
   }
 

@@ -883,8 +883,9 @@ components:
           type: string
           description: |
             `block` is a block's timestamp, on which all nodes agree. `node` is the time at which this node observed the stage.
-            `sent`, `executed` and `receipt` have block times. Nodes up to 0.3.0 do not send this field.
+            `sent` has a block time, as do `executed` and `receipt` once finalized. Nodes up to 0.3.0 do not send this field.
           enum: [block, node]
+        observedMillis: { type: integer, description: "Beside a block time, when this node observed the stage on its own chain, if it did." }
     Message:
       type: object
       required: [id, stream, index, state, isFinal, stages, bundle, epoch, sender, recipient, wantsReceipt, isSystem, payloadBytes]
@@ -902,8 +903,7 @@ components:
         isFinal:
           type: boolean
           description: |
-            Whether this node expects no further updates. The node requests facts from the other chain's nodes only when a
-            client reads the message by its id, so in listings this field may stay false indefinitely. It also stays false
+            Whether this node expects no further updates. It stays false while there is an `unknown`,
             for a failed retryable message, for delayed tokens, and while there is an `untakenAnswer`.
         outcome: { $ref: "#/components/schemas/Outcome" }
         reason: { type: string, description: "Why the message failed, as a sentence." }

@@ -48,12 +48,15 @@ final class ChainVerdict {
         arrival.found().map(Arrival::outcome).or(() -> tokens.payout().map(_ -> Outcome.EXECUTED));
     Optional<Unknown> error =
         tokens.transferError().map(why -> Unknown.of(IndexStatus.Reason.NOT_READ, why));
+    // An executed transfer has a refund only if its payout was cancelled.
+    Optional<PayoutStatus.State> payout =
+        tokens.payout().or(() -> tokens.refund().map(_ -> PayoutStatus.State.CANCELLED));
     boolean isExecuted = outcome.equals(Optional.of(Outcome.EXECUTED));
     MessageFacts facts =
         new MessageFacts(
                 Set.of(outcome.isPresent() ? MessageStage.EXECUTED : MessageStage.SENT),
                 outcome,
-                delay(isExecuted ? tokens.payout() : tokens.refund()),
+                delay(isExecuted ? payout : tokens.refund()),
                 Set.of())
             .with(Flag.TRANSFER, tokens.transfer().isPresent() || error.isPresent())
             .with(Flag.PAYOUT_UNSEEN, error.isPresent());

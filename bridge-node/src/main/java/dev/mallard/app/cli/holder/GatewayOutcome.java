@@ -2,9 +2,11 @@ package dev.mallard.app.cli.holder;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Printable;
+import dev.mallard.client.MessageLifecycle;
 import dev.mallard.client.NodeApi;
 import dev.mallard.family.Chains;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.status.MessageStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -79,6 +81,7 @@ record GatewayOutcome(Optional<String> failure, Optional<String> error) {
     List<String> lines = new ArrayList<>(report);
     failure.ifPresent(reason -> {
       lines.set(0, "message " + id + ": failed in the gateway");
+      lines.remove(MessageLifecycle.statusLine(MessageStatus.DELIVERED));
       lines.add("  the Inbox executed it, but its application failed: " + Printable.of(reason));
       lines.add("  the ERC-7786 gateway stores it: remove the cause, and run `" + retry(id) + "`");
     });

@@ -79,7 +79,7 @@ record TraceReport(
     if (hasFailed && tokens.transfer().isPresent() && tokens.refund().isEmpty()) {
       lines.add(MessageLifecycle.unconfirmedRefundLine(id.toString()));
     }
-    lines.add("  status: " + verdict.status().word()); // The lines above explain any gap.
+    lines.add(MessageLifecycle.statusLine(verdict.status())); // The lines above explain any gap.
     return lines;
   }
 

@@ -23,7 +23,8 @@ final class GatewayOutcomeTest {
   private static final MessageId ID = MessageId.parse("1-2-7").orElseThrow();
   private static final BridgeAddress GATEWAY = BridgeAddress.fromHex("0x" + "ab".repeat(20));
   private static final BridgeAddress OTHER = BridgeAddress.fromHex("0x" + "cd".repeat(20));
-  private static final List<String> REPORT = List.of("message 1-2-7: executed");
+  private static final List<String> REPORT =
+      List.of("message 1-2-7: executed", "  status: delivered");
 
   @Test
   void anUnreadableGatewayIsNotReportedAsSuccess() throws IOException {
