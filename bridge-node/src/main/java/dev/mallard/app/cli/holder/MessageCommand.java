@@ -22,7 +22,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -47,16 +46,16 @@ public final class MessageCommand extends BaseCommand {
    * The {@code --json} report.
    *
    * @param message the status reported by the nodes or read from the chains; for a message that was
-   *     not found, the reason why it may exist, or null
+   *     not found, the reason why it may exist
    */
   record Report(
       String id,
       boolean known,
-      @JsonUnwrapped @Nullable Record message,
+      @JsonUnwrapped Record message,
       @JsonUnwrapped GatewayOutcome.Fields gateway,
       @JsonUnwrapped Settlement settlement) {}
 
-  record Missing(Unknown unknown) {}
+  record Missing(Optional<Unknown> unknown) {}
 
   @Override
   public Integer call() throws IOException {
@@ -90,7 +89,7 @@ public final class MessageCommand extends BaseCommand {
         new Report(
             id.toString(),
             false,
-            gap.map(Missing::new).orElse(null),
+            new Missing(gap),
             GatewayOutcome.NONE.toJson(id),
             Settlement.NONE));
     return ExitCode.FAILED;
