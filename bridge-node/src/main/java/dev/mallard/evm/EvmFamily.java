@@ -117,7 +117,7 @@ public final class EvmFamily implements Family {
     if (!(chain.familyConfig() instanceof EvmChain own)) {
       return List.of();
     }
-    Optional<ChainFile> file = ChainFile.find(ChainFile.among(files), chain.id());
+    Optional<ChainFile> file = ChainDescriptor.find(ChainFile.among(files), chain.id());
     BridgeAddress bridge =
         own.bridge().or(() -> file.map(ChainFile::bridge)).orElse(BridgeAddress.ZERO);
     ChainListing listing = file.map(ChainFile::listing).orElse(ChainListing.NONE);

@@ -79,7 +79,7 @@ public final class Families {
 
   /** Reads a chain file of any family. */
   public static ChainDescriptor read(Path file) throws IOException {
-    return ChainFileReader.read(file, Families::parse);
+    return ChainFileReader.read(file, Families::parse, ChainDescriptor::withPrivateRpc);
   }
 
   private static Optional<? extends ChainDescriptor> parse(String name, TomlFields fields) {

@@ -1,5 +1,6 @@
 package dev.mallard.algorand.connect;
 
+import dev.mallard.chain.algorand.AlgorandProvider;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.algorand.client.AlgorandChainFile;
@@ -58,7 +59,7 @@ public final class SourceRules {
 
   /** The Inbox demands every payload of an Outbox whose address is an application's ([AVM-4]). */
   private void checkOutbox(ChainDescriptor source) {
-    if (!(source instanceof AlgorandChainFile)
+    if (!source.family().equals(AlgorandProvider.FAMILY)
         && ShortAddresses.applicationId(source.outbox()).isPresent()) {
       refuse(
           ("the Outbox's address on " + source.label() + " begins with 12 zero bytes, as an")

@@ -49,8 +49,8 @@ public record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback
   public DeployDraft draft(ReadLimit.Read<AccountKey> key) throws IOException {
     requireBridgeable();
     AccountKey administrator = key.run();
-    return request.existing().orElse(null) instanceof AlgorandChainFile existing
-        ? fromFile(administrator, existing)
+    return request.existing().isPresent()
+        ? fromFile(administrator, AppDeployment.read(request.file()))
         : withoutFile(administrator);
   }
 

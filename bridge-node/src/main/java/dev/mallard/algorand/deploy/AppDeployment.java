@@ -1,5 +1,7 @@
 package dev.mallard.algorand.deploy;
 
+import dev.mallard.chain.algorand.AlgorandProvider;
+import dev.mallard.family.chain.ChainFileReader;
 import static dev.mallard.algorand.account.AlgorandAccounts.algo;
 
 import dev.mallard.algorand.account.AlgodEndpoint;
@@ -85,12 +87,14 @@ public final class AppDeployment {
     return read(out);
   }
 
-  private static AlgorandChainFile read(Path path) throws IOException {
-    if (Families.read(path) instanceof AlgorandChainFile file) {
-      return file;
-    }
-    throw new IOException(path + " describes a chain of another family: name another file");
-  }
+  static AlgorandChainFile read(Path path) throws IOException {
+return ChainFileReader.read(path, (family, fields) -> {
+if (!family.equals(AlgorandProvider.FAMILY)) {
+throw new IOException(path + " describes a chain of another family: name another file");
+}
+return AlgorandChainFile.parse(fields);
+}, AlgorandChainFile::withPrivateRpc);
+}
 
   /**
    * Verifies the applications of a file, which need not be linked yet, and reads their settings.

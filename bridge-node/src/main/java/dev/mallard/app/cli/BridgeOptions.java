@@ -99,7 +99,7 @@ public final class BridgeOptions extends CommandSupport implements ChainName.Dir
 
   /** Returns the chains that a command for EVM chains leaves out. */
   public List<ChainDescriptor> skipped() throws IOException {
-    return findDescriptors().stream().filter(chain -> !(chain instanceof ChainFile)).toList();
+    return findDescriptors().stream().filter(chain -> !chain.family().equals(ChainDescriptor.DEFAULT_FAMILY)).toList();
   }
 
   /** Fails if the id is that of a known chain of another family. */
@@ -223,11 +223,9 @@ public final class BridgeOptions extends CommandSupport implements ChainName.Dir
     if (chains.isEmpty()) {
       refuseSkipped(_ -> id == null);
     }
-    List<ChainFile> named = ChainFile.among(descriptorsAt(id));
-    if (id == null) {
-      warnOfSkipped();
-    }
-    return named;
+    List<RsmId> named = descriptorsAt(id).stream().map(ChainDescriptor::id).toList();
+if (id == null) { warnOfSkipped(); }
+return chains.stream().filter(chain -> named.contains(chain.id())).toList();
   }
 
   /**
@@ -262,8 +260,7 @@ public final class BridgeOptions extends CommandSupport implements ChainName.Dir
 
   /** Returns the file of a chain that a message ID refers to, and fails if there is none. */
   public ChainFile named(RsmId id) throws IOException {
-    requireEvm(id.value());
-    return (ChainFile) descriptor(id);
+    return at(descriptor(id).id().value()).getFirst();
   }
 
   /** Returns {@link #named} for a chain of any family. */

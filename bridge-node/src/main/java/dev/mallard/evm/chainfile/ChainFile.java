@@ -153,10 +153,7 @@ public record ChainFile(
         installed);
   }
 
-  /** Returns the first of the files that describes the given chain. */
-  public static Optional<ChainFile> find(List<ChainFile> files, RsmId chain) {
-    return ChainDescriptor.find(files, chain);
-  }
+  
 
   /** Returns the chain id as a {@code BigInteger}, as contract wrappers take it. */
   public BigInteger number() {
@@ -178,7 +175,7 @@ public record ChainFile(
     return Currency.EVM.withSymbol(NativeToken.declared(this).symbol());
   }
 
-  /** Returns the EVM chains among the files. */
+  /** Selects the files that can be opened as EVM chains. */
   public static List<ChainFile> among(List<? extends ChainDescriptor> files) {
     return files.stream().filter(ChainFile.class::isInstance).map(ChainFile.class::cast).toList();
   }
@@ -189,7 +186,7 @@ public record ChainFile(
    * @throws IOException if the file is unreadable, invalid or of another family
    */
   public static ChainFile read(Path file) throws IOException {
-    return (ChainFile)
+    return
         ChainFileReader.read(
             file,
             (family, fields) -> {
@@ -201,7 +198,7 @@ public record ChainFile(
                         + ", but this command supports only EVM chains");
               }
               return parse(fields);
-            });
+            }, ChainFile::withPrivateRpc);
   }
 
   /** Parses the keys of an EVM chain's file, and records all errors in {@code fields}. */

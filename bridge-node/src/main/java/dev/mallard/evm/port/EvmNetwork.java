@@ -143,8 +143,9 @@ public final class EvmNetwork implements Network {
   private EvmTarget target(DeployRequest request, Feedback feedback) throws IOException {
     StakeSelection stake = new StakeSelection(request.stake(), feedback);
     stake.validate();
-    Optional<ChainFile> existing =
-        request.existing().filter(ChainFile.class::isInstance).map(ChainFile.class::cast);
+    // The command reports a file of another family once it knows the node's family.
+boolean resumes = request.existing().filter(file -> file.family().equals(ChainFile.DEFAULT_FAMILY)).isPresent();
+Optional<ChainFile> existing = resumes ? Optional.of(ChainFile.read(request.file())) : Optional.empty();
     ChainProfile overrides =
         ChainProbe.override(
             existing.map(ChainFile::profile).orElse(profile), request.profile(), feedback);

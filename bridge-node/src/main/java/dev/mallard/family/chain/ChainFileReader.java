@@ -1,5 +1,6 @@
 package dev.mallard.family.chain;
 
+import java.util.function.BiFunction;
 import dev.mallard.chain.Mistake;
 import dev.mallard.chain.TextFile;
 import dev.mallard.config.ChainFileVersion;
@@ -22,12 +23,12 @@ public final class ChainFileReader {
 
   /** Parses the keys of a chain file. */
   @FunctionalInterface
-  public interface Parser {
+  public interface Parser<T> {
     /**
      * Returns the file's content. May return empty only after it has recorded an error in {@code
      * fields}.
      */
-    Optional<? extends ChainDescriptor> parse(String family, TomlFields fields) throws IOException;
+    Optional<? extends T> parse(String family, TomlFields fields) throws IOException;
   }
 
   /**
@@ -35,7 +36,7 @@ public final class ChainFileReader {
    *
    * @throws IOException if the file is unreadable or invalid; the message lists all errors
    */
-  public static ChainDescriptor read(Path file, Parser parser) throws IOException {
+  public static <T extends ChainDescriptor> T read(Path file, Parser<T> parser, BiFunction<T, URI, T> withPrivateRpc) throws IOException {
     String text;
     try {
       text = TextFile.read(file);
@@ -49,7 +50,7 @@ public final class ChainFileReader {
         TomlText.parse(text, errors, TomlText::redactQuotes)
             .map(toml -> new TomlFields(toml, "", errors))
             .filter(ChainFileVersion::isReadable);
-    Optional<? extends ChainDescriptor> read = Optional.empty();
+    Optional<? extends T> read = Optional.empty();
     if (fields.isPresent()) {
       Object family =
           fields.get().raw(ChainDescriptor.FAMILY_KEY).orElse(ChainDescriptor.DEFAULT_FAMILY);
@@ -59,9 +60,9 @@ public final class ChainFileReader {
       throw new IOException(
           file + ": " + errors.stream().map(Mistake::toString).collect(Collectors.joining("; ")));
     }
-    ChainDescriptor chain = read.get();
+    T chain = read.get();
     ChainNames.learn(chain.id(), chain.listing());
-    return PrivateRpcFile.beside(file).read().map(chain::withPrivateRpc).orElse(chain);
+    return PrivateRpcFile.beside(file).read().map(rpc -> withPrivateRpc.apply(chain, rpc)).orElse(chain);
   }
 
   /**

@@ -81,8 +81,8 @@ public final class CouncilCommand extends CommandGroup {
 
     EvmDeployment open() throws IOException {
       ChainDescriptor chain = descriptor();
-      if (chain instanceof ChainFile file) {
-        return EvmDeployment.in(bridge.openChains(), file);
+      if (Families.of(chain).traits().capabilities().hasCouncil()) {
+        return EvmDeployment.in(bridge.openChains(), bridge.named(chain.id()));
       }
       throw new IOException(
           (chain.label() + " is of the family \"" + chain.family() + "\", which has no council:")
