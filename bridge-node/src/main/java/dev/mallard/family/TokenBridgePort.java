@@ -48,17 +48,20 @@ public interface TokenBridgePort {
   /** Examines an address, whether or not it is registered. The native token needs no request. */
   TokenInspection inspect(BridgeAddress token) throws IOException;
 
+/** Returns the issuer's powers over a token's escrow, as far as the chain shows them. */
+default List<String> issuerWarnings(BridgeAddress token) throws IOException { return List.of(); }
+
   /** Returns the token that an address wraps, or else the address as a token of this chain. */
   TokenId originOf(BridgeAddress token) throws IOException;
 
   /** Returns a token's form on this chain, or empty if it is not registered here. */
   Optional<LocalToken> find(TokenId token) throws IOException;
 
-  /**
-   * Returns the amount of an original token that is booked as escrow for a remote chain, or empty
-   * if the token is not registered for deposits towards it.
-   */
-  Optional<BigInteger> escrow(BridgeAddress token, RsmId remote) throws IOException;
+  /** Returns whether an original token is registered for deposits towards a remote chain. */
+boolean acceptsDeposits(BridgeAddress token, RsmId remote) throws IOException;
+
+/** Returns the amount of an original token that is booked as escrow for a remote chain. */
+BigInteger escrow(BridgeAddress token, RsmId remote) throws IOException;
 
   /** Returns the rate limit on a token's payouts for transfers from a chain, if there is one. */
   Optional<RateLimit> limit(BridgeAddress token, RsmId from) throws IOException;

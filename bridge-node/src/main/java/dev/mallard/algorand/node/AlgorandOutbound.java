@@ -1,5 +1,6 @@
 package dev.mallard.algorand.node;
 
+import dev.mallard.family.model.IoFuture;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.OutboxEntry;
@@ -33,8 +34,7 @@ public record AlgorandOutbound(AssetRoute route) {
   private static final int ALGORAND_PAYLOAD_BYTES = 152;
 
   /** Returns the source's part of a quote. */
-  public Outbound quote(TransferRequest transfer, int accountBytes, SetTrust trust)
-      throws IOException {
+  public Outbound quote(TransferRequest transfer, int accountBytes, IoFuture<SetTrust> trust) {
     return new Outbound(
         AlgorandProvider.FAMILY,
         new TokenId(route.origin().chain(), route.origin().token()),
@@ -42,9 +42,7 @@ public record AlgorandOutbound(AssetRoute route) {
         ShortAddresses.ofApplication(route.reader().client().id()),
         BigInteger.valueOf(route.peer().arrivalGas()),
         isPaused(),
-        /* isRecipientContract= */ false,
-        trust,
-        cost(transfer, accountBytes));
+        /* isRecipientContract= */ IoFuture.start(() -> false), trust, IoFuture.start(() -> cost(transfer, accountBytes)));
   }
 
   private boolean isPaused() {

@@ -1,5 +1,6 @@
 package dev.mallard.algorand.port;
 
+import dev.mallard.family.model.IoFuture;
 import static dev.mallard.algorand.token.Assets.assetOf;
 import static dev.mallard.algorand.token.Assets.origin;
 
@@ -89,11 +90,15 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
   }
 
   @Override
-  public Optional<BigInteger> escrow(BridgeAddress token, RsmId remote) throws IOException {
+  public boolean acceptsDeposits(BridgeAddress token, RsmId remote) throws IOException {
+return deployment.tokens().route(new Origin(deployment.id(), token), remote).isPresent(); }
+
+@Override
+public BigInteger escrow(BridgeAddress token, RsmId remote) throws IOException {
     return deployment
         .tokens()
         .route(new Origin(deployment.id(), token), remote)
-        .map(RouteBox::available);
+        .map(RouteBox::available).orElse(BigInteger.ZERO);
   }
 
   @Override
@@ -146,8 +151,7 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
     if (asset == null) {
       return new TokenInspection(
           Optional.empty(),
-          Optional.of("does not exist"),
-          List.of("it does not exist, or its manager has destroyed it"));
+          Optional.of("does not exist"));
     }
     // Many issuers create the largest total, and keep the unissued units in the reserve account.
     Optional<Address> reserve = asset.reserve();
@@ -159,9 +163,14 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
         asset.total().subtract(unissued.map(Holding::amount).orElse(BigInteger.ZERO));
     return new TokenInspection(
         Optional.of(new TokenSupply(issued, Optional.of(asset.total()))),
-        Optional.empty(),
-        Assets.issuerWarnings(asset, deployment.tokens().client().address()));
-  }
+        Optional.empty()); }
+
+@Override
+public List<String> issuerWarnings(BridgeAddress token) throws IOException {
+if (token.equals(BridgeAddress.ZERO)) { return List.of(); }
+Optional<Asset> asset = asset(token);
+return asset.isEmpty() ? List.of("it does not exist, or its manager has destroyed it") : Assets.issuerWarnings(asset.get(), deployment.tokens().client().address());
+}
 
   /**
    * Returns an asset's parameters. They are empty for ALGO, and for an unknown or destroyed asset.
@@ -190,7 +199,7 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
     if (route.isEmpty()) {
       return Optional.empty();
     }
-    SetTrust trust = deployment.inbox().trust(request.to());
+    IoFuture<SetTrust> trust = IoFuture.start(() -> deployment.inbox().trust(request.to()));
     return Optional.of(new AlgorandOutbound(route.get()).quote(request, accountBytes, trust));
   }
 

@@ -87,7 +87,7 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
     return byAdmin(
         step(
                 description + ", towards " + chainLabel(remote),
-                () -> deployment.tokenBridge().escrow(token, remote).isPresent(),
+                () -> deployment.tokenBridge().acceptsDeposits(token, remote),
                 client().registerHome(wallet.signer(), assetOf(token).orElseThrow(), remote))
             .permanent(PermanentEffects.DEPOSITS));
   }

@@ -33,8 +33,10 @@ public record MessageRetry(ClaimChains chains, MessageId id) {
     if (id.index() > chains.received(id.stream()).accepted().last()) {
       throw undelivered();
     }
-    EntryLog sent = chains.log(id.stream());
-    Optional<Retry> message = chains.planner(destination.id()).inbox().retry(id, sent);
+    LoggedEntry sent = chains.log(id.stream()).at(id.index());
+// The destination needs only this entry, so it need not search for it again.
+EntryLog known = (_, match) -> Optional.of(sent).filter(match);
+    Optional<Retry> message = chains.planner(destination.id()).inbox().retry(id, known);
     if (message.isPresent() && message.get().obstacle().isEmpty()) {
       return Optional.of(message.get().plan());
     }
@@ -45,7 +47,7 @@ public record MessageRetry(ClaimChains chains, MessageId id) {
     if (kept.isPresent()) {
       return Optional.of(kept.get().orThrow());
     }
-    requireExecuted(sent.at(id.index()), destination);
+    requireExecuted(sent, destination);
     return Optional.empty();
   }
 

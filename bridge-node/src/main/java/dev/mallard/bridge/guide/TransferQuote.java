@@ -62,10 +62,10 @@ public final class TransferQuote {
     if (outbound.isEmpty()) {
       return Optional.of(unknownToken(request, source, destination.label()));
     }
-    Outbound.Cost cost = outbound.get().cost();
+    Outbound.Cost cost = outbound.get().cost().get();
     List<Warning> trust =
         TrustWarnings.of(
-            outbound.get().trust(), Optional.empty(), isDeposit(request, outbound.get()));
+            outbound.get().trust().get(), Optional.empty(), isDeposit(request, outbound.get()));
     return Optional.of(
         Quote.ofMessage(cost.price(), Optional.empty(), trust)
             .withWarnings(cost.price().isEmpty() ? cost.warnings() : List.of()));
@@ -87,7 +87,7 @@ public final class TransferQuote {
     Optional<Inbound> inbound =
         outbound.isEmpty()
             ? Optional.empty()
-            : destination.tokenBridge().quoteArrival(request, outbound.get());
+            : arrival(outbound.get());
     BigInteger dust =
         request
             .amount()
@@ -103,7 +103,17 @@ public final class TransferQuote {
         : join(outbound.get(), inbound.get(), dust);
   }
 
-  private Optional<Outbound> sending(BigInteger amount) throws IOException {
+  private Optional<Inbound> arrival(Outbound outbound) throws IOException {
+try {
+return destination.tokenBridge().quoteArrival(request, outbound);
+} finally {
+// Reads that outlived their quote would escape the bound on concurrent quotes ([G-4]).
+var _ = outbound.cost().get();
+var _ = outbound.trust().get();
+}
+}
+
+private Optional<Outbound> sending(BigInteger amount) throws IOException {
     return source
         .tokenBridge()
         .quoteSending(
@@ -130,10 +140,10 @@ public final class TransferQuote {
             true));
   }
 
-  private Quote join(Outbound outbound, Inbound inbound, BigInteger dust) {
+  private Quote join(Outbound outbound, Inbound inbound, BigInteger dust) throws IOException {
     warnings.addAll(
         TrustWarnings.of(
-            outbound.trust(), Optional.of(inbound.trust()), isDeposit(request, outbound)));
+            outbound.trust().get(), Optional.of(inbound.trust()), isDeposit(request, outbound)));
     BigInteger sent = request.amount().subtract(dust);
     BigInteger received = inbound.received();
     if (dust.signum() > 0) {
@@ -147,7 +157,7 @@ public final class TransferQuote {
               "Name the recipient.",
               true));
     }
-    Outbound.Cost cost = outbound.cost();
+    Outbound.Cost cost = outbound.cost().get();
     Inbound.Payment payment = inbound.payment();
     StreamWarning stream = new StreamWarning(request.stream());
     if (outbound.isPaused()) {

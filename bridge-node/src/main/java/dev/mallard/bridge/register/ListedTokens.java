@@ -80,7 +80,7 @@ final class ListedTokens {
     List<Plan> plans = new ArrayList<>();
     for (OriginToken token : tokens) {
       boolean isRegistered =
-          origin.deployment().tokenBridge().escrow(token.address(), destination.id()).isPresent();
+          origin.deployment().tokenBridge().acceptsDeposits(token.address(), destination.id());
       if (!isBound || !isRegistered) {
         requireSameDecimals(token);
       }

@@ -58,7 +58,7 @@ public record OriginToken(Deployment chain, BridgeAddress address, TokenMetadata
 
   /** Describes the powers of the token's issuer over the escrow. */
   public List<String> warnings() throws IOException {
-    return chain.tokenBridge().inspect(address).issuerWarnings().stream()
+    return chain.tokenBridge().issuerWarnings(address).stream()
         .map(warning -> label() + ": " + warning)
         .toList();
   }

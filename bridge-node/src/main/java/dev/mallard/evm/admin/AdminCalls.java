@@ -1,5 +1,6 @@
 package dev.mallard.evm.admin;
 
+import dev.mallard.family.model.IoFunction;
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
 import static dev.mallard.evm.client.ContractViews.isSame;
@@ -15,7 +16,6 @@ import dev.mallard.evm.admin.CouncilCall.Invocation;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.IoFunction;
 import dev.mallard.evm.client.OpenedChain;
 import dev.mallard.evm.client.RemoteSet;
 import dev.mallard.evm.client.Wallet;

@@ -1,5 +1,6 @@
 package dev.mallard.evm.client;
 
+import dev.mallard.family.model.IoFuture;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -32,7 +33,10 @@ public final class ContractViews {
     }
   }
 
-  /** Calls a view function that returns an address. */
+  /** Starts a view call on a virtual thread. */
+public static <T> IoFuture<T> startView(RemoteFunctionCall<T> view) { return IoFuture.start(() -> callView(view)); }
+
+/** Calls a view function that returns an address. */
   public static BridgeAddress callAddressView(RemoteFunctionCall<String> view) throws IOException {
     return BridgeAddress.fromHex(callView(view));
   }

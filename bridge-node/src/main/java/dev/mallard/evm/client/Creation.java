@@ -1,5 +1,6 @@
 package dev.mallard.evm.client;
 
+import dev.mallard.family.model.IoFunction;
 import java.util.List;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.Type;

@@ -224,7 +224,10 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
    * open, or if it uses version 1 attestations, which include no Outbox address.
    */
   public BridgeAddress outboxAt(BigInteger remote) throws IOException {
-    return version().has(OPENING) ? callAddressView(outbox.outboxAt(remote)) : BridgeAddress.ZERO;
+    try { return callAddressView(outbox.outboxAt(remote)); } catch (IOException failed) {
+// Reading the version downloads the Outbox's code, so only a failure is worth it.
+if (version().has(OPENING)) { throw failed; }
+return BridgeAddress.ZERO; }
   }
 
   /**

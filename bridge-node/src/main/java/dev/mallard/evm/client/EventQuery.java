@@ -1,5 +1,6 @@
 package dev.mallard.evm.client;
 
+import dev.mallard.family.model.IoFunction;
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.evm.LogSearch;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package dev.mallard.evm.client;
 
+import dev.mallard.limit.ReadLimit;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -19,11 +20,7 @@ public final class ExpiringCache<K, V> {
 
   private record Entry<V>(V value, long atNanos) {}
 
-  /** Loads a value from a chain. */
-  public interface Loader<V> {
-    /** Loads the value. This call blocks. */
-    V load() throws IOException;
-  }
+  
 
   public ExpiringCache(Duration ttl, int entriesMax, LongSupplier nanoClock) {
     this.ttlNanos = ttl.toNanos();
@@ -32,12 +29,12 @@ public final class ExpiringCache<K, V> {
   }
 
   /** Returns the cached value if it has not expired; otherwise loads, caches and returns it. */
-  public V get(K key, Loader<V> loader) throws IOException {
+  public V get(K key, ReadLimit.Read<V> loader) throws IOException {
     Entry<V> cached = find(key);
     if (cached != null) {
       return cached.value();
     }
-    V value = loader.load();
+    V value = loader.run();
     put(key, new Entry<>(value, nanoClock.getAsLong()));
     return value;
   }

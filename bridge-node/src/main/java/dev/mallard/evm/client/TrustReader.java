@@ -1,5 +1,7 @@
 package dev.mallard.evm.client;
 
+import static dev.mallard.evm.client.ContractViews.startView;
+import dev.mallard.family.model.IoFuture;
 import static dev.mallard.chain.evm.ContractsFeature.LAPSING_NOTICE;
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.chain.evm.ContractsFeature.OWN_SET_EXPIRY;
@@ -27,7 +29,7 @@ public final class TrustReader {
   public static SetTrust read(DeployedChain chain, RsmId remote) throws IOException {
     BigInteger number = BigInteger.valueOf(remote.value());
     IoFuture<BigInteger> pendingNow = IoFuture.start(() -> ChainTime.now(chain.chain()));
-    IoFuture<BigInteger> pendingEnd = IoFuture.start(chain.inbox().tableEnd(number));
+    IoFuture<BigInteger> pendingEnd = startView(chain.inbox().tableEnd(number));
     ContractsVersion version = chain.version();
     Instant now = ChainTime.instant(pendingNow.get());
     ReplacementNotice notice = notice(chain, version, remote, now);

@@ -1,5 +1,6 @@
 package dev.mallard.evm.gateway;
 
+import dev.mallard.family.model.IoFunction;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
@@ -10,7 +11,6 @@ import dev.mallard.contracts.Gateway;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.EventLogs;
 import dev.mallard.evm.client.EventQuery;
-import dev.mallard.evm.client.IoFunction;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.Step;

@@ -82,7 +82,7 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
       return TokenInspection.NATIVE;
     }
     if (!chain.chain().hasCode(token.toHex())) {
-      return new TokenInspection(Optional.empty(), Optional.of("has no contract code"), List.of());
+      return new TokenInspection(Optional.empty(), Optional.of("has no contract code"));
     }
     TokenSupply supply =
         word(token, chain.token(token).totalSupply())
@@ -92,7 +92,7 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
         word(token, chain.token(token).balanceOf(address().toHex())).isPresent()
             ? Optional.empty()
             : Optional.of("is not an ERC-20 token: it does not implement balanceOf");
-    return new TokenInspection(Optional.of(supply), defect, List.of());
+    return new TokenInspection(Optional.of(supply), defect);
   }
 
   private Optional<BigInteger> word(BridgeAddress token, RemoteFunctionCall<?> view)
@@ -127,12 +127,12 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
 
   /** One registration serves all remote chains, and only a registered token can have escrow. */
   @Override
-  public Optional<BigInteger> escrow(BridgeAddress token, RsmId remote) throws IOException {
-    BigInteger amount = callView(chain.bridge().escrowed(token.toHex(), number(remote)));
-    return amount.signum() > 0 || callView(chain.bridge().isHome(token.toHex()))
-        ? Optional.of(amount)
-        : Optional.empty();
-  }
+  public boolean acceptsDeposits(BridgeAddress token, RsmId remote) throws IOException {
+return callView(chain.bridge().isHome(token.toHex())); }
+
+@Override
+public BigInteger escrow(BridgeAddress token, RsmId remote) throws IOException {
+return callView(chain.bridge().escrowed(token.toHex(), number(remote))); }
 
   @Override
   public Optional<RateLimit> limit(BridgeAddress token, RsmId from) throws IOException {

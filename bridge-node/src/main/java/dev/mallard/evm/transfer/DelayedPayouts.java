@@ -1,5 +1,6 @@
 package dev.mallard.evm.transfer;
 
+import dev.mallard.family.model.IoFunction;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
@@ -9,7 +10,6 @@ import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.evm.client.EventQuery;
-import dev.mallard.evm.client.IoFunction;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.Step;

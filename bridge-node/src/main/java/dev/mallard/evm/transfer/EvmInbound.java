@@ -1,10 +1,11 @@
 package dev.mallard.evm.transfer;
 
+import static dev.mallard.evm.client.ContractViews.startView;
+import dev.mallard.family.model.IoFuture;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.IoFuture;
 import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.family.model.guide.Quote.Warning;
 import dev.mallard.family.model.guide.StreamWarning;
@@ -43,8 +44,8 @@ record EvmInbound(
   static Optional<EvmInbound> read(DeployedChain destination, RsmId from, TokenId origin)
       throws IOException {
     BigInteger source = BigInteger.valueOf(from.value());
-    IoFuture<Boolean> isBridgePaused = IoFuture.start(destination.bridge().isPaused(source));
-    IoFuture<Boolean> isInboxPaused = IoFuture.start(destination.inbox().isPaused(source));
+    IoFuture<Boolean> isBridgePaused = startView(destination.bridge().isPaused(source));
+    IoFuture<Boolean> isInboxPaused = startView(destination.inbox().isPaused(source));
 
     Optional<BridgeAddress> token =
         origin.chain().equals(from)
@@ -124,7 +125,7 @@ record EvmInbound(
           recipient.toHex() + " is a contract, and is not notified when tokens arrive.",
           "Make sure that it can transfer them.",
           false);
-    } else if (sent.isRecipientContract()) {
+    } else if (sent.isRecipientContract().get()) {
       warnings.add(
           "recipient-is-a-contract",
           String.format(

@@ -1,10 +1,11 @@
 package dev.mallard.evm.transfer;
 
+import static dev.mallard.evm.client.ContractViews.startView;
+import dev.mallard.family.model.IoFuture;
 import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.IoFuture;
 import dev.mallard.evm.client.RefusedException;
 import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.family.model.guide.Quote;
@@ -28,10 +29,10 @@ record EvmOutbound(DeployedChain source, TokenId origin, BigInteger arrivalGas, 
   static Optional<EvmOutbound> read(DeployedChain source, RsmId to, BridgeAddress token)
       throws IOException {
     BigInteger destination = BigInteger.valueOf(to.value());
-    IoFuture<Boolean> isRegistered = IoFuture.start(source.bridge().isHome(token.toHex()));
-    IoFuture<Boolean> isBridgePaused = IoFuture.start(source.bridge().isPaused(destination));
-    IoFuture<Boolean> isOutboxPaused = IoFuture.start(source.outbox().isPaused(destination));
-    IoFuture<BigInteger> arrivalGas = IoFuture.start(source.bridge().arrivalGas(destination));
+    IoFuture<Boolean> isRegistered = startView(source.bridge().isHome(token.toHex()));
+    IoFuture<Boolean> isBridgePaused = startView(source.bridge().isPaused(destination));
+    IoFuture<Boolean> isOutboxPaused = startView(source.outbox().isPaused(destination));
+    IoFuture<BigInteger> arrivalGas = startView(source.bridge().arrivalGas(destination));
     var origin = ContractState.homeOf(source.bridge(), token.toHex());
     boolean isReturn = origin.chain().equals(destination);
     if (!isReturn && !(origin.chain().equals(source.number()) && isRegistered.get())) {
@@ -46,15 +47,8 @@ record EvmOutbound(DeployedChain source, TokenId origin, BigInteger arrivalGas, 
                 || (isBridgePaused.get() && !passesPause(source, destination, token))));
   }
 
-  Outbound quote(TransferRequest request, int accountBytes, IoFuture<SetTrust> trust)
-      throws IOException {
-    var isContract =
-        IoFuture.start(
-            request
-                .recipient()
-                .filter(_ -> !request.isCall() && accountBytes == BridgeAddress.ADDRESS_BYTES),
-            recipient -> source.chain().isContract(recipient.address().toHex()));
-    Outbound.Cost cost = cost(request, accountBytes);
+  Outbound quote(TransferRequest request, int accountBytes, IoFuture<SetTrust> trust) {
+Optional<AccountAddress> recipient = request.recipient().filter(_ -> !request.isCall() && accountBytes == BridgeAddress.ADDRESS_BYTES);
     return new Outbound(
         source.file().family(),
         origin,
@@ -62,9 +56,7 @@ record EvmOutbound(DeployedChain source, TokenId origin, BigInteger arrivalGas, 
         source.file().bridge(),
         arrivalGas,
         isPaused,
-        isContract.get().orElse(false),
-        trust.get(),
-        cost);
+        IoFuture.start(() -> recipient.isPresent() && source.chain().isContract(recipient.get().address().toHex())), trust, IoFuture.start(() -> cost(request, accountBytes)));
   }
 
   private Outbound.Cost cost(TransferRequest request, int accountBytes) throws IOException {

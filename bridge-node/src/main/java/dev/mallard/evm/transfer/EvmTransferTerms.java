@@ -1,8 +1,8 @@
 package dev.mallard.evm.transfer;
 
+import dev.mallard.family.model.IoFuture;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.ExpiringCache;
-import dev.mallard.evm.client.IoFuture;
 import dev.mallard.family.Access;
 import dev.mallard.family.InboxPort;
 import dev.mallard.family.model.guide.TransferRequest;

@@ -1,9 +1,10 @@
 package dev.mallard.evm.transfer;
 
+import static dev.mallard.evm.client.ContractViews.startView;
+import dev.mallard.family.model.IoFuture;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.IoFuture;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.guide.Quote;
 import dev.mallard.family.model.guide.Quote.Price;
@@ -27,9 +28,9 @@ public final class MessageQuote {
   public static Quote sending(QuoteRequest.OfMessage message, DeployedChain source)
       throws IOException {
     BigInteger destination = BigInteger.valueOf(message.to().value());
-    IoFuture<Boolean> isPaused = IoFuture.start(source.outbox().isPaused(destination));
+    IoFuture<Boolean> isPaused = startView(source.outbox().isPaused(destination));
     IoFuture<BigInteger> fee =
-        IoFuture.start(
+        startView(
             source
                 .outbox()
                 .quote(

@@ -1,8 +1,8 @@
 package dev.mallard.evm.transfer;
 
+import dev.mallard.family.model.IoFuture;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.evm.client.IoFuture;
 import dev.mallard.evm.client.RefusedException;
 import dev.mallard.family.model.guide.Quote.Warning;
 import dev.mallard.family.model.guide.StreamWarning;

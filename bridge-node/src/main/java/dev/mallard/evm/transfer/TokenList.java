@@ -1,12 +1,13 @@
 package dev.mallard.evm.transfer;
 
+import dev.mallard.limit.ReadLimit;
+import dev.mallard.family.model.IoFuture;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.chainfile.NativeToken;
 import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.evm.client.ExpiringCache;
-import dev.mallard.evm.client.IoFuture;
 import dev.mallard.evm.client.RefusedException;
 import dev.mallard.family.model.guide.BridgeDirectory;
 import dev.mallard.family.model.token.LocalToken;
@@ -155,12 +156,12 @@ public final class TokenList implements AutoCloseable {
      * Runs a request, and returns empty if it fails or the chain is down. A revert or a malformed
      * result, for example from a token without {@code name()}, leaves the listing complete.
      */
-    private <T> Optional<T> tryRead(ExpiringCache.Loader<T> request) {
+    private <T> Optional<T> tryRead(ReadLimit.Read<T> request) {
       if (isUnreachable) {
         return Optional.empty();
       }
       try {
-        return Optional.of(request.load());
+        return Optional.of(request.run());
       } catch (RefusedException | RuntimeException noMetadata) {
         return Optional.empty();
       } catch (IOException failed) {

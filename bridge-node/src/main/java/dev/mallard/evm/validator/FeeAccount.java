@@ -1,5 +1,6 @@
 package dev.mallard.evm.validator;
 
+import dev.mallard.family.model.IoFuture;
 import static dev.mallard.chain.evm.ContractsFeature.DELIVERY_FEES;
 import static dev.mallard.evm.client.ContractViews.callView;
 
@@ -9,7 +10,6 @@ import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.IoFuture;
 import dev.mallard.evm.client.RefusedException;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.family.model.Plan;

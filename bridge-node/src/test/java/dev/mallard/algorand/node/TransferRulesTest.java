@@ -1,5 +1,6 @@
 package dev.mallard.algorand.node;
 
+import dev.mallard.family.model.IoFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -316,7 +317,7 @@ final class TransferRulesTest {
 
     public Optional<Outbound> quoteSending(TransferRequest request, int accountBytes)
         throws IOException {
-      return Optional.of(new AlgorandOutbound(route).quote(request, accountBytes, set));
+      return Optional.of(new AlgorandOutbound(route).quote(request, accountBytes, IoFuture.start(() -> set)));
     }
 
     public Optional<Inbound> quoteArrival(TransferRequest request, Outbound sent)

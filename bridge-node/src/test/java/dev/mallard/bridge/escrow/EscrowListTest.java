@@ -85,8 +85,8 @@ final class EscrowListTest {
       return List.of(BigInteger.valueOf((id.equals(SMALL) ? LARGE : SMALL).value()));
     }
 
-    public Optional<BigInteger> escrow(BridgeAddress token, RsmId remote) {
-      return Optional.of(units(20, id));
+    public BigInteger escrow(BridgeAddress token, RsmId remote) {
+      return units(20, id);
     }
   }
 

@@ -96,8 +96,8 @@ public final class FakeTokens {
     return Optional.ofNullable(registered.get(token));
   }
 
-  public Optional<BigInteger> escrow(BridgeAddress token, RsmId remote) {
-    return find(new TokenId(id, token)).map(_ -> BigInteger.ZERO);
+  public boolean acceptsDeposits(BridgeAddress token, RsmId remote) {
+    return find(new TokenId(id, token)).isPresent();
   }
 
   public Optional<RateLimit> limit(BridgeAddress token, RsmId from) {
@@ -107,8 +107,9 @@ public final class FakeTokens {
   }
 
   public TokenInspection inspect(BridgeAddress token) {
-    return new TokenInspection(Optional.empty(), Optional.empty(), issuerWarnings);
-  }
+    return new TokenInspection(Optional.empty(), Optional.empty()); }
+
+public List<String> issuerWarnings(BridgeAddress token) { return issuerWarnings; }
 
   public BigInteger epoch() {
     return BigInteger.ZERO;

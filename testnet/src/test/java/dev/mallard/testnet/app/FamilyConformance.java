@@ -231,7 +231,8 @@ abstract class FamilyConformance {
     assertEquals(Optional.empty(), bridge.peer(UNKNOWN));
     assertEquals(Optional.empty(), bridge.find(new TokenId(UNKNOWN, NATIVE)));
     assertEquals(Optional.empty(), bridge.limit(NATIVE, UNKNOWN));
-    assertEquals(Optional.empty(), bridge.escrow(NATIVE, UNKNOWN));
+    assertEquals(BigInteger.ZERO, bridge.escrow(NATIVE, UNKNOWN));
+assertFalse(bridge.acceptsDeposits(NATIVE, UNKNOWN));
     TransferRequest request = TransferRequest.of(a.id(), UNKNOWN, NATIVE, coin);
     assertEquals(
         Optional.empty(),
@@ -313,7 +314,7 @@ abstract class FamilyConformance {
     assertEquals(Change.State.DONE, refused.status().state());
     assertEquals(form.metadata(), wrapped().metadata());
     assertEquals(token, b.chain.tokenBridge().originOf(wrapped().address()));
-    assertTrue(a.chain.tokenBridge().escrow(NATIVE, b.id()).isPresent());
+    assertTrue(a.chain.tokenBridge().acceptsDeposits(NATIVE, b.id()));
     assertEquals(List.of(NATIVE), b.chain.tokenBridge().originals());
   }
 
@@ -342,7 +343,7 @@ abstract class FamilyConformance {
 
     History history = a.chain.history();
     LoggedEntry entry = history.entries(transfer.stream()).at(transfer.index());
-    assertEquals(coin, a.chain.tokenBridge().escrow(NATIVE, b.id()).orElseThrow());
+    assertEquals(coin, a.chain.tokenBridge().escrow(NATIVE, b.id()));
     assertEquals(
         new StreamPosition(BigInteger.valueOf(transfer.index()), entry.acc()),
         a.chain.outbox().stream(b.id()));
@@ -393,7 +394,7 @@ abstract class FamilyConformance {
   @Order(14)
   void aSnapshotStaysAtItsBlock() throws IOException {
     StreamPosition sent = a.chain.outbox().stream(b.id());
-    BigInteger escrow = a.chain.tokenBridge().escrow(NATIVE, b.id()).orElseThrow();
+    BigInteger escrow = a.chain.tokenBridge().escrow(NATIVE, b.id());
     Snapshot pinned = a.chain.pin(b.id(), Snapshot.Scope.TOKENS);
 
     MessageId later = send().id();
@@ -507,13 +508,13 @@ abstract class FamilyConformance {
     TransferRequest request = request();
     Outbound outbound = quote(request);
     Inbound inbound = b.chain.tokenBridge().quoteArrival(request, outbound).orElseThrow();
-    assertEquals(List.of(), outbound.cost().warnings());
+    assertEquals(List.of(), outbound.cost().get().warnings());
     assertEquals(wrapped().address(), inbound.token());
     assertEquals(coin, inbound.received());
     TransferPlan plan =
         a.chain
             .tokenBridge()
-            .planTransfer(request, b.chain.file(), outbound.cost().price().orElseThrow());
+            .planTransfer(request, b.chain.file(), outbound.cost().get().price().orElseThrow());
     List<SentTransfer> sent = new ArrayList<>();
     planWithoutSending(a, admin -> admin.tokenBridge().transfer(plan, _ -> {}, sent::add))
         .execute();

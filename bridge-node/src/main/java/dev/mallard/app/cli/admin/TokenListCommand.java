@@ -132,14 +132,14 @@ final class TokenListCommand extends BaseCommand {
     for (Wrapped wrapped : entry.wrapped()) {
       RsmId remote = wrapped.chain().id();
       if (entry.isRegistered()
-          && entry.origin().tokenBridge().escrow(entry.address(), remote).isEmpty()) {
+          && !entry.origin().tokenBridge().acceptsDeposits(entry.address(), remote)) {
         warnings.add(
             "its origin chain has not registered it for "
                 + wrapped.chain().label()
                 + " yet: see `mallard token add`");
       }
     }
-    warnings.addAll(entry.origin().tokenBridge().inspect(entry.address()).issuerWarnings());
+    warnings.addAll(entry.origin().tokenBridge().issuerWarnings(entry.address()));
     return warnings;
   }
 

@@ -8,10 +8,9 @@ import java.util.Optional;
  *
  * @param supply empty if the chain has no contract or asset with this address
  * @param defect why it is no token, as in "does not exist"
- * @param issuerWarnings the issuer's powers over the escrow, as far as the chain shows them
  */
 public record TokenInspection(
-    Optional<TokenSupply> supply, Optional<String> defect, List<String> issuerWarnings) {
+    Optional<TokenSupply> supply, Optional<String> defect) {
   public static final TokenInspection NATIVE =
-      new TokenInspection(Optional.empty(), Optional.empty(), List.of());
+      new TokenInspection(Optional.empty(), Optional.empty());
 }

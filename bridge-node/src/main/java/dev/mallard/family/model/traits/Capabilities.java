@@ -21,6 +21,7 @@ import java.math.BigDecimal;
  *     payout
  * @param pauseDelaysPayouts whether a pause turns arriving transfers into delayed payouts, instead
  *     of stopping them
+ * @param hasPayoutSlots whether each delayed payout needs a slot that was paid for ([AVM-8])
  * @param hasSeparateSwitches whether each contract has its own pause switch
  * @param defersExecution whether the Inbox can accept an entry without settling it ([AVM-3])
  * @param executesInAnyOrder whether the Inbox may execute accepted entries in any order ([AVM-4])
@@ -50,7 +51,7 @@ public record Capabilities(
     boolean hasLongAccounts,
     boolean numbersPayouts,
     boolean pauseDelaysPayouts,
-    boolean hasSeparateSwitches,
+    boolean hasPayoutSlots, boolean hasSeparateSwitches,
     boolean defersExecution,
     boolean executesInAnyOrder,
     boolean keepsFailedMessages,
@@ -78,7 +79,8 @@ public record Capabilities(
           /* hasLongAccounts= */ false,
           /* numbersPayouts= */ true,
           /* pauseDelaysPayouts= */ true,
-          /* hasSeparateSwitches= */ true,
+          /* hasPayoutSlots= */ false,
+/* hasSeparateSwitches= */ true,
           /* defersExecution= */ false,
           /* executesInAnyOrder= */ false,
           /* keepsFailedMessages= */ true,

@@ -1,5 +1,6 @@
 package dev.mallard.family.model.transfer;
 
+import dev.mallard.family.model.IoFuture;
 import dev.mallard.family.model.guide.Quote;
 import dev.mallard.family.model.token.TokenId;
 import dev.mallard.family.model.trust.SetTrust;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The source's part of a transfer's quote.
+ * The source's part of a transfer's quote. Its slower reads continue while the destination is read.
  *
  * @param family the name of the source's family
  * @param origin the token as payloads name it
@@ -27,9 +28,7 @@ public record Outbound(
     BridgeAddress bridge,
     BigInteger arrivalGas,
     boolean isPaused,
-    boolean isRecipientContract,
-    SetTrust trust,
-    Cost cost) {
+    IoFuture<Boolean> isRecipientContract, IoFuture<SetTrust> trust, IoFuture<Cost> cost) {
   /** The price, the sender's funds, and the obstacles to sending. */
   public record Cost(
       Optional<Quote.Price> price,

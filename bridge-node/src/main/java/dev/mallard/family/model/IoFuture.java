@@ -1,5 +1,6 @@
-package dev.mallard.evm.client;
+package dev.mallard.family.model;
 
+import dev.mallard.limit.ReadLimit;
 import dev.mallard.family.chain.ChainNames;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -20,16 +21,13 @@ public final class IoFuture<T> {
   }
 
   /** Starts a read on a virtual thread. */
-  public static <T> IoFuture<T> start(ExpiringCache.Loader<T> read) {
-    FutureTask<T> task = new FutureTask<>(ChainNames.inherit(read::load));
+  public static <T> IoFuture<T> start(ReadLimit.Read<T> read) {
+    FutureTask<T> task = new FutureTask<>(ChainNames.inherit(read::run));
     Thread.startVirtualThread(task);
     return new IoFuture<>(task);
   }
 
-  /** Starts a view call on a virtual thread. */
-  public static <T> IoFuture<T> start(RemoteFunctionCall<T> view) {
-    return start(() -> ContractViews.callView(view));
-  }
+  
 
   /**
    * Starts a read on a virtual thread if the argument is present; otherwise the result is empty.

@@ -1,4 +1,4 @@
-package dev.mallard.evm.client;
+package dev.mallard.family.model;
 
 import java.io.IOException;
 
