@@ -26,7 +26,7 @@ public final class AlgorandCapabilities {
           /* numbersPayouts= */ false,
           /* pauseDelaysPayouts= */ false,
           /* hasPayoutSlots= */ true,
-/* hasSeparateSwitches= */ false,
+          /* hasSeparateSwitches= */ false,
           /* defersExecution= */ true,
           /* executesInAnyOrder= */ true,
           /* keepsFailedMessages= */ false,

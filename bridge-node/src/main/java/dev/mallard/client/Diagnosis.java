@@ -143,7 +143,7 @@ public final class Diagnosis {
       if (!check.ok()) {
         number++;
         addLine("");
-        addLine(number, ". ", check.component(), ": ", check.detail());
+        addLine(number, ". ", check.title(), ": ", check.detail());
         addLine("   What to do: ", check.remedy());
       }
     }

@@ -48,8 +48,10 @@ public interface TokenBridgePort {
   /** Examines an address, whether or not it is registered. The native token needs no request. */
   TokenInspection inspect(BridgeAddress token) throws IOException;
 
-/** Returns the issuer's powers over a token's escrow, as far as the chain shows them. */
-default List<String> issuerWarnings(BridgeAddress token) throws IOException { return List.of(); }
+  /** Returns the issuer's powers over a token's escrow, as far as the chain shows them. */
+  default List<String> issuerWarnings(BridgeAddress token) throws IOException {
+    return List.of();
+  }
 
   /** Returns the token that an address wraps, or else the address as a token of this chain. */
   TokenId originOf(BridgeAddress token) throws IOException;
@@ -58,10 +60,10 @@ default List<String> issuerWarnings(BridgeAddress token) throws IOException { re
   Optional<LocalToken> find(TokenId token) throws IOException;
 
   /** Returns whether an original token is registered for deposits towards a remote chain. */
-boolean acceptsDeposits(BridgeAddress token, RsmId remote) throws IOException;
+  boolean acceptsDeposits(BridgeAddress token, RsmId remote) throws IOException;
 
-/** Returns the amount of an original token that is booked as escrow for a remote chain. */
-BigInteger escrow(BridgeAddress token, RsmId remote) throws IOException;
+  /** Returns the amount of an original token that is booked as escrow for a remote chain. */
+  BigInteger escrow(BridgeAddress token, RsmId remote) throws IOException;
 
   /** Returns the rate limit on a token's payouts for transfers from a chain, if there is one. */
   Optional<RateLimit> limit(BridgeAddress token, RsmId from) throws IOException;

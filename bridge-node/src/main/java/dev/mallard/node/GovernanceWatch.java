@@ -1,5 +1,7 @@
 package dev.mallard.node;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.family.model.guide.Governance;
 import dev.mallard.limit.ReadLimit;
 import dev.mallard.stake.RsmId;
@@ -74,7 +76,7 @@ final class GovernanceWatch implements AutoCloseable {
       Governance read = reader.run();
       read.notices().stream()
           .filter(notice -> !last.notices().contains(notice))
-          .forEach(notice -> warn.accept("chain " + chain + ": " + notice.text()));
+          .forEach(notice -> warn.accept(chainLabel(chain) + ": " + notice.text()));
       return new GovernanceStatus(chain, Optional.of(read), System.currentTimeMillis(), "");
     } catch (IOException | RuntimeException failed) {
       String failure = "the last poll failed: " + failed.getMessage();
@@ -127,7 +129,7 @@ final class GovernanceWatch implements AutoCloseable {
       }
     }
     String remedy =
-        "see `mallard price`, and ask the administrator of chain " + status.chain() + " why";
+        "see `mallard price`, and ask the administrator of " + chainLabel(status.chain()) + " why";
     List<NodeStatus.Health> checks = new ArrayList<>();
     texts.forEach((remote, text) ->
         checks.add(HealthCode.PRICE.of(new StreamId(status.chain(), remote)).notice(text, remedy)));

@@ -1,5 +1,7 @@
 package dev.mallard.node;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.Mistake;
@@ -295,8 +297,8 @@ final class NodeUpkeep {
       throw new IOException(
           "bridge key "
               + key.address().toHex()
-              + " is not a validator of chain "
-              + config.chain().id()
+              + " is not a validator of "
+              + chainLabel(config.chain().id())
               + "; register it, or set identity.keystore to the registered key");
     }
     if (local.table().indexOf(key.address()).isEmpty() && config.net().endpoint().isEmpty()) {
@@ -319,7 +321,7 @@ final class NodeUpkeep {
     BelievedTable trusted = state.trusted(remote.id());
     FinalizedState.Origin origin = state.origin(remote.id());
     node.connect(remote, origin, trusted, registry, withdrawn.contains(remote.id()));
-    LOG.info("chain {} is connected", remote.id());
+    LOG.info("{} is connected", chainLabel(remote.id()));
   }
 
   /**

@@ -1,5 +1,7 @@
 package dev.mallard.node;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainUnavailableException;
@@ -124,8 +126,7 @@ final class StartupState {
   private <T> T storedOnly(Optional<T> copy) throws ChainUnavailableException {
     return copy.orElseThrow(() ->
         new ChainUnavailableException(
-            "chain "
-                + chain.rsm()
+            chainLabel(chain.rsm())
                 + ": no RPC has the finalized block that this node has stored. Wait if the chain"
                 + " node is syncing, or correct chain.rpc-urls"));
   }

@@ -6,7 +6,7 @@ import java.math.BigDecimal;
 import java.util.Optional;
 
 /**
- * What a node currently knows about the share of its chain's stake that runs a bridge node.
+ * A node's latest reading of the share of its chain's stake that runs a bridge node.
  *
  * @param coverage empty until a read succeeds; it has amounts only while they are current
  * @param readMillis the wall-clock time of the last successful read; 0 if there was none

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.Funds;
+import dev.mallard.family.chain.ChainNames;
 import dev.mallard.replica.destination.DestinationStatus;
 import dev.mallard.replica.source.SourceStatus;
 import dev.mallard.stake.BridgeAddress;
@@ -100,6 +101,11 @@ public record NodeStatus(
     /** Returns whether the check has one of the codes. */
     public boolean is(HealthCode... codes) {
       return Arrays.stream(codes).map(HealthCode::id).anyMatch(code::equals);
+    }
+
+    /** Returns the check's name for people, with the name of its chain if that is known. */
+    public String title() {
+      return chain.map(id -> ChainNames.withName(component, id)).orElse(component);
     }
   }
 }

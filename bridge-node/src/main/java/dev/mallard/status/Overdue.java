@@ -1,5 +1,7 @@
 package dev.mallard.status;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 
@@ -20,22 +22,22 @@ public record Overdue(
     /** The stream is halted on this node. */
     HALTED("the stream is halted on this node"),
     /** This node cannot read its own chain, or is still catching up with it. */
-    RPC("this node cannot read chain %s"),
+    RPC("this node cannot read %s"),
     /** This node has seen no new block of its own chain. */
-    NO_BLOCKS("this node sees no new block of chain %s"),
+    NO_BLOCKS("this node sees no new block of %s"),
     /** The message's block is not final. */
-    FINALITY("its block on chain %s is not final"),
+    FINALITY("its block on %s is not final"),
     /** This node's wall clock disagrees with its chain about the end of a trusting period. */
-    CLOCK("this node's clock disagrees with chain %s"),
+    CLOCK("this node's clock disagrees with %s"),
     /** This node's delivery is refused or not mined. */
-    TRANSACTIONS("this node's delivery is not included in a block of chain %s"),
+    TRANSACTIONS("this node's delivery is not included in a block of %s"),
     /** Validators of the node's own chain have yet to certify or deliver the message. */
-    VALIDATORS("it waits for the validators of chain %s"),
+    VALIDATORS("it waits for the validators of %s"),
     /**
      * The remote chain has yet to send, acknowledge or execute the message, or to report that it
      * has.
      */
-    REMOTE_CHAIN("it waits for chain %s");
+    REMOTE_CHAIN("it waits for %s");
 
     private final String text;
 
@@ -46,7 +48,7 @@ public record Overdue(
 
   /** Describes the cause without addresses or quoted errors, so that any client may read it. */
   public String summary() {
-    return cause.text.replace("%s", chain.toString());
+    return cause.text.replace("%s", chainLabel(chain));
   }
 
   /**

@@ -1,5 +1,7 @@
 package dev.mallard.algorand.client;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.app.AppEvent;
 import dev.mallard.chain.algorand.internal.app.EventDecoder;
@@ -19,7 +21,10 @@ public record Trial(
     TransactionParams params = chain.algod().transactionParams();
     if (!params.genesisHash().equals(payer.genesisHash())) {
       throw new IOException(
-          "algod at " + chain.algod().name() + " is not on the network of chain " + chain.id());
+          "algod at "
+              + chain.algod().name()
+              + " is not on the network of "
+              + chainLabel(chain.id()));
     }
     return new Trial(
         chain,

@@ -1,9 +1,8 @@
 package dev.mallard.algorand.connect;
 
-import dev.mallard.chain.algorand.AlgorandProvider;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.chain.algorand.AlgorandProvider;
 import dev.mallard.chain.algorand.internal.app.Deployer;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.app.StoredTable;

@@ -1,13 +1,12 @@
 package dev.mallard.algorand.deploy;
 
-import dev.mallard.chain.algorand.AlgorandProvider;
-import dev.mallard.family.chain.ChainFileReader;
 import static dev.mallard.algorand.account.AlgorandAccounts.algo;
 
 import dev.mallard.algorand.account.AlgodEndpoint;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.chain.algorand.AlgorandProvider;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.Application;
@@ -23,7 +22,7 @@ import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
-import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainFileReader;
 import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.Step;
@@ -88,13 +87,16 @@ public final class AppDeployment {
   }
 
   static AlgorandChainFile read(Path path) throws IOException {
-return ChainFileReader.read(path, (family, fields) -> {
-if (!family.equals(AlgorandProvider.FAMILY)) {
-throw new IOException(path + " describes a chain of another family: name another file");
-}
-return AlgorandChainFile.parse(fields);
-}, AlgorandChainFile::withPrivateRpc);
-}
+    return ChainFileReader.read(
+        path,
+        (family, fields) -> {
+          if (!family.equals(AlgorandProvider.FAMILY)) {
+            throw new IOException(path + " describes a chain of another family: name another file");
+          }
+          return AlgorandChainFile.parse(fields);
+        },
+        AlgorandChainFile::withPrivateRpc);
+  }
 
   /**
    * Verifies the applications of a file, which need not be linked yet, and reads their settings.

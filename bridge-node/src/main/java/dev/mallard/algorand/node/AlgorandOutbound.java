@@ -1,6 +1,5 @@
 package dev.mallard.algorand.node;
 
-import dev.mallard.family.model.IoFuture;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.OutboxEntry;
@@ -11,6 +10,7 @@ import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.TokenBox;
 import dev.mallard.chain.algorand.internal.token.TokenClient;
+import dev.mallard.family.model.IoFuture;
 import dev.mallard.family.model.guide.Quote;
 import dev.mallard.family.model.guide.Quote.Warning;
 import dev.mallard.family.model.guide.QuoteRequest;
@@ -42,7 +42,9 @@ public record AlgorandOutbound(AssetRoute route) {
         ShortAddresses.ofApplication(route.reader().client().id()),
         BigInteger.valueOf(route.peer().arrivalGas()),
         isPaused(),
-        /* isRecipientContract= */ IoFuture.start(() -> false), trust, IoFuture.start(() -> cost(transfer, accountBytes)));
+        /* isRecipientContract= */ IoFuture.start(() -> false),
+        trust,
+        IoFuture.start(() -> cost(transfer, accountBytes)));
   }
 
   private boolean isPaused() {

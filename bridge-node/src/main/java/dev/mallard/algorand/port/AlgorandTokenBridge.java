@@ -1,6 +1,5 @@
 package dev.mallard.algorand.port;
 
-import dev.mallard.family.model.IoFuture;
 import static dev.mallard.algorand.token.Assets.assetOf;
 import static dev.mallard.algorand.token.Assets.origin;
 
@@ -23,6 +22,7 @@ import dev.mallard.chain.algorand.internal.token.TokenBox;
 import dev.mallard.family.TokenBridgePort;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainListing;
+import dev.mallard.family.model.IoFuture;
 import dev.mallard.family.model.claim.LoggedEntry;
 import dev.mallard.family.model.claim.Payout;
 import dev.mallard.family.model.claim.TransferEntry;
@@ -91,14 +91,16 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
 
   @Override
   public boolean acceptsDeposits(BridgeAddress token, RsmId remote) throws IOException {
-return deployment.tokens().route(new Origin(deployment.id(), token), remote).isPresent(); }
+    return deployment.tokens().route(new Origin(deployment.id(), token), remote).isPresent();
+  }
 
-@Override
-public BigInteger escrow(BridgeAddress token, RsmId remote) throws IOException {
+  @Override
+  public BigInteger escrow(BridgeAddress token, RsmId remote) throws IOException {
     return deployment
         .tokens()
         .route(new Origin(deployment.id(), token), remote)
-        .map(RouteBox::available).orElse(BigInteger.ZERO);
+        .map(RouteBox::available)
+        .orElse(BigInteger.ZERO);
   }
 
   @Override
@@ -149,9 +151,7 @@ public BigInteger escrow(BridgeAddress token, RsmId remote) throws IOException {
     }
     Asset asset = asset(token).orElse(null);
     if (asset == null) {
-      return new TokenInspection(
-          Optional.empty(),
-          Optional.of("does not exist"));
+      return new TokenInspection(Optional.empty(), Optional.of("does not exist"));
     }
     // Many issuers create the largest total, and keep the unissued units in the reserve account.
     Optional<Address> reserve = asset.reserve();
@@ -162,15 +162,19 @@ public BigInteger escrow(BridgeAddress token, RsmId remote) throws IOException {
     BigInteger issued =
         asset.total().subtract(unissued.map(Holding::amount).orElse(BigInteger.ZERO));
     return new TokenInspection(
-        Optional.of(new TokenSupply(issued, Optional.of(asset.total()))),
-        Optional.empty()); }
+        Optional.of(new TokenSupply(issued, Optional.of(asset.total()))), Optional.empty());
+  }
 
-@Override
-public List<String> issuerWarnings(BridgeAddress token) throws IOException {
-if (token.equals(BridgeAddress.ZERO)) { return List.of(); }
-Optional<Asset> asset = asset(token);
-return asset.isEmpty() ? List.of("it does not exist, or its manager has destroyed it") : Assets.issuerWarnings(asset.get(), deployment.tokens().client().address());
-}
+  @Override
+  public List<String> issuerWarnings(BridgeAddress token) throws IOException {
+    if (token.equals(BridgeAddress.ZERO)) {
+      return List.of();
+    }
+    Optional<Asset> asset = asset(token);
+    return asset.isEmpty()
+        ? List.of("it does not exist, or its manager has destroyed it")
+        : Assets.issuerWarnings(asset.get(), deployment.tokens().client().address());
+  }
 
   /**
    * Returns an asset's parameters. They are empty for ALGO, and for an unknown or destroyed asset.

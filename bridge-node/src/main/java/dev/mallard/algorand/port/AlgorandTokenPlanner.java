@@ -30,6 +30,7 @@ import dev.mallard.family.model.transfer.SentTransfer;
 import dev.mallard.family.model.transfer.TransferPlan;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.text.Plural;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -164,7 +165,7 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
   private static String describeSlots(long slots) {
     return "permanently pay "
         + AlgorandChain.ALGO.exact(BigInteger.valueOf(slots * TokenClient.RECORD_DEPOSIT))
-        + (" for " + slots + (slots == 1 ? " slot" : " slots") + " for delayed transfers");
+        + (" for " + Plural.of(slots, "slot") + " for delayed transfers");
   }
 
   private List<Transaction> limitCalls(TokenId token, RsmId from, Rate rate) throws IOException {

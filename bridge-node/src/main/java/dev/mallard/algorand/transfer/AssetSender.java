@@ -1,6 +1,7 @@
 package dev.mallard.algorand.transfer;
 
 import static dev.mallard.algorand.account.AlgorandAccounts.algo;
+import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.algorand.account.AlgodEndpoint;
 import dev.mallard.algorand.account.AlgorandAccounts;
@@ -77,7 +78,8 @@ public record AssetSender(AlgorandChain chain, TokenReader tokens, AlgorandWalle
     TransferRequest request = transfer.request();
     TransactionParams params = chain.algod().transactionParams().validFor(VALID_ROUNDS);
     if (!params.genesisHash().equals(wallet.genesisHash())) {
-      throw new AlgodException.Rejected("algod is no longer on the network of chain " + chain.id());
+      throw new AlgodException.Rejected(
+          "algod is no longer on the network of " + chainLabel(chain.id()));
     }
     String ticket = Tickets.ofTransfer(wallet.address(), nonce).toHex();
     String follow = "mallard transfer --follow " + ticket;

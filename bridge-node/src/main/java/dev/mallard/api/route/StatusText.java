@@ -1,11 +1,14 @@
 package dev.mallard.api.route;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.api.json.CoverageJson;
 import dev.mallard.api.json.EndpointJson;
 import dev.mallard.api.json.PeersJson;
 import dev.mallard.api.json.StatusJson;
 import dev.mallard.api.json.StreamJson;
 import dev.mallard.chain.Printable;
+import dev.mallard.family.chain.ChainNames;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.text.Percent;
 import dev.mallard.text.TextTable;
@@ -40,8 +43,8 @@ final class StatusText {
     if (node.totalStake().equals("0")) {
       return String.format(
           Locale.ROOT,
-          "node of chain %d  %s  validator index not known yet  version %s%n%s%n",
-          node.rsm(),
+          "node of %s  %s  validator index not known yet  version %s%n%s%n",
+          chainLabel(node.rsm()),
           node.key(),
           status.version(),
           NOT_READY);
@@ -88,8 +91,16 @@ final class StatusText {
 
   private static String chain(StatusJson.Chain chain) {
     return new TextTable(List.of("CHAIN", "LATEST", "FINALIZED", "SUSPECT READS"))
-        .row(chain.id(), block(chain.latest()), block(chain.finalized()), chain.suspectReads())
+        .row(
+            withName(chain.id()),
+            block(chain.latest()),
+            block(chain.finalized()),
+            chain.suspectReads())
         .toString();
+  }
+
+  private static String withName(long chain) {
+    return ChainNames.withName(Long.toString(chain), chain);
   }
 
   private static String block(Optional<StatusJson.Head> head) {
@@ -138,7 +149,7 @@ final class StatusText {
     TextTable table = new TextTable(List.of("PEERS OF", "CONNECTED", "STAKE CONNECTED"));
     for (PeersJson.Side side : peers.sides()) {
       table.row(
-          side.rsm() + (side.isLocal() ? " (local)" : ""),
+          withName(side.rsm()) + (side.isLocal() ? " (local)" : ""),
           side.connected() + " of " + side.peers(),
           percent(side.connectedStake(), side.stake()));
     }
@@ -157,7 +168,7 @@ final class StatusText {
     TextTable table = new TextTable(List.of("HEALTH", "", ""));
     for (NodeStatus.Health row : status.health()) {
       String verdict = row.isNotice() ? "NOTE" : "ok";
-      table.row(row.ok() ? verdict : "FAIL", row.component(), Printable.of(row.detail()));
+      table.row(row.ok() ? verdict : "FAIL", row.title(), Printable.of(row.detail()));
       if (!row.ok() || (row.isNotice() && !row.remedy().isEmpty())) {
         table.row("", "", "-> " + row.remedy());
       }

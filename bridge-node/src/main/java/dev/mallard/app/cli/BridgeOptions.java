@@ -99,7 +99,9 @@ public final class BridgeOptions extends CommandSupport implements ChainName.Dir
 
   /** Returns the chains that a command for EVM chains leaves out. */
   public List<ChainDescriptor> skipped() throws IOException {
-    return findDescriptors().stream().filter(chain -> !chain.family().equals(ChainDescriptor.DEFAULT_FAMILY)).toList();
+    return findDescriptors().stream()
+        .filter(chain -> !chain.family().equals(ChainDescriptor.DEFAULT_FAMILY))
+        .toList();
   }
 
   /** Fails if the id is that of a known chain of another family. */
@@ -224,8 +226,10 @@ public final class BridgeOptions extends CommandSupport implements ChainName.Dir
       refuseSkipped(_ -> id == null);
     }
     List<RsmId> named = descriptorsAt(id).stream().map(ChainDescriptor::id).toList();
-if (id == null) { warnOfSkipped(); }
-return chains.stream().filter(chain -> named.contains(chain.id())).toList();
+    if (id == null) {
+      warnOfSkipped();
+    }
+    return chains.stream().filter(chain -> named.contains(chain.id())).toList();
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.family.ConfiguredChains;
+import dev.mallard.text.Plural;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -84,7 +85,7 @@ public final class ConfigOptions extends CommandSupport {
   }
 
   private static void print(PrintWriter err, Path file, List<Mistake> errors) {
-    String count = errors.size() == 1 ? "1 error" : errors.size() + " errors";
+    String count = Plural.of(errors.size(), "error");
     err.println(file + ": " + count);
     for (Mistake error : errors) {
       err.println("  " + error.key() + " = " + error.value());

@@ -1,11 +1,11 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.family.model.IoFuture;
 import dev.mallard.app.cli.NodeUrlOptions.Node;
 import dev.mallard.chain.Printable;
 import dev.mallard.client.NodeApi;
 import dev.mallard.client.OlderNodes;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.model.IoFuture;
 import dev.mallard.family.model.audit.StreamFault;
 import dev.mallard.family.model.guide.Quote.Warning;
 import dev.mallard.stake.StreamId;

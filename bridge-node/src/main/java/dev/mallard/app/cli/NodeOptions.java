@@ -4,6 +4,7 @@ import dev.mallard.client.NodeApi;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.family.ConfiguredChains;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -44,6 +45,8 @@ public final class NodeOptions {
   public Map<String, NodeApi> nodes(Path folder) throws IOException {
     Map<String, NodeApi> nodes = new TreeMap<>();
     for (Map.Entry<String, NodeConfig> node : configs(folder).entrySet()) {
+      // Reading the chain files makes their names known to the report.
+      var _ = ConfiguredChains.valid(node.getValue());
       nodes.put(node.getKey(), NodeApi.of(node.getValue().api()));
     }
     return nodes;

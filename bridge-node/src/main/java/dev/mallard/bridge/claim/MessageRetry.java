@@ -34,8 +34,8 @@ public record MessageRetry(ClaimChains chains, MessageId id) {
       throw undelivered();
     }
     LoggedEntry sent = chains.log(id.stream()).at(id.index());
-// The destination needs only this entry, so it need not search for it again.
-EntryLog known = (_, match) -> Optional.of(sent).filter(match);
+    // The destination needs only this entry, so it need not search for it again.
+    EntryLog known = (_, match) -> Optional.of(sent).filter(match);
     Optional<Retry> message = chains.planner(destination.id()).inbox().retry(id, known);
     if (message.isPresent() && message.get().obstacle().isEmpty()) {
       return Optional.of(message.get().plan());

@@ -98,10 +98,12 @@ public record EscrowCovers(Deployment local, Deployment remote) {
     if (registry.bondMin().isEmpty()) {
       return Slashable.nothing(Basis.STAKING_MODULE);
     }
-    
+
     Optional<NamedTable> genuine = registry.validatorSet(trusted.epoch());
     if (genuine.isEmpty()) {
-      return trusted.epoch().compareTo(registry.epoch()) > 0 ? Slashable.nothing(Basis.FOREIGN_SET) : new Slashable(Basis.UNKNOWN, Optional.empty());
+      return trusted.epoch().compareTo(registry.epoch()) > 0
+          ? Slashable.nothing(Basis.FOREIGN_SET)
+          : new Slashable(Basis.UNKNOWN, Optional.empty());
     }
     if (!TrustedSet.Member.allOf(genuine.get().table()).equals(trusted.members())) {
       return Slashable.nothing(Basis.FOREIGN_SET);

@@ -15,6 +15,7 @@ import dev.mallard.family.model.transfer.Inbound;
 import dev.mallard.family.model.transfer.LimitBucket;
 import dev.mallard.family.model.transfer.Outbound;
 import dev.mallard.stake.RsmId;
+import dev.mallard.text.Plural;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -84,10 +85,7 @@ public final class TransferQuote {
               true));
     }
     Optional<Outbound> outbound = sending(request.amount());
-    Optional<Inbound> inbound =
-        outbound.isEmpty()
-            ? Optional.empty()
-            : arrival(outbound.get());
+    Optional<Inbound> inbound = outbound.isEmpty() ? Optional.empty() : arrival(outbound.get());
     BigInteger dust =
         request
             .amount()
@@ -104,16 +102,16 @@ public final class TransferQuote {
   }
 
   private Optional<Inbound> arrival(Outbound outbound) throws IOException {
-try {
-return destination.tokenBridge().quoteArrival(request, outbound);
-} finally {
-// Reads that outlived their quote would escape the bound on concurrent quotes ([G-4]).
-var _ = outbound.cost().get();
-var _ = outbound.trust().get();
-}
-}
+    try {
+      return destination.tokenBridge().quoteArrival(request, outbound);
+    } finally {
+      // Reads that outlived their quote would escape the bound on concurrent quotes ([G-4]).
+      var _ = outbound.cost().get();
+      var _ = outbound.trust().get();
+    }
+  }
 
-private Optional<Outbound> sending(BigInteger amount) throws IOException {
+  private Optional<Outbound> sending(BigInteger amount) throws IOException {
     return source
         .tokenBridge()
         .quoteSending(
@@ -253,7 +251,7 @@ private Optional<Outbound> sending(BigInteger amount) throws IOException {
   }
 
   private static String remainder(long count, String unit) {
-    return count == 0 ? "" : " and " + count + " " + unit + (count == 1 ? "" : "s");
+    return count == 0 ? "" : " and " + Plural.of(count, unit);
   }
 
   private Warning noSlot() {

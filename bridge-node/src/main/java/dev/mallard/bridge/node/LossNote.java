@@ -1,5 +1,7 @@
 package dev.mallard.bridge.node;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.bridge.price.Coverage;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.model.guide.FeeReport;
@@ -60,8 +62,9 @@ public final class LossNote {
                 ? "the last delivery"
                 : "the last " + cost.deliveries() + " deliveries")
             + (" of messages cost " + destination.currency().estimate(cost.costWei()))
-            + (" of chain " + stream.destination() + ", and earned ")
-            + (sourceUnit.balance(coverage.earnedWei()) + " of chain " + stream.source() + " for ")
+            + (" of " + chainLabel(stream.destination()) + ", and earned ")
+            + sourceUnit.balance(coverage.earnedWei())
+            + (" of " + chainLabel(stream.source()) + " for ")
             + share.orElse(FeeShare.BY_STAKE).earners();
     Optional<String> breakEven = coverage.breakEvenRate();
     if (breakEven.isEmpty()) {
@@ -75,13 +78,14 @@ public final class LossNote {
     }
     String assumed =
         Coverage.formatRate(implied.get())
-            + (" of chain " + stream.destination())
+            + (" of " + chainLabel(stream.destination()))
             + ", as the price ranges of the two directions imply";
 
     return new FeeReport(
         isLoss,
         (facts + (isLoss ? ": a loss" : ": no loss"))
-            + (" if " + sourceUnit.one() + " of chain " + stream.source() + " is worth " + assumed)
+            + (" if " + sourceUnit.one() + " of " + chainLabel(stream.source()))
+            + (" is worth " + assumed)
             + ("; the break-even rate is " + breakEven.get()));
   }
 }

@@ -2,6 +2,7 @@ package dev.mallard.bridge.register;
 
 import dev.mallard.family.model.token.Rate;
 import dev.mallard.family.model.token.TokenRules;
+import dev.mallard.text.Plural;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Optional;
@@ -61,7 +62,6 @@ public record LimitChoice(Optional<BigInteger> capacity, Duration refill) {
 
   private static String count(long seconds, long unitSeconds, String unit) {
     long count = (seconds + unitSeconds / 2) / unitSeconds;
-    return (seconds % unitSeconds == 0 ? "" : "about ")
-        + (count + " " + unit + (count == 1 ? "" : "s"));
+    return (seconds % unitSeconds == 0 ? "" : "about ") + Plural.of(count, unit);
   }
 }

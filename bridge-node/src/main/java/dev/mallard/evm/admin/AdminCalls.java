@@ -1,6 +1,5 @@
 package dev.mallard.evm.admin;
 
-import dev.mallard.family.model.IoFunction;
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
 import static dev.mallard.evm.client.ContractViews.isSame;
@@ -26,6 +25,7 @@ import dev.mallard.evm.recovery.FalseCertificates;
 import dev.mallard.family.Chains;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.model.IoFunction;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.Step;
 import dev.mallard.family.model.stream.Opening;

@@ -49,7 +49,7 @@ public final class EvmSnapshot implements Snapshot {
   private final StreamEnds streams;
   private @Nullable List<BigInteger> destinations;
 
-  /** What a snapshot shares with those that advance from it. */
+  /** The state that a snapshot shares with those that advance from it. */
   private record Series(
       RsmId remote,
       Function<PinnedChain, Deployment> ports,

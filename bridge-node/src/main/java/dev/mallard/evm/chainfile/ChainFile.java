@@ -153,8 +153,6 @@ public record ChainFile(
         installed);
   }
 
-  
-
   /** Returns the chain id as a {@code BigInteger}, as contract wrappers take it. */
   public BigInteger number() {
     return BigInteger.valueOf(id.value());
@@ -186,19 +184,19 @@ public record ChainFile(
    * @throws IOException if the file is unreadable, invalid or of another family
    */
   public static ChainFile read(Path file) throws IOException {
-    return
-        ChainFileReader.read(
-            file,
-            (family, fields) -> {
-              if (!family.equals(DEFAULT_FAMILY)) {
-                throw new IOException(
-                    file
-                        + " describes a chain of the family "
-                        + TomlText.quoted(family)
-                        + ", but this command supports only EVM chains");
-              }
-              return parse(fields);
-            }, ChainFile::withPrivateRpc);
+    return ChainFileReader.read(
+        file,
+        (family, fields) -> {
+          if (!family.equals(DEFAULT_FAMILY)) {
+            throw new IOException(
+                file
+                    + " describes a chain of the family "
+                    + TomlText.quoted(family)
+                    + ", but this command supports only EVM chains");
+          }
+          return parse(fields);
+        },
+        ChainFile::withPrivateRpc);
   }
 
   /** Parses the keys of an EVM chain's file, and records all errors in {@code fields}. */

@@ -1,7 +1,7 @@
 package dev.mallard.evm.client;
 
-import dev.mallard.family.model.IoFuture;
 import dev.mallard.contracts.Outbox;
+import dev.mallard.family.model.IoFuture;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -34,9 +34,11 @@ public final class ContractViews {
   }
 
   /** Starts a view call on a virtual thread. */
-public static <T> IoFuture<T> startView(RemoteFunctionCall<T> view) { return IoFuture.start(() -> callView(view)); }
+  public static <T> IoFuture<T> startView(RemoteFunctionCall<T> view) {
+    return IoFuture.start(() -> callView(view));
+  }
 
-/** Calls a view function that returns an address. */
+  /** Calls a view function that returns an address. */
   public static BridgeAddress callAddressView(RemoteFunctionCall<String> view) throws IOException {
     return BridgeAddress.fromHex(callView(view));
   }

@@ -224,10 +224,15 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
    * open, or if it uses version 1 attestations, which include no Outbox address.
    */
   public BridgeAddress outboxAt(BigInteger remote) throws IOException {
-    try { return callAddressView(outbox.outboxAt(remote)); } catch (IOException failed) {
-// Reading the version downloads the Outbox's code, so only a failure is worth it.
-if (version().has(OPENING)) { throw failed; }
-return BridgeAddress.ZERO; }
+    try {
+      return callAddressView(outbox.outboxAt(remote));
+    } catch (IOException failed) {
+      // Reading the version downloads the Outbox's code, so only a failure is worth it.
+      if (version().has(OPENING)) {
+        throw failed;
+      }
+      return BridgeAddress.ZERO;
+    }
   }
 
   /**

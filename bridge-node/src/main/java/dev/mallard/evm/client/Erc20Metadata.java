@@ -1,5 +1,7 @@
 package dev.mallard.evm.client;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.evm.chainfile.NativeToken;
 import dev.mallard.family.model.token.TokenMetadata;
@@ -64,7 +66,7 @@ public final class Erc20Metadata {
       return Bytes.EMPTY;
     } catch (IllegalArgumentException notHex) {
       throw new IOException(
-          "the RPC of chain " + chain.chainId() + " returned invalid hex data", notHex);
+          "the RPC of " + chainLabel(chain.chainId()) + " returned invalid hex data", notHex);
     }
   }
 

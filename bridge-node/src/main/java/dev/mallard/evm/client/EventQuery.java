@@ -1,8 +1,8 @@
 package dev.mallard.evm.client;
 
-import dev.mallard.family.model.IoFunction;
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.evm.LogSearch;
+import dev.mallard.family.model.IoFunction;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

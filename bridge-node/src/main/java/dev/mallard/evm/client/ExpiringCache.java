@@ -20,8 +20,6 @@ public final class ExpiringCache<K, V> {
 
   private record Entry<V>(V value, long atNanos) {}
 
-  
-
   public ExpiringCache(Duration ttl, int entriesMax, LongSupplier nanoClock) {
     this.ttlNanos = ttl.toNanos();
     this.entriesMax = entriesMax;

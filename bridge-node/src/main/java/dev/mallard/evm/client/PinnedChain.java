@@ -1,5 +1,7 @@
 package dev.mallard.evm.client;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.stake.Hash32;
@@ -80,7 +82,7 @@ public final class PinnedChain extends DeployedChain {
     EthBlock response = chain.web3j().ethGetBlockByNumber(which, false).send();
     if (response.hasError() || response.getBlock() == null) {
       throw new IOException(
-          "chain " + chain.chainId() + " did not return block " + which.getValue());
+          chainLabel(chain.chainId()) + " did not return block " + which.getValue());
     }
     return response.getBlock();
   }

@@ -1,14 +1,14 @@
 package dev.mallard.evm.client;
 
-import static dev.mallard.evm.client.ContractViews.startView;
-import dev.mallard.family.model.IoFuture;
 import static dev.mallard.chain.evm.ContractsFeature.LAPSING_NOTICE;
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.chain.evm.ContractsFeature.OWN_SET_EXPIRY;
 import static dev.mallard.chain.evm.ContractsFeature.SHARED_NOTICE;
 import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.evm.client.ContractViews.startView;
 
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.family.model.IoFuture;
 import dev.mallard.family.model.guide.OldContracts;
 import dev.mallard.family.model.trust.ReplacementNotice;
 import dev.mallard.family.model.trust.SetTrust;

@@ -1,6 +1,5 @@
 package dev.mallard.evm.gateway;
 
-import dev.mallard.family.model.IoFunction;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
@@ -12,6 +11,7 @@ import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.EventLogs;
 import dev.mallard.evm.client.EventQuery;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.family.model.IoFunction;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.Step;
 import dev.mallard.stake.BridgeAddress;

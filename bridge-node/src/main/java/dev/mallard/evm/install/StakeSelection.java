@@ -1,5 +1,7 @@
 package dev.mallard.evm.install;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;
@@ -122,7 +124,11 @@ public final class StakeSelection {
       throws IOException {
     if (!chain.hasCode(address.toHex())) {
       throw new IOException(
-          option + ": there is no contract at " + address.toHex() + " on chain " + chain.chainId());
+          option
+              + ": there is no contract at "
+              + address.toHex()
+              + " on "
+              + chainLabel(chain.chainId()));
     }
   }
 
@@ -224,7 +230,7 @@ public final class StakeSelection {
       return rulesFor(stakeMin, unbonding);
     } catch (IllegalArgumentException tooShort) {
       throw new IOException(
-          "chain " + source.chain().chainId() + ": " + tooShort.getMessage(), tooShort);
+          chainLabel(source.chain().chainId()) + ": " + tooShort.getMessage(), tooShort);
     }
   }
 

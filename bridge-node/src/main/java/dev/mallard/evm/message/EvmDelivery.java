@@ -20,6 +20,7 @@ import dev.mallard.family.model.Step;
 import dev.mallard.family.model.deliver.SelfDelivery;
 import dev.mallard.family.model.trust.SetTrust;
 import dev.mallard.stake.RsmId;
+import dev.mallard.text.Plural;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
@@ -84,7 +85,7 @@ public final class EvmDelivery {
             + SelfDelivery.describeRange(start.count() + 1, at.count())
             + " from "
             + chainLabel(source)
-            + (transactions == 1 ? " in 1 transaction" : " in " + transactions + " transactions");
+            + (" in " + Plural.of(transactions, "transaction"));
     return destination.plan(List.of(new Step(description, gas, this::isDone, this::deliverAll)));
   }
 

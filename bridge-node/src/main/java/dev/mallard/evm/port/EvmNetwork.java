@@ -144,8 +144,13 @@ public final class EvmNetwork implements Network {
     StakeSelection stake = new StakeSelection(request.stake(), feedback);
     stake.validate();
     // The command reports a file of another family once it knows the node's family.
-boolean resumes = request.existing().filter(file -> file.family().equals(ChainFile.DEFAULT_FAMILY)).isPresent();
-Optional<ChainFile> existing = resumes ? Optional.of(ChainFile.read(request.file())) : Optional.empty();
+    boolean resumes =
+        request
+            .existing()
+            .filter(file -> file.family().equals(ChainFile.DEFAULT_FAMILY))
+            .isPresent();
+    Optional<ChainFile> existing =
+        resumes ? Optional.of(ChainFile.read(request.file())) : Optional.empty();
     ChainProfile overrides =
         ChainProbe.override(
             existing.map(ChainFile::profile).orElse(profile), request.profile(), feedback);

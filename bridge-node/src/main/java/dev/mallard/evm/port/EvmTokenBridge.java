@@ -128,11 +128,13 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
   /** One registration serves all remote chains, and only a registered token can have escrow. */
   @Override
   public boolean acceptsDeposits(BridgeAddress token, RsmId remote) throws IOException {
-return callView(chain.bridge().isHome(token.toHex())); }
+    return callView(chain.bridge().isHome(token.toHex()));
+  }
 
-@Override
-public BigInteger escrow(BridgeAddress token, RsmId remote) throws IOException {
-return callView(chain.bridge().escrowed(token.toHex(), number(remote))); }
+  @Override
+  public BigInteger escrow(BridgeAddress token, RsmId remote) throws IOException {
+    return callView(chain.bridge().escrowed(token.toHex(), number(remote)));
+  }
 
   @Override
   public Optional<RateLimit> limit(BridgeAddress token, RsmId from) throws IOException {

@@ -1,6 +1,7 @@
 package dev.mallard.evm.price;
 
 import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.StakeRegistry;
@@ -125,7 +126,7 @@ public final class RecentDeliveries {
     EthTransaction response = chain.web3j().ethGetTransactionByHash(hash).send();
     if (response.hasError()) {
       throw new IOException(
-          "chain " + chain.chainId() + " refused: " + response.getError().getMessage());
+          chainLabel(chain.chainId()) + " refused: " + response.getError().getMessage());
     }
     Optional<TransactionReceipt> receipt = chain.receipt(hash);
     if (response.getTransaction().isEmpty() || receipt.isEmpty()) {

@@ -1,6 +1,5 @@
 package dev.mallard.evm.transfer;
 
-import dev.mallard.family.model.IoFunction;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
@@ -11,6 +10,7 @@ import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.evm.client.EventQuery;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.family.model.IoFunction;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.Step;
 import dev.mallard.family.model.claim.Payout;

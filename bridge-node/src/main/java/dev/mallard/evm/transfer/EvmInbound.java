@@ -1,11 +1,11 @@
 package dev.mallard.evm.transfer;
 
-import static dev.mallard.evm.client.ContractViews.startView;
-import dev.mallard.family.model.IoFuture;
 import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.evm.client.ContractViews.startView;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.family.model.IoFuture;
 import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.family.model.guide.Quote.Warning;
 import dev.mallard.family.model.guide.StreamWarning;

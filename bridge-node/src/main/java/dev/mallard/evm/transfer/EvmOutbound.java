@@ -1,12 +1,12 @@
 package dev.mallard.evm.transfer;
 
-import static dev.mallard.evm.client.ContractViews.startView;
-import dev.mallard.family.model.IoFuture;
 import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.evm.client.ContractViews.startView;
 
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.RefusedException;
+import dev.mallard.family.model.IoFuture;
 import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.family.model.guide.Quote;
 import dev.mallard.family.model.guide.TransferRequest;
@@ -48,7 +48,10 @@ record EvmOutbound(DeployedChain source, TokenId origin, BigInteger arrivalGas, 
   }
 
   Outbound quote(TransferRequest request, int accountBytes, IoFuture<SetTrust> trust) {
-Optional<AccountAddress> recipient = request.recipient().filter(_ -> !request.isCall() && accountBytes == BridgeAddress.ADDRESS_BYTES);
+    Optional<AccountAddress> recipient =
+        request
+            .recipient()
+            .filter(_ -> !request.isCall() && accountBytes == BridgeAddress.ADDRESS_BYTES);
     return new Outbound(
         source.file().family(),
         origin,
@@ -56,7 +59,10 @@ Optional<AccountAddress> recipient = request.recipient().filter(_ -> !request.is
         source.file().bridge(),
         arrivalGas,
         isPaused,
-        IoFuture.start(() -> recipient.isPresent() && source.chain().isContract(recipient.get().address().toHex())), trust, IoFuture.start(() -> cost(request, accountBytes)));
+        IoFuture.start(() ->
+            recipient.isPresent() && source.chain().isContract(recipient.get().address().toHex())),
+        trust,
+        IoFuture.start(() -> cost(request, accountBytes)));
   }
 
   private Outbound.Cost cost(TransferRequest request, int accountBytes) throws IOException {

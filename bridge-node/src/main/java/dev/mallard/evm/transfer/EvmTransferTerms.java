@@ -1,10 +1,10 @@
 package dev.mallard.evm.transfer;
 
-import dev.mallard.family.model.IoFuture;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.ExpiringCache;
 import dev.mallard.family.Access;
 import dev.mallard.family.InboxPort;
+import dev.mallard.family.model.IoFuture;
 import dev.mallard.family.model.guide.TransferRequest;
 import dev.mallard.family.model.token.TokenId;
 import dev.mallard.family.model.transfer.Inbound;

@@ -1,9 +1,9 @@
 package dev.mallard.evm.transfer;
 
-import dev.mallard.family.model.IoFuture;
 import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.family.model.IoFuture;
 import dev.mallard.family.model.token.RateLimit;
 import dev.mallard.family.model.transfer.LimitBucket;
 import dev.mallard.stake.BridgeAddress;

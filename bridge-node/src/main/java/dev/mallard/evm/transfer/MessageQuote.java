@@ -1,11 +1,12 @@
 package dev.mallard.evm.transfer;
 
 import static dev.mallard.evm.client.ContractViews.startView;
-import dev.mallard.family.model.IoFuture;
+
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.model.IoFuture;
 import dev.mallard.family.model.guide.Quote;
 import dev.mallard.family.model.guide.Quote.Price;
 import dev.mallard.family.model.guide.QuoteRequest;

@@ -1,9 +1,9 @@
 package dev.mallard.evm.transfer;
 
-import dev.mallard.family.model.IoFuture;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.evm.client.RefusedException;
+import dev.mallard.family.model.IoFuture;
 import dev.mallard.family.model.guide.Quote.Warning;
 import dev.mallard.family.model.guide.StreamWarning;
 import dev.mallard.stake.BridgeAddress;

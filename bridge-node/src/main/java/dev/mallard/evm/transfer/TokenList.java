@@ -1,7 +1,5 @@
 package dev.mallard.evm.transfer;
 
-import dev.mallard.limit.ReadLimit;
-import dev.mallard.family.model.IoFuture;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.chainfile.NativeToken;
 import dev.mallard.evm.client.ContractViews;
@@ -9,11 +7,13 @@ import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.evm.client.ExpiringCache;
 import dev.mallard.evm.client.RefusedException;
+import dev.mallard.family.model.IoFuture;
 import dev.mallard.family.model.guide.BridgeDirectory;
 import dev.mallard.family.model.token.LocalToken;
 import dev.mallard.family.model.token.TokenId;
 import dev.mallard.family.model.token.TokenListing;
 import dev.mallard.family.model.token.TokenMetadata;
+import dev.mallard.limit.ReadLimit;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -4,6 +4,7 @@ import static dev.mallard.evm.client.ContractViews.callAddressView;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.callViewIfImplemented;
 import static dev.mallard.evm.client.ContractViews.isSame;
+import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.contracts.SonicStake;
@@ -63,8 +64,7 @@ public record AuthorizedOperator(
     if (module.isEmpty() || !module.get().hasValidatorAccounts()) {
       if (authorization.isPresent()) {
         throw new IOException(
-            "chain "
-                + chain.chainId()
+            chainLabel(chain.chainId())
                 + " takes no authorizations, because each owner or operator registers itself: omit"
                 + " --authorization");
       }
@@ -95,8 +95,8 @@ public record AuthorizedOperator(
                 .orElse(
                     "account "
                         + wallet.address()
-                        + " is not a validator of chain "
-                        + chain.chainId()
+                        + " is not a validator of "
+                        + chainLabel(chain.chainId())
                         + ", and has not registered this bridge key. To join for a validator, run `mallard"
                         + " validator authorize` where its key is, and give the file with --authorization"));
       }
@@ -113,12 +113,12 @@ public record AuthorizedOperator(
       throw new IOException(
           "the authorization is for the registry "
               + authorization.registry().toHex()
-              + " of chain "
-              + authorization.chain()
+              + " of "
+              + chainLabel(authorization.chain())
               + ", not "
               + registry.toHex()
-              + " of chain "
-              + wallet.chain().chainId()
+              + " of "
+              + chainLabel(wallet.chain().chainId())
               + ": make one with this node's chain file");
     }
     if (!isSame(authorization.owner().toHex(), wallet.address())) {

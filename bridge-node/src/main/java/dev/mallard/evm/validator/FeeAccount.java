@@ -1,6 +1,5 @@
 package dev.mallard.evm.validator;
 
-import dev.mallard.family.model.IoFuture;
 import static dev.mallard.chain.evm.ContractsFeature.DELIVERY_FEES;
 import static dev.mallard.evm.client.ContractViews.callView;
 
@@ -12,6 +11,7 @@ import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.RefusedException;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.family.model.IoFuture;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.Step;
 import dev.mallard.family.model.validator.EpochFees;

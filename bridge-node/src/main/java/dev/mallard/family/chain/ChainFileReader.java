@@ -1,6 +1,5 @@
 package dev.mallard.family.chain;
 
-import java.util.function.BiFunction;
 import dev.mallard.chain.Mistake;
 import dev.mallard.chain.TextFile;
 import dev.mallard.config.ChainFileVersion;
@@ -15,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /** Reads the parts of a chain file that are the same for all families. */
@@ -36,7 +36,8 @@ public final class ChainFileReader {
    *
    * @throws IOException if the file is unreadable or invalid; the message lists all errors
    */
-  public static <T extends ChainDescriptor> T read(Path file, Parser<T> parser, BiFunction<T, URI, T> withPrivateRpc) throws IOException {
+  public static <T extends ChainDescriptor> T read(
+      Path file, Parser<T> parser, BiFunction<T, URI, T> withPrivateRpc) throws IOException {
     String text;
     try {
       text = TextFile.read(file);
@@ -62,7 +63,10 @@ public final class ChainFileReader {
     }
     T chain = read.get();
     ChainNames.learn(chain.id(), chain.listing());
-    return PrivateRpcFile.beside(file).read().map(rpc -> withPrivateRpc.apply(chain, rpc)).orElse(chain);
+    return PrivateRpcFile.beside(file)
+        .read()
+        .map(rpc -> withPrivateRpc.apply(chain, rpc))
+        .orElse(chain);
   }
 
   /**

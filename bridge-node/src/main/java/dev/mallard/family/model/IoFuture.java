@@ -1,13 +1,12 @@
 package dev.mallard.family.model;
 
-import dev.mallard.limit.ReadLimit;
 import dev.mallard.family.chain.ChainNames;
+import dev.mallard.limit.ReadLimit;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
  * The result of a chain read that runs concurrently with others, and may fail with an {@code
@@ -26,8 +25,6 @@ public final class IoFuture<T> {
     Thread.startVirtualThread(task);
     return new IoFuture<>(task);
   }
-
-  
 
   /**
    * Starts a read on a virtual thread if the argument is present; otherwise the result is empty.

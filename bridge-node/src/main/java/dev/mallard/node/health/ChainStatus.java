@@ -1,5 +1,7 @@
 package dev.mallard.node.health;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHeads;
@@ -254,8 +256,8 @@ public final class ChainStatus {
                     + wall.truncatedTo(ChronoUnit.SECONDS)
                     + " and the newest block's timestamp is "
                     + Instant.ofEpochSecond(seconds)
-                    + "; the node stops trusting the validators of chain "
-                    + remote
+                    + "; the node stops trusting the validators of "
+                    + chainLabel(remote)
                     + " when its clock passes "
                     + trustedUntil.get(remote),
                 "correct the clock, or wait if the chain node is syncing; the bridge node recovers"
@@ -273,8 +275,8 @@ public final class ChainStatus {
             HealthCode.TRUSTING_PERIOD
                 .of(remote)
                 .failing(
-                    "the Inbox trusts the validators of chain "
-                        + remote
+                    "the Inbox trusts the validators of "
+                        + chainLabel(remote)
                         + " until "
                         + end
                         + ", and has no newer validator set; the system time is "

@@ -1,5 +1,7 @@
 package dev.mallard.node.health;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.replica.destination.DestinationStatus;
 import dev.mallard.replica.source.SourceStatus;
 import dev.mallard.stake.StreamId;
@@ -84,8 +86,8 @@ final class LinkHealth {
               + (chainStatus.reported(stream.stream()) + 1)
               + " or a later one is held by the other chain's validators, and no receipt reports"
               + " its execution",
-          "ask an operator of chain "
-              + stream.stream().destination()
+          "ask an operator of "
+              + chainLabel(stream.stream().destination())
               + ": its nodes' health checks show why deliveries are delayed");
     }
     return stream(stream.stream(), stream.halted(), stream.isReorg());

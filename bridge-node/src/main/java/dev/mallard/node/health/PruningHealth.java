@@ -1,5 +1,7 @@
 package dev.mallard.node.health;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.family.model.traits.ChainTraits;
 import dev.mallard.replica.CheckpointSync;
 import dev.mallard.stake.StreamId;
@@ -69,11 +71,11 @@ public final class PruningHealth {
         .map(problem ->
             failing(
                 problem,
-                "add an RPC that still has these logs to "
+                "add an archival node that still has these entries to "
                     + rpcKey
                     + ", or have an up-to-date node"
-                    + " of chain "
-                    + outgoing.destination()
+                    + " of "
+                    + chainLabel(outgoing.destination())
                     + " connect (see /v1/peers); keep the data folder"));
   }
 

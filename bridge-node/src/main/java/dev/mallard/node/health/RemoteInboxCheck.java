@@ -1,5 +1,7 @@
 package dev.mallard.node.health;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.certify.Protection;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.keys.SigningDomain;
@@ -68,7 +70,7 @@ public final class RemoteInboxCheck {
         return HealthCode.NET_PROTECTION
             .ofNode()
             .failing(
-                "validators of chain " + attesters + " have \"" + theirs.configName() + "\"",
+                "validators of " + chainLabel(attesters) + " have \"" + theirs.configName() + "\"",
                 "set the same net.protection on all nodes, then restart");
       }
     }
@@ -76,8 +78,8 @@ public final class RemoteInboxCheck {
         .of(configured.chain())
         .failing(
             notation.address(configured.inbox())
-                + ", but validators of chain "
-                + attesters
+                + ", but validators of "
+                + chainLabel(attesters)
                 + " sign for "
                 + notation.address(other),
             "write inbox = \""

@@ -1,6 +1,5 @@
 package dev.mallard.algorand.node;
 
-import dev.mallard.family.model.IoFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -23,6 +22,7 @@ import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.FakePorts;
+import dev.mallard.family.model.IoFuture;
 import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.family.model.guide.Quote;
 import dev.mallard.family.model.guide.TransferRequest;
@@ -43,7 +43,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
 import org.junit.jupiter.api.AutoClose;
@@ -234,7 +236,10 @@ final class TransferRulesTest {
             0,
             0,
             Bytes.EMPTY);
-    Quote quote = TransferQuote.read(request, terms(from, to), terms(to, from));
+    var destinationRead = new CompletableFuture<Boolean>().orTimeout(1, TimeUnit.MINUTES);
+    Quote quote =
+        TransferQuote.read(
+            request, terms(from, to, destinationRead), terms(to, from, destinationRead));
     assertEquals(
         List.of(codes),
         quote.warnings().stream()
@@ -244,7 +249,7 @@ final class TransferRulesTest {
   }
 
   /** Pauses, notices, backlog and expiry apply to the wrapped asset's chain; a hold, to both. */
-  private Deployment terms(RsmId chain, RsmId remote) {
+  private Deployment terms(RsmId chain, RsmId remote, CompletableFuture<Boolean> destinationRead) {
     boolean isWrapped = chain.equals(OTHER);
     StreamBox stream =
         isWrapped
@@ -290,7 +295,8 @@ final class TransferRulesTest {
     return FakePorts.of(
         Deployment.class,
         () -> {},
-        new FixedTerms(isWrapped ? otherFamily : "algorand", "chain " + chain, route, set),
+        new FixedTerms(
+            isWrapped ? otherFamily : "algorand", "chain " + chain, route, set, destinationRead),
         new AlgorandFamily());
   }
 
@@ -302,7 +308,12 @@ final class TransferRulesTest {
   }
 
   /** The methods that a quote calls on a deployment, its family and its TokenBridge. */
-  public record FixedTerms(String name, String label, AssetRoute route, SetTrust set) {
+  public record FixedTerms(
+      String name,
+      String label,
+      AssetRoute route,
+      SetTrust set,
+      CompletableFuture<Boolean> destinationRead) {
 
     public FamilyTraits traits() {
       FamilyTraits real = new AlgorandFamily().traits();
@@ -317,11 +328,14 @@ final class TransferRulesTest {
 
     public Optional<Outbound> quoteSending(TransferRequest request, int accountBytes)
         throws IOException {
-      return Optional.of(new AlgorandOutbound(route).quote(request, accountBytes, IoFuture.start(() -> set)));
+      // A quote that finished with the source before it read the destination would time out here.
+      IoFuture<SetTrust> trust = IoFuture.start(destinationRead.thenApply(_ -> set)::join);
+      return Optional.of(new AlgorandOutbound(route).quote(request, accountBytes, trust));
     }
 
     public Optional<Inbound> quoteArrival(TransferRequest request, Outbound sent)
         throws IOException {
+      destinationRead.complete(true);
       return Optional.of(new AlgorandInbound(route).quote(request, sent, set));
     }
   }

@@ -107,9 +107,12 @@ public final class FakeTokens {
   }
 
   public TokenInspection inspect(BridgeAddress token) {
-    return new TokenInspection(Optional.empty(), Optional.empty()); }
+    return new TokenInspection(Optional.empty(), Optional.empty());
+  }
 
-public List<String> issuerWarnings(BridgeAddress token) { return issuerWarnings; }
+  public List<String> issuerWarnings(BridgeAddress token) {
+    return issuerWarnings;
+  }
 
   public BigInteger epoch() {
     return BigInteger.ZERO;

@@ -373,7 +373,7 @@ final class ConnectorFaultsTest {
     String problem =
         String.valueOf(
             assertThrows(ChainUnavailableException.class, () -> views.read(first)).getMessage());
-    assertTrue(problem.contains("pruned the block of entry 2. Add an archival algod"), problem);
+    assertTrue(problem.endsWith("pruned the block of entry 2"), problem);
     assertThrows(ChainUnavailableException.class, views::readAll);
   }
 

@@ -115,7 +115,7 @@ abstract class OperationScenario extends RecordedScenario {
       String problem =
           String.valueOf(
               assertThrows(ChainUnavailableException.class, () -> node.read(cursor)).getMessage());
-      assertTrue(problem.contains("pruned the block of entry 1. Add an archival algod"), problem);
+      assertTrue(problem.endsWith("pruned the block of entry 1"), problem);
 
       archival.isDown = false;
       assertEquals(

@@ -145,7 +145,9 @@ final class AlgorandNodeOperationTest {
     String quote = "/v1/quote?from=4160&to=31452&gas=100000";
     await(() -> !api.read("/v1/status").path("overdue").isEmpty());
     assertEquals(1, Collections.frequency(api.read(quote).findValuesAsString("code"), "overdue"));
-    assertContains(api.statusText().orElseThrow(), "Add an archival algod");
+    assertContains(
+        api.statusText().orElseThrow(),
+        "add an archival node that still has these entries to chain.algod-urls");
 
     node.close();
     String pruning = "algod-urls = [\"" + proxy.url() + "\"";

@@ -8,16 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.sun.net.httpserver.HttpServer;
-import dev.mallard.bundle.BundlePage;
-import dev.mallard.bundle.BundleSource;
-import dev.mallard.bundle.EntriesCodec;
-import dev.mallard.c3b.stream.Attestation;
-import dev.mallard.c3b.stream.BundleHeader;
-import dev.mallard.c3b.stream.Certificate;
-import dev.mallard.c3b.stream.CertifiedBundle;
-import dev.mallard.certify.Attestations;
-import dev.mallard.chain.AttestationText;
+import com.sun.net.httpserver.HttpHandler;
+import dev.mallard.bridge.claim.ClaimChains;
+import dev.mallard.bridge.claim.Claimables;
+import dev.mallard.bridge.claim.MessageRetry;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.ledger.NamedTable;
@@ -40,6 +34,7 @@ import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.Severity;
 import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.family.model.account.AccountBalance;
+import dev.mallard.family.model.claim.Claimable;
 import dev.mallard.family.model.claim.LoggedEntry;
 import dev.mallard.family.model.claim.Payout;
 import dev.mallard.family.model.connect.Candidates;
@@ -65,11 +60,11 @@ import dev.mallard.family.model.transfer.Outbound;
 import dev.mallard.family.model.transfer.PayoutStatus;
 import dev.mallard.family.model.transfer.SentTransfer;
 import dev.mallard.family.model.transfer.TransferPlan;
+import dev.mallard.family.model.validator.EpochFees;
+import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.Epoch;
-import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
@@ -77,13 +72,10 @@ import dev.mallard.stake.Validator;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -196,26 +188,20 @@ abstract class FamilyConformance {
   @Test
   @Order(4)
   void onlyACommandNeedsAReachableChainToOpenIt() throws IOException {
-    HttpServer down =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     AtomicInteger requests = new AtomicInteger();
-    down.createContext(
-        "/",
+    HttpHandler failing =
         exchange -> {
           requests.incrementAndGet();
           exchange.sendResponseHeaders(500, -1);
           exchange.close();
-        });
-    down.start();
-    ChainDescriptor file =
-        a.chain.file().withRpc(URI.create("http://127.0.0.1:" + down.getAddress().getPort()));
-    try (Deployment lazy = family.open(file, Access.THIRD_PARTIES)) {
+        };
+    try (StubHttpServer down = StubHttpServer.start("/", failing);
+        Deployment lazy =
+            family.open(a.chain.file().withRpc(URI.create(down.url())), Access.THIRD_PARTIES)) {
       assertEquals(0, requests.get());
       assertThrows(IOException.class, lazy::time);
-      IOException failure = assertThrows(IOException.class, () -> chains.open(file));
+      IOException failure = assertThrows(IOException.class, () -> chains.open(lazy.file()));
       assertFalse(failure instanceof MismatchException, failure::toString);
-    } finally {
-      down.stop(0);
     }
   }
 
@@ -232,7 +218,7 @@ abstract class FamilyConformance {
     assertEquals(Optional.empty(), bridge.find(new TokenId(UNKNOWN, NATIVE)));
     assertEquals(Optional.empty(), bridge.limit(NATIVE, UNKNOWN));
     assertEquals(BigInteger.ZERO, bridge.escrow(NATIVE, UNKNOWN));
-assertFalse(bridge.acceptsDeposits(NATIVE, UNKNOWN));
+    assertFalse(bridge.acceptsDeposits(NATIVE, UNKNOWN));
     TransferRequest request = TransferRequest.of(a.id(), UNKNOWN, NATIVE, coin);
     assertEquals(
         Optional.empty(),
@@ -446,6 +432,75 @@ assertFalse(bridge.acceptsDeposits(NATIVE, UNKNOWN));
             .matches(foreign));
   }
 
+  @Test
+  @Order(17)
+  void aPaidTransferLeavesNothingToClaimOrRetry() throws IOException {
+    assertEquals(List.of(), new Claimables(claimChains()).of(transfer));
+    assertEquals(Optional.empty(), new MessageRetry(claimChains(), transfer).plan());
+  }
+
+  @Test
+  @Order(18)
+  void deliveredReceiptsEarnFeesThatArePaidOnce() throws IOException {
+    BridgeAddress key = VALIDATOR.address();
+    assertEquals(List.of(), a.chain.outbox().fees(b.id(), key, 1, 1).epochs());
+    deliverAll(b, a);
+    List<EpochFees> earned = a.chain.outbox().fees(b.id(), key, 1, 1).epochs();
+    assertTrue(earned.getFirst().due().signum() > 0);
+
+    a.admin().registry(key, Optional.empty()).planFunding(key, coin).remaining().execute();
+    apply(a, admin -> admin.outbox().claimFees(b.id(), key, earned));
+
+    EpochFees after = a.chain.outbox().fees(b.id(), key, 1, 1).epochs().getFirst();
+    assertEquals(BigInteger.ZERO, after.due());
+    assertEquals(earned.getFirst().due(), after.paid());
+  }
+
+  @Test
+  @Order(19)
+  void aCancelledPayoutIsRefundedByClaims() throws IOException {
+    Payout payout = b.chain.tokenBridge().payoutsOf(Payout.Selection.ALL).getFirst();
+    MessageId id = new MessageId(transfer.stream(), payout.index());
+    BigInteger escrow = a.chain.tokenBridge().escrow(NATIVE, b.id());
+    Claimables claims = new Claimables(claimChains());
+    assertInstanceOf(Claimable.Blocked.class, claims.of(id).getFirst());
+
+    planWithoutSending(b, admin -> admin.tokenBridge().cancelPayout(payout.name())).execute();
+    deliverAll(b, a);
+    assertEquals(escrow, a.chain.tokenBridge().escrow(NATIVE, b.id()));
+    assertInstanceOf(Claimable.Due.class, claims.of(id).getFirst()).plan().remaining().execute();
+
+    assertEquals(escrow.subtract(coin), a.chain.tokenBridge().escrow(NATIVE, b.id()));
+    assertEquals(List.of(), claims.of(id));
+  }
+
+  @Test
+  @Order(20)
+  void aReplacementIsAnnouncedAndWithdrawn() throws IOException {
+    assertThrows(
+        IOException.class, () -> a.chain.as(b.key).outbox().setAnnounced(b.id(), true).execute());
+    for (boolean announces : List.of(true, false)) {
+      planWithoutSending(a, admin -> admin.outbox().setAnnounced(b.id(), announces)).execute();
+      assertEquals(announces, a.chain.inbox().trust(b.id()).isAnnounced());
+      assertThrows(
+          IOException.class, () -> a.admin().inbox().replaceSet(chains, b.chain.file(), _ -> {}));
+    }
+    assertEquals(Optional.of(BigInteger.ZERO), a.chain.inbox().setHistory(b.id()).replacements());
+  }
+
+  private ClaimChains claimChains() {
+    return new ClaimChains(chains, List.of(a.chain.file(), b.chain.file()), Optional.of(a.key));
+  }
+
+  private void deliverAll(Side from, Side to) throws IOException {
+    MessageId last =
+        new MessageId(new StreamId(from.id(), to.id()), from.chain.outbox().stream(to.id()).last());
+    SelfDelivery delivery =
+        new SelfDelivery(
+            last, List.of(new HistoryCertifier(VALIDATOR, from.chain, to.chain.file())));
+    planWithoutSending(to, admin -> admin.inbox().deliver(delivery)).execute();
+  }
+
   /** Runs a plan, and checks that planning sends nothing, and that a repeat has nothing to do. */
   private void apply(Side side, Planning planning) throws IOException {
     Plan plan = planWithoutSending(side, planning);
@@ -524,8 +579,7 @@ assertFalse(bridge.acceptsDeposits(NATIVE, UNKNOWN));
 
   private PayoutStatus.State deliver(MessageId id) throws IOException {
     assertFalse(b.chain.inbox().isSettledUpTo(id));
-    SelfDelivery delivery = new SelfDelivery(id, List.of(new Certifier(a.chain, b.chain.file())));
-    planWithoutSending(b, admin -> admin.inbox().deliver(delivery)).execute();
+    deliverAll(a, b);
     assertTrue(b.chain.inbox().isSettledUpTo(id));
     Arrival arrival = b.chain.history().arrival(id, Optional.empty()).found().orElseThrow();
     assertEquals(Outcome.EXECUTED, arrival.outcome());
@@ -542,45 +596,5 @@ assertFalse(bridge.acceptsDeposits(NATIVE, UNKNOWN));
 
   private static BridgeKey key(int account) {
     return BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(account));
-  }
-
-  /** Stands in for the only validator's node: certifies each entry in the history as one bundle. */
-  private record Certifier(Deployment source, ChainDescriptor destination) implements BundleSource {
-    @Override
-    public String url() {
-      return "the test's validator";
-    }
-
-    @Override
-    public BundlePage bundles(StreamId stream, long from) throws IOException {
-      List<CertifiedBundle> bundles = new ArrayList<>();
-      Hash32 before = Hash32.ZERO;
-      long last = source.outbox().stream(destination.id()).last();
-      for (long index = 1; index <= last; index++) {
-        LoggedEntry entry = source.history().entries(stream).at(index);
-        if (index >= from) {
-          bundles.add(certify(entry, before));
-        }
-        before = entry.acc();
-      }
-      return new BundlePage(bundles, BundlePage.Next.UNCERTIFIED);
-    }
-
-    private CertifiedBundle certify(LoggedEntry sent, Hash32 before) {
-      long index = sent.index();
-      BundleHeader header =
-          new BundleHeader(
-              sent.stream(), index, Epoch.FIRST, 1, Hash32.ZERO, index, index, before, sent.acc());
-      Attestation attestation = Attestations.of(header);
-      byte[] text =
-          new AttestationText(
-                  destination.id(), destination.inbox(), Optional.of(source.file().outbox()))
-              .of(sent.stream(), Epoch.FIRST, index, index, sent.acc(), attestation.header());
-      return new CertifiedBundle(
-          header,
-          EntriesCodec.encode(List.of(sent.entry())),
-          new Certificate(
-              attestation, BitSet.valueOf(new long[] {1}), List.of(VALIDATOR.sign(text))));
-    }
   }
 }

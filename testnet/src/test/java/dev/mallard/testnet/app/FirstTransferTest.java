@@ -74,7 +74,8 @@ final class FirstTransferTest {
   private static void assertTheNodeReadsBothChainsGovernance(NetworkState.Node node) {
     NodeApi api = new NodeApi(node.restUrl());
     Supplier<String> status = () -> api.statusText().orElse("");
-    Pattern both = Pattern.compile("(?s)(governance 3133[78] +nothing is pending.*){2}");
+    Pattern both =
+        Pattern.compile("(?s)(governance 3133[78] \\(\\w+ [AB]\\) +nothing is pending.*){2}");
     waitForProcess(
         () -> "the status to show both chains' governance\n" + status.get(),
         Duration.ofMinutes(2),

@@ -22,9 +22,6 @@ final class NamedChainsTest {
   private static final Pattern BARE_ID =
       Pattern.compile("(?i)(?<!(Alpha|Beta) \\()\\b(chains?|from|to|and|on) 600[12](?![\\d-])");
 
-  /** The name of a check is an identifier, which scripts match. */
-  private static final Pattern CHECK_NAME = Pattern.compile("^(ok|pending|WARN|FAIL) [^:]*:");
-
   private final List<String> bare = new ArrayList<>();
   @TempDir private Path folder;
 
@@ -116,9 +113,6 @@ final class NamedChainsTest {
   }
 
   private void scan(String output) {
-    output
-        .lines()
-        .filter(line -> BARE_ID.matcher(CHECK_NAME.matcher(line).replaceFirst("")).find())
-        .forEach(bare::add);
+    output.lines().filter(line -> BARE_ID.matcher(line).find()).forEach(bare::add);
   }
 }

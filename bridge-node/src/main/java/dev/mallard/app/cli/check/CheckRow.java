@@ -1,5 +1,8 @@
 package dev.mallard.app.cli.check;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.mallard.family.model.Finding;
 import dev.mallard.family.model.Finding.Code;
@@ -13,13 +16,18 @@ import java.util.List;
  * @param name the subject of the check
  * @param detail what the check observed
  * @param remedy the advice on how to fix the problem, or an empty string if the result is OK
+ * @param title the name as people see it, which may have the name of its chain
  */
 public record CheckRow(
     String code,
     String name,
     Result result,
     String detail,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) String remedy) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) String remedy,
+    @JsonIgnore String title) {
+  CheckRow(String code, String name, Result result, String detail, String remedy) {
+    this(code, name, result, detail, remedy, name);
+  }
 
   /** The verdict of a check. A warning does not make the command fail. */
   public enum Result {
@@ -34,12 +42,33 @@ public record CheckRow(
   }
 
   static CheckRow of(Finding finding) {
-    return switch (finding.severity()) {
-      case OK -> ok(finding.code(), finding.part(), finding.detail());
-      case WARNING -> warning(finding.code(), finding.part(), finding.detail(), finding.remedy());
-      case INCOMPLETE, ERROR ->
-          fail(finding.code(), finding.part(), finding.detail(), finding.remedy());
-    };
+    CheckRow row =
+        switch (finding.severity()) {
+          case OK -> ok(finding.code(), finding.part(), finding.detail());
+          case WARNING ->
+              warning(finding.code(), finding.part(), finding.detail(), finding.remedy());
+          case INCOMPLETE, ERROR ->
+              fail(finding.code(), finding.part(), finding.detail(), finding.remedy());
+        };
+    return row.titled(finding.title());
+  }
+
+  CheckRow titled(String text) {
+    return new CheckRow(code, name, result, detail, remedy, text);
+  }
+
+  /**
+   * Completes a name such as "registry of" with a chain: by its id in JSON, and by its label in
+   * text.
+   */
+  CheckRow about(Object chain) {
+    return new CheckRow(
+        code,
+        (name + " chain " + chain).strip(),
+        result,
+        detail,
+        remedy,
+        (name + " " + chainLabel(chain)).strip());
   }
 
   static CheckRow ok(Code code, String name, String detail) {
@@ -75,7 +104,7 @@ public record CheckRow(
 
   /** Returns the result as text, followed by the remedy of a warning or failure. */
   public List<String> lines() {
-    String line = name + ": " + detail;
+    String line = title + ": " + detail;
     return switch (result) {
       case OK -> List.of("ok    " + line);
       case PENDING -> List.of("pending " + line);

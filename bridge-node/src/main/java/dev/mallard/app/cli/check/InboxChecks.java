@@ -15,6 +15,7 @@ import dev.mallard.family.model.traits.FamilyTexts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.text.Plural;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -46,7 +47,9 @@ record InboxChecks(
             .ifPresent(funds -> rows.add(checkBalance(funds, chain.payee(funds.account()))));
       }
       for (NodeConfig.Remote remote : config.remotes()) {
-        rows.addAll(run(chain, remote.id()));
+        for (CheckRow row : run(chain, remote.id())) {
+          rows.add(row.is(Code.INBOX) ? row.titled(chainLabel(remote.id())) : row);
+        }
       }
     } catch (IOException unreachable) {
       rows.add(CheckRow.fail(Code.INBOX, "contracts", unreachable, seeEndpoints()));
@@ -73,11 +76,10 @@ record InboxChecks(
               part,
               String.format(
                   Locale.ROOT,
-                  "the Inbox knows its %d validators of epoch %d, and has accepted %d %s",
-                  chain.remoteStakeTable(source, state.epoch()).size(),
+                  "the Inbox knows its %s of epoch %d, and has accepted %s",
+                  Plural.of(chain.remoteStakeTable(source, state.epoch()).size(), "validator"),
                   state.epoch().number(),
-                  state.count(),
-                  state.count() == 1 ? "message" : "messages")));
+                  Plural.of(state.count(), "message"))));
     } catch (IOException unknown) {
       if (areAddressesChecked
           && (stage.unconnected().contains(source)

@@ -18,6 +18,7 @@ import dev.mallard.net.PeerProbe;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Registry;
 import dev.mallard.text.Percent;
+import dev.mallard.text.Plural;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -222,10 +223,7 @@ final class LiveCheck {
           .forEach(contact ->
               targets.add(
                   new PeerChecks.Target(
-                      "a node of chain " + remote.id(),
-                      remote.id(),
-                      Optional.empty(),
-                      Optional.of(contact))));
+                      "a node of", remote.id(), Optional.empty(), Optional.of(contact))));
       remote
           .registry()
           .flatMap(registry -> remoteRegistry(remote, registry))
@@ -245,8 +243,8 @@ final class LiveCheck {
               "registry",
               String.format(
                   Locale.ROOT,
-                  "%d validators in epoch %d",
-                  registry.entries().size(),
+                  "%s in epoch %d",
+                  Plural.of(registry.entries().size(), "validator"),
                   registry.table().epoch().number())));
       return Optional.of(registry);
     } catch (IOException unreadable) {
@@ -298,18 +296,18 @@ final class LiveCheck {
     try {
       return Optional.of(dependencies.remoteRegistry(remote.id(), registry));
     } catch (IOException unreadable) {
-      rows.add(
+      CheckRow row =
           stage.awaitsEpoch(remote.id(), unreadable)
-              ? CheckRow.pending(
-                  Code.REGISTRY, "registry of chain " + remote.id(), SetupStage.AWAITS_EPOCH)
+              ? CheckRow.pending(Code.REGISTRY, "registry of", SetupStage.AWAITS_EPOCH)
               : CheckRow.fail(
                   Code.REGISTRY,
-                  "registry of chain " + remote.id(),
+                  "registry of",
                   unreadable,
                   registryRemedy(
                       unreadable,
                       "correct registry or rpc-urls of its [[remote]], or write contacts ="
-                          + " [\"host:port\"] of one of its nodes")));
+                          + " [\"host:port\"] of one of its nodes"));
+      rows.add(row.about(remote.id()));
       return Optional.empty();
     }
   }

@@ -1,5 +1,8 @@
 package dev.mallard.app.cli.check;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.family.chain.ChainNames;
 import dev.mallard.family.model.Finding.Code;
 import dev.mallard.net.PeerProbe;
 import dev.mallard.stake.BridgeAddress;
@@ -29,6 +32,11 @@ record PeerChecks(PeerProbe probe, SetupStage stage) {
    * @param endpoint empty if the registry entry has no valid host and port
    */
   record Target(String name, RsmId rsm, Optional<BridgeAddress> key, Optional<Endpoint> endpoint) {
+    /** Adds the chain to the name of a contact, which has no key by which to name it. */
+    CheckRow complete(CheckRow row) {
+      return key.isEmpty() ? row.about(rsm) : row;
+    }
+
     /** Returns a target for each validator in the registry except this node. */
     static List<Target> of(Registry registry, BridgeAddress self) {
       return registry.entries().stream()
@@ -47,7 +55,8 @@ record PeerChecks(PeerProbe probe, SetupStage stage) {
     List<Future<CheckRow>> futures = new ArrayList<>();
     List<CheckRow> rows = new ArrayList<>();
     try (ExecutorService executor = Executors.newFixedThreadPool(CONCURRENT_PROBES_MAX)) {
-      targets.forEach(target -> futures.add(executor.submit(() -> check(target))));
+      targets.forEach(target ->
+          futures.add(executor.submit(ChainNames.inherit(() -> target.complete(check(target))))));
       for (Future<CheckRow> future : futures) {
         rows.add(future.get());
       }
@@ -76,8 +85,8 @@ record PeerChecks(PeerProbe probe, SetupStage stage) {
             endpoint
                 + ": validator "
                 + response.replica().key()
-                + " of chain "
-                + response.replica().rsm()
+                + " of "
+                + chainLabel(response.replica().rsm())
                 + " responded instead",
             "its endpoint belongs to another node: ask its operator");
       }

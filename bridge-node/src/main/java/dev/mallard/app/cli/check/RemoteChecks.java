@@ -45,18 +45,18 @@ final class RemoteChecks {
         compare(remote);
       } catch (MismatchException.TooNew newer) {
         rows.add(
-            CheckRow.fail(
-                Code.CONTRACTS_VERSION,
-                "contracts of chain " + newer.chain(),
-                newer,
-                "upgrade Mallard"));
+            CheckRow.fail(Code.CONTRACTS_VERSION, "contracts of", newer, "upgrade Mallard")
+                .about(newer.chain()));
       } catch (MismatchException wrong) {
         rows.add(
             CheckRow.fail(
-                wrong instanceof MismatchException.WrongChain ? Code.RPC_CHAIN_ID : Code.DEPLOYMENT,
-                "contracts of chain " + remote.id(),
-                wrong,
-                "correct its [[remote]] or its chain file"));
+                    wrong instanceof MismatchException.WrongChain
+                        ? Code.RPC_CHAIN_ID
+                        : Code.DEPLOYMENT,
+                    "contracts of",
+                    wrong,
+                    "correct its [[remote]] or its chain file")
+                .about(remote.id()));
       } catch (IOException unknown) {
         notCompared(remote, String.valueOf(unknown.getMessage()), CHAIN_FILES_REMEDY);
       }
@@ -101,6 +101,7 @@ final class RemoteChecks {
       rows.add(
           isPending
               ? CheckRow.pending(finding.code(), finding.part(), SetupStage.AWAITS_CONNECT)
+                  .titled(finding.title())
               : CheckRow.of(finding));
     }
   }
@@ -108,9 +109,10 @@ final class RemoteChecks {
   private void notCompared(NodeConfig.Remote remote, String reason, String remedy) {
     rows.add(
         CheckRow.warning(
-            Code.NOT_COMPARED,
-            "connection to chain " + remote.id(),
-            "could not compare the two sides: " + reason,
-            remedy));
+                Code.NOT_COMPARED,
+                "connection to",
+                "could not compare the two sides: " + reason,
+                remedy)
+            .about(remote.id()));
   }
 }

@@ -39,7 +39,7 @@ record SetupStage(boolean isSetup, Set<RsmId> withoutEpoch, Set<RsmId> unconnect
   CheckRow failingHealth(RsmId local, JsonNode health) {
     return Json.read(health, Health.class)
         .map(OlderNodes::withCode)
-        .map(check -> row(local, check))
+        .map(check -> row(local, check).titled("node, " + check.title()))
         .orElseGet(() ->
             CheckRow.fail(
                 Code.NODE, "node", "a failing health check is malformed", "see its /v1/status"));

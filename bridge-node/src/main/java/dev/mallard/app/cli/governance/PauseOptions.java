@@ -17,6 +17,7 @@ import dev.mallard.family.model.claim.Payout;
 import dev.mallard.family.model.pause.NotGuardianException;
 import dev.mallard.family.model.pause.Part;
 import dev.mallard.keys.AccountKey;
+import dev.mallard.text.Plural;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -197,7 +198,7 @@ final class PauseOptions extends CommandSupport {
                 .count();
         if (count > 0) {
           warn(
-              (count + (count == 1 ? " delayed payout" : " delayed payouts"))
+              Plural.of(count, "delayed payout")
                   + (" from "
                       + chainLabel(pauseSwitch.remote())
                       + (count == 1 ? " waits" : " wait"))

@@ -6,6 +6,7 @@ import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.ExitHook;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.family.chain.ChainNames;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -65,7 +66,9 @@ public final class NodeCommand extends BaseCommand {
     }
 
     Optional<NodeConfig> config = options.load();
-    return config.isEmpty() ? ExitCode.CONFIG : run(config.get());
+    return config.isEmpty()
+        ? ExitCode.CONFIG
+        : ChainNames.shareWithProcess(() -> run(config.get()));
   }
 
   private int run(NodeConfig config) throws InterruptedException {

@@ -10,6 +10,7 @@ import dev.mallard.family.chain.Currency;
 import dev.mallard.family.model.price.DeliveryTotals;
 import dev.mallard.family.model.price.PriceRange;
 import dev.mallard.family.model.price.PriceSchedule;
+import dev.mallard.text.Plural;
 import dev.mallard.text.TextTable;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -157,7 +158,7 @@ final class PriceText {
       lines.add(wanted + ", which is the present price.");
       return;
     }
-    String count = steps.size() == 1 ? "1 step" : steps.size() + " steps";
+    String count = Plural.of(steps.size(), "step");
     lines.add(wanted + ". That takes " + count + "; the earliest end is " + when(steps.getLast()));
     TextTable table =
         new TextTable(List.of("step", "earliest", "--wei-per-gas", "--message-gas", ""));

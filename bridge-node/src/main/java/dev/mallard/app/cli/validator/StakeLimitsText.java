@@ -5,6 +5,7 @@ import dev.mallard.family.model.validator.BondPlan;
 import dev.mallard.family.model.validator.EpochOutlook;
 import dev.mallard.family.model.validator.EpochOutlook.Member;
 import dev.mallard.family.model.validator.StakeLimits;
+import dev.mallard.text.Plural;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -200,8 +201,8 @@ final class StakeLimitsText {
       return time.toSeconds() + " s";
     }
     if (!time.equals(Duration.ofDays(time.toDays()))) {
-      return time.toHours() == 1 ? "1 hour" : time.toHours() + " hours";
+      return Plural.of(time.toHours(), "hour");
     }
-    return time.toDays() == 1 ? "1 day" : time.toDays() + " days";
+    return Plural.of(time.toDays(), "day");
   }
 }

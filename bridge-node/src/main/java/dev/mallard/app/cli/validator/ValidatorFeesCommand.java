@@ -24,6 +24,7 @@ import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.text.Plural;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -340,7 +341,7 @@ final class ValidatorFeesCommand extends BaseCommand {
     if (!small.isEmpty()) {
       report(
           "Skipping "
-              + (small.size() == 1 ? "1 epoch" : small.size() + " epochs")
+              + Plural.of(small.size(), "epoch")
               + " with less due than the "
               + currency.rounded(minimum)
               + " "

@@ -57,7 +57,7 @@ public record TokenAccounts(
     return KeccakAccumulator.keccak(words);
   }
 
-  /** What an issuer has evidently done to the bridge's holding. */
+  /** An issuer's evident action against the bridge's holding. */
   public enum IssuerAction {
     FROZEN,
     CLAWED_BACK,

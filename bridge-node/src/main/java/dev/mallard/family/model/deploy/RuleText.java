@@ -1,5 +1,6 @@
 package dev.mallard.family.model.deploy;
 
+import dev.mallard.text.Plural;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -74,6 +75,6 @@ public final class RuleText {
       boolean isWholeHours = time.toHours() > 1 && time.equals(Duration.ofHours(time.toHours()));
       return isWholeHours ? time.toHours() + " hours" : time.toSeconds() + " s";
     }
-    return days == 1 ? "1 day" : days + " days";
+    return Plural.of(days, "day");
   }
 }

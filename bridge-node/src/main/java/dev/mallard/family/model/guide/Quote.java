@@ -96,7 +96,7 @@ public record Quote(
   }
 
   /**
-   * What a transfer sends, and what arrives.
+   * The amounts that a transfer sends and delivers.
    *
    * @param amount the requested amount without the dust, in the source's unit
    * @param dust the remainder that the destination cannot represent, which must not be sent

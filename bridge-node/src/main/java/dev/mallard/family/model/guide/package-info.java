@@ -1,6 +1,6 @@
 /**
- * What a node shows of its chains' contracts: quotes, tokens, message details and governance.
- * Nothing that the node signs depends on it.
+ * The contract state that a node displays: quotes, tokens, message details and governance. Nothing
+ * that the node signs depends on it.
  */
 @NullMarked
 package dev.mallard.family.model.guide;

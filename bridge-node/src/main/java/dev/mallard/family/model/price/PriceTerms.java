@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What an Outbox charges for one stream, and how that can change.
+ * An Outbox's price for one stream, and the rules for changing it.
  *
  * @param block the block at which the terms were read
  * @param now the time by the chain's clock

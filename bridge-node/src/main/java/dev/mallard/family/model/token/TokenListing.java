@@ -4,7 +4,7 @@ import dev.mallard.family.model.guide.BridgeDirectory;
 import java.util.List;
 
 /**
- * What one chain contributes to the directory of a bridge's contracts and tokens.
+ * One chain's part of the directory of a bridge's contracts and tokens.
  *
  * @param chain the chain, whose native token may still lack a name or a symbol
  * @param isComplete false if a request failed or logs are still being read, so that tokens may be

@@ -28,7 +28,9 @@ public record Outbound(
     BridgeAddress bridge,
     BigInteger arrivalGas,
     boolean isPaused,
-    IoFuture<Boolean> isRecipientContract, IoFuture<SetTrust> trust, IoFuture<Cost> cost) {
+    IoFuture<Boolean> isRecipientContract,
+    IoFuture<SetTrust> trust,
+    IoFuture<Cost> cost) {
   /** The price, the sender's funds, and the obstacles to sending. */
   public record Cost(
       Optional<Quote.Price> price,

@@ -267,12 +267,7 @@ public final class OutboxReader {
   }
 
   private ChainUnavailableException pruned(long index) {
-    return state
-        .pool()
-        .unavailable(
-            "algod has pruned the block of entry "
-                + index
-                + ". Add an archival algod to chain.algod-urls, or wait for a checkpoint from the other chain's nodes");
+    return state.pool().unavailable("algod has pruned the block of entry " + index);
   }
 
   private ChainUnavailableException contradicted(long count) {
