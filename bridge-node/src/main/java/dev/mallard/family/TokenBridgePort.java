@@ -63,7 +63,7 @@ public interface TokenBridgePort {
   boolean acceptsDeposits(BridgeAddress token, RsmId remote) throws IOException;
 
   /** Returns the amount of an original token that is booked as escrow for a remote chain. */
-  BigInteger escrow(BridgeAddress token, RsmId remote) throws IOException;
+  BigInteger escrowed(BridgeAddress token, RsmId remote) throws IOException;
 
   /** Returns the rate limit on a token's payouts for transfers from a chain, if there is one. */
   Optional<RateLimit> limit(BridgeAddress token, RsmId from) throws IOException;

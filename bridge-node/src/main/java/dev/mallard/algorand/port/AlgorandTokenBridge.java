@@ -95,7 +95,7 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
   }
 
   @Override
-  public BigInteger escrow(BridgeAddress token, RsmId remote) throws IOException {
+  public BigInteger escrowed(BridgeAddress token, RsmId remote) throws IOException {
     return deployment
         .tokens()
         .route(new Origin(deployment.id(), token), remote)

@@ -106,7 +106,7 @@ public final class EscrowList {
 
   private static BigInteger amount(Deployment local, Token token, RsmId remote) {
     try {
-      return local.tokenBridge().escrow(token.home().address(), remote);
+      return local.tokenBridge().escrowed(token.home().address(), remote);
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }

@@ -57,7 +57,7 @@ public final class LimitSetup {
     boolean isInUse() throws IOException {
       TokenBridgePort origin = asset.origin().deployment().tokenBridge();
       RsmId remote = (isReturn() ? from : to).id();
-      return origin.escrow(asset.address(), remote).signum() > 0;
+      return origin.escrowed(asset.address(), remote).signum() > 0;
     }
 
     String label() {

@@ -132,7 +132,7 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
   }
 
   @Override
-  public BigInteger escrow(BridgeAddress token, RsmId remote) throws IOException {
+  public BigInteger escrowed(BridgeAddress token, RsmId remote) throws IOException {
     return callView(chain.bridge().escrowed(token.toHex(), number(remote)));
   }
 

@@ -85,7 +85,7 @@ final class EscrowListTest {
       return List.of(BigInteger.valueOf((id.equals(SMALL) ? LARGE : SMALL).value()));
     }
 
-    public BigInteger escrow(BridgeAddress token, RsmId remote) {
+    public BigInteger escrowed(BridgeAddress token, RsmId remote) {
       return units(20, id);
     }
   }

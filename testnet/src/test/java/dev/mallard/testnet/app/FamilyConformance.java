@@ -217,7 +217,7 @@ abstract class FamilyConformance {
     assertEquals(Optional.empty(), bridge.peer(UNKNOWN));
     assertEquals(Optional.empty(), bridge.find(new TokenId(UNKNOWN, NATIVE)));
     assertEquals(Optional.empty(), bridge.limit(NATIVE, UNKNOWN));
-    assertEquals(BigInteger.ZERO, bridge.escrow(NATIVE, UNKNOWN));
+    assertEquals(BigInteger.ZERO, bridge.escrowed(NATIVE, UNKNOWN));
     assertFalse(bridge.acceptsDeposits(NATIVE, UNKNOWN));
     TransferRequest request = TransferRequest.of(a.id(), UNKNOWN, NATIVE, coin);
     assertEquals(
@@ -329,7 +329,7 @@ abstract class FamilyConformance {
 
     History history = a.chain.history();
     LoggedEntry entry = history.entries(transfer.stream()).at(transfer.index());
-    assertEquals(coin, a.chain.tokenBridge().escrow(NATIVE, b.id()));
+    assertEquals(coin, a.chain.tokenBridge().escrowed(NATIVE, b.id()));
     assertEquals(
         new StreamPosition(BigInteger.valueOf(transfer.index()), entry.acc()),
         a.chain.outbox().stream(b.id()));
@@ -380,7 +380,7 @@ abstract class FamilyConformance {
   @Order(14)
   void aSnapshotStaysAtItsBlock() throws IOException {
     StreamPosition sent = a.chain.outbox().stream(b.id());
-    BigInteger escrow = a.chain.tokenBridge().escrow(NATIVE, b.id());
+    BigInteger escrow = a.chain.tokenBridge().escrowed(NATIVE, b.id());
     Snapshot pinned = a.chain.pin(b.id(), Snapshot.Scope.TOKENS);
 
     MessageId later = send().id();
@@ -461,16 +461,16 @@ abstract class FamilyConformance {
   void aCancelledPayoutIsRefundedByClaims() throws IOException {
     Payout payout = b.chain.tokenBridge().payoutsOf(Payout.Selection.ALL).getFirst();
     MessageId id = new MessageId(transfer.stream(), payout.index());
-    BigInteger escrow = a.chain.tokenBridge().escrow(NATIVE, b.id());
+    BigInteger escrow = a.chain.tokenBridge().escrowed(NATIVE, b.id());
     Claimables claims = new Claimables(claimChains());
     assertInstanceOf(Claimable.Blocked.class, claims.of(id).getFirst());
 
     planWithoutSending(b, admin -> admin.tokenBridge().cancelPayout(payout.name())).execute();
     deliverAll(b, a);
-    assertEquals(escrow, a.chain.tokenBridge().escrow(NATIVE, b.id()));
+    assertEquals(escrow, a.chain.tokenBridge().escrowed(NATIVE, b.id()));
     assertInstanceOf(Claimable.Due.class, claims.of(id).getFirst()).plan().remaining().execute();
 
-    assertEquals(escrow.subtract(coin), a.chain.tokenBridge().escrow(NATIVE, b.id()));
+    assertEquals(escrow.subtract(coin), a.chain.tokenBridge().escrowed(NATIVE, b.id()));
     assertEquals(List.of(), claims.of(id));
   }
 
