@@ -30,7 +30,6 @@ import dev.mallard.family.model.transfer.SentTransfer;
 import dev.mallard.family.model.transfer.TransferPlan;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import dev.mallard.text.Plural;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -88,7 +87,7 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
     return byAdmin(
         step(
                 description + ", towards " + chainLabel(remote),
-                () -> deployment.tokenBridge().acceptsDeposits(token, remote),
+                () -> deployment.tokenBridge().escrow(token, remote).isPresent(),
                 client().registerHome(wallet.signer(), assetOf(token).orElseThrow(), remote))
             .permanent(PermanentEffects.DEPOSITS));
   }
@@ -165,7 +164,7 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
   private static String describeSlots(long slots) {
     return "permanently pay "
         + AlgorandChain.ALGO.exact(BigInteger.valueOf(slots * TokenClient.RECORD_DEPOSIT))
-        + (" for " + Plural.of(slots, "slot") + " for delayed transfers");
+        + (" for " + slots + (slots == 1 ? " slot" : " slots") + " for delayed transfers");
   }
 
   private List<Transaction> limitCalls(TokenId token, RsmId from, Rate rate) throws IOException {
