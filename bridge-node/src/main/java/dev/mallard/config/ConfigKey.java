@@ -68,6 +68,7 @@ final class ConfigKey {
   static final String DELIVERY_WAIT_SECONDS_MAX = key("delivery.wait-seconds-max");
   static final String DELIVERY_TRUST_HOURS_MIN = key("delivery.trust-hours-min");
   static final String DELIVERY_STALL_SECONDS_MAX = key("delivery.stall-seconds-max");
+  static final String INDEX_HISTORY = key("index.history");
 
   /**
    * The key for the URL of the local ledger. The ledger connector reads its value, but the common

@@ -35,6 +35,8 @@ final class ConfigReader {
   static final int WAIT_SECONDS_MAX = 1_800;
   private static final int TRUST_HOURS_MIN = 7 * 24;
 
+  private static final int HISTORY_MIN = 1_000;
+  private static final int HISTORY_MAX = 1_000_000_000;
   private static final int PORT_MAX = 65_535;
   private static final int ORIGINS_MAX = 32;
   private static final int CHAINS_MAX = NodeConfig.REMOTES_MAX + 1;
@@ -67,6 +69,7 @@ final class ConfigReader {
     Optional<C3bParameters> c3b = new C3bReader(fields).read();
     NodeConfig.Delivery delivery = delivery();
     HttpSettings http = HttpSettings.read(fields, environment);
+    NodeConfig.Index index = new NodeConfig.Index(history());
     checkRelations();
     if (!errors.isEmpty()) {
       return Optional.empty();
@@ -81,7 +84,8 @@ final class ConfigReader {
             dataFolder.orElseThrow(),
             c3b.orElseThrow(),
             delivery,
-            http));
+            http,
+            index));
   }
 
   private Optional<NodeConfig.Identity> identity() {
@@ -234,5 +238,12 @@ final class ConfigReader {
           ConfigKey.IDENTITY_PASSWORD_FILE,
           "choose another file: it must differ from " + ConfigKey.IDENTITY_KEYSTORE);
     }
+  }
+
+  private int history() {
+    return fields.value(ConfigKey.INDEX_HISTORY).filter("all"::equals).isPresent()
+        ? Integer.MAX_VALUE
+        : fields.integer(
+            ConfigKey.INDEX_HISTORY, HISTORY_MIN, HISTORY_MAX, NodeConfig.Index.DEFAULT.history());
   }
 }

@@ -33,7 +33,8 @@ public record NodeConfig(
     Path dataFolder,
     C3bParameters c3b,
     Delivery delivery,
-    HttpSettings http) {
+    HttpSettings http,
+    Index index) {
   /** The maximum number of remote chains that one node can serve. */
   public static final int REMOTES_MAX = Introduction.DOMAINS_MAX - 1;
 
@@ -41,7 +42,7 @@ public record NodeConfig(
     remotes = List.copyOf(remotes);
   }
 
-  /** Creates a configuration without an {@code [http]} table. */
+  /** Creates a configuration without the {@code [http]} and {@code [index]} tables. */
   public NodeConfig(
       Identity identity,
       Chain chain,
@@ -51,7 +52,26 @@ public record NodeConfig(
       Path dataFolder,
       C3bParameters c3b,
       Delivery delivery) {
-    this(identity, chain, remotes, net, api, dataFolder, c3b, delivery, HttpSettings.NONE);
+    this(
+        identity,
+        chain,
+        remotes,
+        net,
+        api,
+        dataFolder,
+        c3b,
+        delivery,
+        HttpSettings.NONE,
+        Index.DEFAULT);
+  }
+
+  /**
+   * The {@code [index]} table.
+   *
+   * @param history the number of messages to keep; {@code Integer.MAX_VALUE} keeps all
+   */
+  public record Index(int history) {
+    public static final Index DEFAULT = new Index(100_000);
   }
 
   /**

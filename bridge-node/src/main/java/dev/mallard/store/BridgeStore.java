@@ -76,7 +76,7 @@ public final class BridgeStore extends StoredJournal implements AutoCloseable {
       throws StoreException {
     this.database = database;
     this.metrics = new StoreMetrics();
-    this.messages = new RocksMessageIndex(database, limits, metrics, tokenBridges);
+    this.messages = new RocksMessageIndex(database, identity.rsm(), limits, metrics, tokenBridges);
     this.journal = new GroupCommit(journalDisk, identity, limits, metrics);
   }
 

@@ -20,9 +20,11 @@ import dev.mallard.chain.TransferDelay;
 import dev.mallard.stake.Hash32;
 import dev.mallard.store.index.IndexColumns;
 import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.index.rows.RowKind;
 import dev.mallard.store.journal.FinalizedState;
 import dev.mallard.store.journal.JournalColumns;
 import dev.mallard.store.kv.Family;
+import dev.mallard.store.kv.RecordBatch;
 import dev.mallard.store.kv.StoreDatabase;
 import dev.mallard.store.kv.StoreDatabase.Mode;
 import dev.mallard.store.kv.StoreException;
@@ -102,8 +104,18 @@ class ReleasedStoreTest {
     Path fresh = folder.resolve("fresh");
     FinalizedStateSample.main(
         new String[] {fresh.toString(), folder.resolve("messages.txt").toString()});
-    assertSameRecords(
-        unpack(INDEXED_BY_BUNDLE, folder.resolve("released")), fresh, BridgeStore.FAMILIES);
+    Path released = unpack(INDEXED_BY_BUNDLE, folder.resolve("released"));
+    Path upgraded = unpack(INDEXED_BY_BUNDLE, folder.resolve("upgraded"));
+    open(upgraded).close();
+    assertSameRecords(upgraded, fresh, BridgeStore.FAMILIES);
+
+    // The release never reads the kinds of rows that were added since.
+    try (StoreDatabase database = openDatabase(fresh);
+        RecordBatch batch = database.newBatch()) {
+      batch.deleteRange(RowKind.FAMILY, RowKind.POINTER.end(), RowKind.DELAY.end());
+      database.write(batch, false);
+    }
+    assertSameRecords(released, fresh, BridgeStore.FAMILIES);
   }
 
   /** Compares the index's messages after their conversion, and all other records before it too. */

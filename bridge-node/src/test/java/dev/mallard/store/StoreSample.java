@@ -212,7 +212,7 @@ public final class StoreSample {
                   m.status().deliveryTransaction(),
                   m.status().receiptTransaction(),
                   m.status().outcome(),
-                  new TreeMap<>(m.status().times()))
+                  new TreeMap<>(m.status().observed()))
               .toString());
     }
     for (int seed = 1; seed <= 4; seed++) {

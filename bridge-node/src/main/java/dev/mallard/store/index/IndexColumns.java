@@ -9,9 +9,11 @@ import dev.mallard.store.kv.Family.Size;
 import dev.mallard.store.kv.RecordBatch;
 import dev.mallard.store.kv.RecordReader;
 import dev.mallard.store.kv.RecordWriter;
+import dev.mallard.store.kv.StoreDatabase;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.store.kv.StoreKeys;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
@@ -70,7 +72,7 @@ public final class IndexColumns {
    * Maps a transaction to the ranges of messages that it sent, delivered or brought receipts for. A
    * key holds the transaction hash, the stream and the range's first message index; the value is
    * the range's last index. A source transaction has a row only if remote nodes reported it; {@link
-   * Fingerprints} finds the others.
+   * MessageScan} finds the others.
    */
   public static final Family TRANSACTION = new Family("message_transaction", Size.SMALL);
 
@@ -87,6 +89,21 @@ public final class IndexColumns {
   record StoredRange(StageTable.StreamKind streamKind, StageRange range) {}
 
   private IndexColumns() {}
+
+  /** Deletes the whole index atomically and durably. The index must not be open. */
+  public static void clear(StoreDatabase database) throws StoreException {
+    try (RecordBatch batch = database.newBatch()) {
+      for (Family family : List.of(RunTable.FAMILY, MESSAGE, STAGE, ARRIVAL, TRANSACTION, SENDER)) {
+        batch.deleteRange(family, new byte[1], endKey());
+      }
+      database.write(batch, /* sync= */ true);
+    }
+  }
+
+  /** Returns a key above all keys of the index. */
+  static byte[] endKey() {
+    return Bytes.repeat((byte) 0xff, Hash32.HASH_BYTES + StoreKeys.SEQUENCE_BYTES).toArray();
+  }
 
   static byte[] stage(StreamId stream, int kind, long first) {
     return ByteBuffer.allocate(StoreKeys.SEQUENCE_BYTES + 1)

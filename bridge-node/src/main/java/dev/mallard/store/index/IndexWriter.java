@@ -15,6 +15,14 @@ import org.apache.tuweni.bytes.Bytes;
  */
 public interface IndexWriter {
   /**
+   * Returns a writer for the events of a finalized block. Its number decides between two reports
+   * about one message: the earliest receipt wins, and the latest change of a delay.
+   */
+  default IndexWriter inBlock(long number) {
+    return this;
+  }
+
+  /**
    * Indexes entries that were read on the source chain, or that arrived at the destination in a
    * stored bundle.
    *

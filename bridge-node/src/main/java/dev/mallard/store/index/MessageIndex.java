@@ -62,8 +62,8 @@ public interface MessageIndex extends IndexWriter {
   default void onUnfinalized(List<UnfinalEntries> blocks) {}
 
   /**
-   * Sets a listener that is called whenever {@link #find} returns a stored message. The listener
-   * must not block.
+   * Sets a listener that is called whenever {@link #find} or {@link #search} returns a stored
+   * message. The listener must not block.
    */
   default void setReadListener(Consumer<MessageRecord> listener) {}
 

@@ -22,6 +22,10 @@ import org.apache.tuweni.bytes.Bytes;
  * @param times the time at which each stage was reached, in milliseconds since 1970. See {@link
  *     #isBlockTime} for their clock
  * @param blockStages the stages whose time is a block's timestamp
+ * @param observed the times that this node first recorded, before finalized local blocks replaced
+ *     them
+ * @param isResponseHandled whether a finalized local block shows that the sending application has
+ *     handled the response
  */
 public record MessageOutcome(
     Optional<Hash32> deliveryTransaction,
@@ -31,13 +35,16 @@ public record MessageOutcome(
     Optional<TransferDelay> delay,
     Optional<MessageId> untakenAnswer,
     Map<MessageStage, Long> times,
-    Set<MessageStage> blockStages) {
+    Set<MessageStage> blockStages,
+    Map<MessageStage, Long> observed,
+    boolean isResponseHandled) {
   /** The state of a message for which no stage is known. */
   public static final MessageOutcome UNKNOWN = reached(Map.of());
 
   public MessageOutcome {
     times = Map.copyOf(times);
     blockStages = Set.copyOf(blockStages);
+    observed = Map.copyOf(observed);
   }
 
   /** Creates a state in which only {@link MessageStage#SENT} has a block's timestamp. */
@@ -57,7 +64,9 @@ public record MessageOutcome(
         delay,
         untakenAnswer,
         times,
-        Set.of(MessageStage.SENT));
+        Set.of(MessageStage.SENT),
+        times,
+        false);
   }
 
   /**

@@ -3,7 +3,7 @@ package dev.mallard.store.index;
 import dev.mallard.chain.TokenTransfer;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.index.IndexColumns.StoredMessage;
+import dev.mallard.store.index.rows.Position;
 import dev.mallard.store.kv.RecordReader;
 import dev.mallard.store.kv.RecordWriter;
 import dev.mallard.store.kv.StoreException;
@@ -16,13 +16,19 @@ import org.apache.tuweni.bytes.Bytes;
  * Consecutive messages of one bundle, which are stored as one record. Usually it is the whole
  * bundle.
  *
- * @param firstArrival the first message's position in indexing order; the others follow it
+ * @param start the first message's position; the others follow it
  */
-record MessageRun(long firstArrival, List<MessageRecord> messages) {
+record MessageRun(Position start, List<MessageRecord> messages) {
   /** Bounds the size of a record, and so the cost of reading one message. Part of the format. */
   static final int MESSAGES_MAX = 64;
 
   private static final int VERSION = 1;
+
+  /**
+   * The arrival number in the record of a backfilled run, whose position has a row of its own.
+   * Release 0.3.0 finds such messages by id, and never confuses them with live ones.
+   */
+  private static final long NO_ARRIVAL = -(1L << 40);
 
   // Each message begins with these bits. An absent sender or recipient is that of the previous one.
   private static final int HAS_SENDER = 1;
@@ -36,15 +42,15 @@ record MessageRun(long firstArrival, List<MessageRecord> messages) {
     }
   }
 
-  /** Splits messages with consecutive arrival numbers into as few runs as possible. */
-  static List<MessageRun> split(long firstArrival, List<MessageRecord> messages) {
+  /** Splits messages with consecutive positions into as few runs as possible. */
+  static List<MessageRun> split(Position start, List<MessageRecord> messages) {
     List<MessageRun> runs = new ArrayList<>();
     int from = 0;
     for (int to = 1; to <= messages.size(); to++) {
       if (to == messages.size()
           || to - from == MESSAGES_MAX
           || !areAdjacent(messages.get(to - 1), messages.get(to))) {
-        runs.add(new MessageRun(firstArrival + from, messages.subList(from, to)));
+        runs.add(new MessageRun(start.plus(from), messages.subList(from, to)));
         from = to;
       }
     }
@@ -70,33 +76,33 @@ record MessageRun(long firstArrival, List<MessageRecord> messages) {
     return messages.getLast().index();
   }
 
-  long lastArrival() {
-    return firstArrival + messages.size() - 1;
-  }
-
   /** Returns the message with the given index, which must be in this run. */
-  StoredMessage get(long index) {
-    int offset = (int) (index - first());
-    return new StoredMessage(firstArrival + offset, messages.get(offset));
+  MessageRecord get(long index) {
+    return messages.get((int) (index - first()));
   }
 
-  Optional<StoredMessage> atArrival(long arrival) {
-    return arrival < firstArrival || arrival > lastArrival()
-        ? Optional.empty()
-        : Optional.of(get(first() + arrival - firstArrival));
+  Position position(long index) {
+    return start.plus(index - first());
+  }
+
+  long firstArrival() {
+    return start.isLive() ? start.arrival() : NO_ARRIVAL;
+  }
+
+  long lastArrival() {
+    return firstArrival() + messages.size() - 1;
   }
 
   /** Returns the messages with indexes from {@code from} to {@code to}, inclusive. */
   MessageRun slice(long from, long to) {
     int offset = (int) (from - first());
-    return new MessageRun(
-        firstArrival + offset, messages.subList(offset, (int) (to - first()) + 1));
+    return new MessageRun(start.plus(offset), messages.subList(offset, (int) (to - first()) + 1));
   }
 
   byte[] encode(RecordWriter out) {
     MessageRecord first = messages.getFirst();
     out.begin(VERSION)
-        .u64(firstArrival)
+        .u64(firstArrival())
         .u64(first.sequence())
         .u64(first.epoch())
         .u8(messages.size());
@@ -136,7 +142,7 @@ record MessageRun(long firstArrival, List<MessageRecord> messages) {
   /** Decodes a record. Fields are copied, so that one message does not retain the whole record. */
   static MessageRun decode(StreamId stream, long last, RecordReader record) throws StoreException {
     return record.decodeAll(
-        VERSION, in -> new MessageRun(in.u64(), readMessages(stream, last, in)));
+        VERSION, in -> new MessageRun(Position.live(in.u64()), readMessages(stream, last, in)));
   }
 
   private static List<MessageRecord> readMessages(StreamId stream, long last, RecordReader in)

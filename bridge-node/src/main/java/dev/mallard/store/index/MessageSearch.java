@@ -6,16 +6,19 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.store.index.rows.Position;
+import dev.mallard.store.index.rows.Term;
 import dev.mallard.store.kv.StoreDatabase;
 import dev.mallard.store.kv.StoreException;
-import dev.mallard.store.kv.StoreKeys;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -34,12 +37,11 @@ final class MessageSearch {
   private final int scanMax;
   private final TokenBridges bridges;
   private final RunTable runs;
-  private final Fingerprints fingerprints;
+  private final RsmId local;
 
-  MessageSearch(
-      StoreDatabase database, int scanMax, TokenBridges bridges, Fingerprints fingerprints) {
+  MessageSearch(StoreDatabase database, int scanMax, TokenBridges bridges, RsmId local) {
     this.runs = new RunTable(database);
-    this.fingerprints = fingerprints;
+    this.local = local;
     this.bridges = bridges;
     this.database = database;
     this.scanMax = scanMax;
@@ -51,77 +53,14 @@ final class MessageSearch {
    * @param tag the first character of continuation tokens, which identifies the kind of search, so
    *     that a token from a different kind of search is rejected
    */
-  private record Listing(char tag, Scan scan) {}
-
-  /** Passes messages to a collector, descending from the index or arrival number {@code newest}. */
-  private interface Scan {
-    void run(long newest, PageCollector collector) throws StoreException;
-  }
-
-  /** Reads messages by arrival number, and decodes a run only once for adjacent ones. */
-  private final class ArrivalReader {
-    private Optional<MessageRun> current = Optional.empty();
-
-    Optional<IndexColumns.StoredMessage> read(long arrival) throws StoreException {
-      if (current.flatMap(run -> run.atArrival(arrival)).isEmpty()) {
-        current = runs.fromArrival(arrival);
-      }
-      return current.flatMap(run -> run.atArrival(arrival));
-    }
-  }
-
-  /** Collects one page of results during a scan. */
-  private final class PageCollector {
-    private final MessageQuery query;
-    private final StageTable stages = new StageTable(database);
-    private final List<MessageRecord> found = new ArrayList<>();
-    private int scanned;
-    private long last;
-    private boolean isEnded = true;
-
-    PageCollector(MessageQuery query, long before, List<MessageRecord> newest) {
-      this.query = query;
-      this.last = before;
-      this.found.addAll(newest);
-    }
-
-    /**
-     * Adds a scanned message to the page if it matches the query. Returns false, without examining
-     * the message, if the page is full or the scan limit is reached.
-     */
-    boolean visit(long number, Optional<IndexColumns.StoredMessage> stored) throws StoreException {
-      if (found.size() == query.limit() || scanned == scanMax) {
-        isEnded = false;
-        return false;
-      }
-      scanned++;
-      last = number;
-      Optional<MessageRecord> match =
-          stored.isEmpty()
-              ? Optional.empty()
-              : Optional.of(confirmed(stored.get().message(), stages)).filter(query::matchesFields);
-      if (match.isPresent()) {
-        MessageRecord message = withStages(match.get(), stages);
-        if (query.matchesFilter(message)) {
-          found.add(message);
-        }
-      }
-      return true;
-    }
-
-    MessageIndex.Page page(Listing listing) {
-      return new MessageIndex.Page(
-          found,
-          isEnded ? Optional.empty() : Optional.of(listing.tag() + Long.toUnsignedString(last)));
-    }
-  }
+  private record Listing(char tag, MessageScan scan) {}
 
   Optional<MessageRecord> find(StreamId stream, long index) throws StoreException {
-    Optional<IndexColumns.StoredMessage> stored = runs.find(stream, index);
+    Optional<MessageRecord> stored = runs.find(stream, index);
     StageTable stages = new StageTable(database);
     return stored.isEmpty()
         ? Optional.empty()
-        : Optional.of(withStages(confirmed(stored.get().message(), stages), stages));
+        : Optional.of(withStages(confirmed(stored.get(), stages), stages));
   }
 
   /**
@@ -151,13 +90,23 @@ final class MessageSearch {
           "limit is " + query.limit() + ", must be 1 to " + MessageQuery.LIMIT_MAX);
     }
     Listing listing = listing(query);
-    long before = query.before().map(token -> parseToken(listing, token)).orElse(-1L);
-    PageCollector collector =
-        new PageCollector(
-            query, before, query.before().isEmpty() ? notYetStored(query, unfinalized) : List.of());
-    // Tokens are unsigned, so a negative number is above every message.
-    listing.scan().run(before < 0 ? Long.MAX_VALUE : before - 1, collector);
-    return collector.page(listing);
+    Position last = query.before().map(token -> parseToken(listing, token)).orElse(Position.END);
+    List<MessageRecord> found =
+        notYetStored(query, query.before().isEmpty() ? unfinalized : List.of());
+    StageTable stages = new StageTable(database);
+    Optional<MessageScan.Hit> hit = listing.scan().before(last);
+    for (int scanned = 0;
+        hit.isPresent() && found.size() < query.limit() && scanned < scanMax;
+        scanned++) {
+      MessageRecord stored = confirmed(hit.get().message(), stages);
+      if (query.matchesFields(stored)) {
+        Optional.of(withStages(stored, stages)).filter(query::matchesFilter).ifPresent(found::add);
+      }
+      last = hit.get().position();
+      hit = listing.scan().before(last);
+    }
+    return new MessageIndex.Page(
+        found, hit.isEmpty() ? Optional.empty() : Optional.of(listing.tag() + last.token()));
   }
 
   /** Returns those unfinalized messages that are not stored yet, up to the query's limit. */
@@ -173,133 +122,45 @@ final class MessageSearch {
     return notStored;
   }
 
-  private Listing listing(MessageQuery query) {
+  private Listing listing(MessageQuery query) throws StoreException {
+    MessageScan scan = new MessageScan(database);
     if (query.transaction().isPresent()) {
-      return new Listing(
-          't', (newest, page) -> scanTransaction(query.transaction().get(), newest, page));
+      return new Listing('t', scan.transaction(query.transaction().get(), scanMax));
     }
     if (query.sender().isPresent()) {
-      return matching('s', Fingerprints.Probe.sender(query.sender().get()));
+      return new Listing('s', scan.matching(List.of(Term.account(query.sender().get()))));
     }
     if (query.account().isPresent()) {
-      return matching('c', Fingerprints.Probe.account(Bytes.wrap(query.account().get().toBytes())));
+      return new Listing(
+          'c', scan.matching(withTickets(Bytes.wrap(query.account().get().toBytes()))));
     }
     if (query.party().filter(party -> party.role() == MessageParty.Role.SENDER).isPresent()) {
-      return matching('p', Fingerprints.Probe.account(query.party().get().account()));
+      return new Listing('p', scan.matching(withTickets(query.party().get().account())));
     }
     if (query.stream().isPresent()) {
-      StreamId stream = query.stream().get();
-      return new Listing(
-          'i',
-          (newest, page) ->
-              runs.scanDown(
-                  stream,
-                  newest,
-                  stored -> page.visit(stored.message().index(), Optional.of(stored))));
+      return new Listing('i', scan.stream(query.stream().get()));
     }
     if (query.party().isPresent()) {
-      return matching('a', Fingerprints.Probe.anyRole(query.party().get().account()));
+      List<Term> terms = new ArrayList<>(withTickets(query.party().get().account()));
+      terms.add(Term.recipient(query.party().get().account()));
+      return new Listing('a', scan.matching(terms));
     }
-    return new Listing(
-        'a',
-        (newest, page) ->
-            runs.scanNewest(newest, stored -> page.visit(stored.arrival(), Optional.of(stored))));
+    return new Listing('a', scan.all());
   }
 
-  private Listing matching(char tag, Fingerprints.Probe probe) {
-    return new Listing(
-        tag,
-        (newest, page) -> {
-          ArrivalReader reader = new ArrivalReader();
-          long arrival = firstMatch(probe, newest);
-          while (arrival > 0 && page.visit(arrival, reader.read(arrival))) {
-            arrival = fingerprints.previous(probe, arrival - 1);
-          }
-        });
+  private static List<Term> withTickets(Bytes account) {
+    return List.of(Term.account(account), Term.account(TransferAccounts.prefix(account)));
   }
 
-  /** Skips the messages that have fingerprints already, but are still in the pending batch. */
-  private long firstMatch(Fingerprints.Probe probe, long newest) throws StoreException {
-    return fingerprints.previous(probe, Math.min(newest, runs.lastArrival()));
-  }
-
-  private static long parseToken(Listing listing, String token) {
+  private static Position parseToken(Listing listing, String token) {
     try {
       if (token.length() > 1 && token.charAt(0) == listing.tag()) {
-        return Long.parseUnsignedLong(token.substring(1));
+        return Position.parse(token.substring(1));
       }
-    } catch (NumberFormatException invalid) {
+    } catch (IllegalArgumentException invalid) {
       // Fall through: every invalid token gets the same IllegalArgumentException.
     }
     throw new IllegalArgumentException("'before' is not a cursor that this query returned");
-  }
-
-  /**
-   * Scans the messages that a transaction sent, merged with those that it moved to a later stage,
-   * most recently indexed first.
-   */
-  private void scanTransaction(Hash32 transaction, long newest, PageCollector collector)
-      throws StoreException {
-    NavigableMap<Long, IndexColumns.StoredMessage> staged = stagedBy(transaction);
-    Fingerprints.Probe probe = Fingerprints.Probe.transaction(transaction);
-    ArrivalReader reader = new ArrivalReader();
-    long sent = firstMatch(probe, newest);
-    long arrival = Math.max(sent, Objects.requireNonNullElse(staged.floorKey(newest), 0L));
-    while (arrival > 0) {
-      Optional<IndexColumns.StoredMessage> stored = Optional.ofNullable(staged.get(arrival));
-      if (stored.isEmpty()) {
-        stored =
-            reader
-                .read(arrival)
-                .filter(
-                    found -> found.message().sourceTransaction().equals(Optional.of(transaction)));
-      }
-      if (!collector.visit(arrival, stored)) {
-        return;
-      }
-      if (arrival == sent) {
-        sent = fingerprints.previous(probe, arrival - 1);
-      }
-      arrival = Math.max(sent, Objects.requireNonNullElse(staged.lowerKey(arrival), 0L));
-    }
-  }
-
-  /**
-   * Returns the messages whose stages name a transaction, by arrival number. It loads up to {@code
-   * scanMax} of them; any further ones are not found.
-   */
-  private NavigableMap<Long, IndexColumns.StoredMessage> stagedBy(Hash32 transaction)
-      throws StoreException {
-    NavigableMap<Long, IndexColumns.StoredMessage> rows = new TreeMap<>();
-    Bytes prefix = Bytes.wrap(transaction.toBytes());
-    byte[] end =
-        Bytes.concatenate(prefix, Bytes.repeat((byte) 0xff, StoreKeys.SEQUENCE_BYTES + 1))
-            .toArrayUnsafe();
-    database.scan(
-        IndexColumns.TRANSACTION,
-        prefix.toArrayUnsafe(),
-        end,
-        range -> {
-          byte[] key = Bytes.wrap(range.key()).slice(prefix.size()).toArray();
-          long first = StoreKeys.numberAtEnd(key);
-          long last = StoreKeys.numberAtEnd(range.value());
-          runs.scan(
-              StoreKeys.streamOf(key),
-              first,
-              last,
-              run -> {
-                long to = Math.min(last, run.last());
-                for (long at = Math.max(first, run.first());
-                    at <= to && rows.size() < scanMax;
-                    at++) {
-                  IndexColumns.StoredMessage stored = run.get(at);
-                  rows.put(stored.arrival(), stored);
-                }
-                return rows.size() < scanMax;
-              });
-          return rows.size() < scanMax;
-        });
-    return rows;
   }
 
   /**
@@ -307,18 +168,24 @@ final class MessageSearch {
    * an execution record give an outcome, the receipt wins, because it is certified. For a retryable
    * message the execution record wins, because the receipt covers only the first attempt.
    */
-  private static MessageRecord withStages(MessageRecord stored, StageTable stages)
-      throws StoreException {
+  private MessageRecord withStages(MessageRecord stored, StageTable stages) throws StoreException {
     StreamId stream = stored.stream();
     long index = stored.index();
     Optional<StageRange> sent = stages.stage(stream, MessageStage.SENT, index);
-    Optional<StageRange> seen = stages.stage(stream, MessageStage.EXECUTED, index);
+    Map<MessageStage, StageRange> finalized = finalized(stored, stages);
     Optional<StageRange> retried = retried(stored, stages);
     Optional<StageRange> executed =
-        seen.isEmpty() || retried.isPresent()
-            ? retried
-            : stages.find(stream, StageTable.FINAL, index).or(() -> seen);
-    Optional<StageRange> receipt = stages.stage(stream, MessageStage.RECEIPT, index);
+        retried.isPresent() ? retried : best(MessageStage.EXECUTED, finalized, stored, stages);
+    Optional<StageRange> receipt = best(MessageStage.RECEIPT, finalized, stored, stages);
+    Map<MessageStage, Long> observed = stages.times(stream, index);
+    Map<MessageStage, Long> times = new EnumMap<>(MessageStage.class);
+    times.putAll(observed);
+    finalized.forEach((stage, range) -> times.put(stage, range.wallMillis()));
+    Set<MessageStage> blockStages = EnumSet.of(MessageStage.SENT);
+    blockStages.addAll(finalized.keySet());
+    if (retried.filter(retry -> !retry.isFinalRetry()).isPresent()) {
+      blockStages.remove(MessageStage.EXECUTED);
+    }
     Optional<StageRange> first = hasKeepFlag(stored) ? executed : receipt;
     Optional<Outcome> outcome =
         first
@@ -327,11 +194,9 @@ final class MessageSearch {
             .or(() -> executed.flatMap(range -> range.outcome(index)));
     // A delay that remote nodes reported is in the execution record if the transfer was executed
     // (a payout on the destination), and otherwise in the receipt record (a refund on the source).
-    Optional<StageRange> payer = outcome.equals(Optional.of(Outcome.EXECUTED)) ? executed : receipt;
+    boolean isExecuted = outcome.equals(Optional.of(Outcome.EXECUTED));
     Optional<TransferDelay> delay =
-        stored.transfer().isEmpty()
-            ? Optional.empty()
-            : localDelay(stream, index, stages).or(() -> payer.flatMap(StageRange::delay));
+        delay(stored, isExecuted, isExecuted ? executed : receipt, stages);
     return stored
         .withTransfer(stored.transfer(), stages.accounts(stored))
         .with(
@@ -343,7 +208,81 @@ final class MessageSearch {
                 stages.reason(stream, index),
                 delay,
                 receipt.isEmpty() ? Optional.empty() : unhandledResponse(stream, index, stages),
-                stages.times(stream, index)));
+                times,
+                blockStages,
+                observed,
+                isResponseHandled(stream, index, stages)));
+  }
+
+  /** Returns a message's execution and receipt, as far as they are in finalized blocks. */
+  private Map<MessageStage, StageRange> finalized(MessageRecord stored, StageTable stages)
+      throws StoreException {
+    StreamId stream = stored.stream();
+    long index = stored.index();
+    Map<MessageStage, StageRange> found = new EnumMap<>(MessageStage.class);
+    // Remote nodes report only finalized blocks.
+    MessageStage remote =
+        stream.source().equals(local) ? MessageStage.EXECUTED : MessageStage.RECEIPT;
+    stages
+        .stage(stream, remote, index)
+        .filter(range -> range.transaction().isPresent())
+        .ifPresent(range -> found.put(remote, range));
+    stages
+        .find(stream, StageTable.FINAL, index)
+        .ifPresent(range -> found.put(MessageStage.EXECUTED, range));
+    retried(stored, stages)
+        .filter(StageRange::isFinalRetry)
+        .ifPresent(range -> found.put(MessageStage.EXECUTED, range));
+    stages
+        .find(stream, StageTable.FINAL_RECEIPT, index)
+        .ifPresent(range -> found.put(MessageStage.RECEIPT, range));
+    return found;
+  }
+
+  private static Optional<StageRange> best(
+      MessageStage stage,
+      Map<MessageStage, StageRange> finalized,
+      MessageRecord stored,
+      StageTable stages)
+      throws StoreException {
+    StageRange range = finalized.get(stage);
+    return range == null
+        ? stages.stage(stored.stream(), stage, stored.index())
+        : Optional.of(range);
+  }
+
+  private Optional<TransferDelay> delay(
+      MessageRecord stored, boolean isExecuted, Optional<StageRange> payer, StageTable stages)
+      throws StoreException {
+    if (stored.transfer().isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<TransferDelay> reported = payer.flatMap(StageRange::delay);
+    // On the source, an executed transfer can only have the delayed refund of a claim. Its release
+    // must not be taken for the payout.
+    return isExecuted && stored.stream().source().equals(local)
+        ? reported
+        : localDelay(stored.stream(), stored.index(), stages).or(() -> reported);
+  }
+
+  private static boolean isResponseHandled(StreamId stream, long index, StageTable stages)
+      throws StoreException {
+    return stages.find(stream, StageTable.HANDLED_RESPONSE, index).isPresent();
+  }
+
+  /**
+   * Returns whether a failure's response needs a retry, or may be in a block that is not read yet.
+   * A receipt without a block number is from an earlier release or from other nodes, which apply
+   * the response first.
+   */
+  private boolean isResponseOpen(StreamId stream, long index, StageRange receipt, StageTable stages)
+      throws StoreException {
+    return unhandledResponse(stream, index, stages).isPresent()
+        || (receipt.block() > 0
+            && !isResponseHandled(stream, index, stages)
+            && runs.find(stream, index)
+                .filter(stored -> stored.transfer().isPresent() && stored.isAnswered())
+                .isPresent());
   }
 
   /**
@@ -382,24 +321,24 @@ final class MessageSearch {
 
   /** Implements {@link MessageIndex#isRetryable}. */
   boolean isRetryable(StreamId stream, long index) throws StoreException {
-    Optional<IndexColumns.StoredMessage> stored = runs.find(stream, index);
-    return stored.isPresent() && hasKeepFlag(stored.get().message());
+    Optional<MessageRecord> stored = runs.find(stream, index);
+    return stored.isPresent() && hasKeepFlag(stored.get());
   }
 
   /** Implements {@link MessageIndex#facts}. */
   List<EntryFact> facts(StreamId stream, long index) throws StoreException {
     StageTable stages = new StageTable(database);
-    // These are read in the reverse order of their writes, so a receipt never lacks its delay.
+
     Optional<StageRange> receipt = stages.find(stream, StageTable.FINAL_RECEIPT, index);
     if (receipt.isPresent()
         && !receipt.get().outcome(index).equals(Optional.of(Outcome.EXECUTED))
-        && unhandledResponse(stream, index, stages).isPresent()) {
+        && isResponseOpen(stream, index, receipt.get(), stages)) {
       receipt = Optional.empty();
     }
     Optional<TransferDelay> delay =
         stages.find(stream, StageTable.FINAL_DELAY, index).flatMap(StageRange::delay);
     Optional<StageRange> retried =
-        stages.find(stream, StageTable.RETRIED, index).filter(retry -> !retry.note().isEmpty());
+        stages.find(stream, StageTable.RETRIED, index).filter(StageRange::isFinalRetry);
     Optional<StageRange> executed =
         retried.isPresent() ? retried : stages.find(stream, StageTable.FINAL, index);
     if (executed.isPresent()) {
@@ -410,7 +349,7 @@ final class MessageSearch {
     }
     Optional<StageRange> sent = stages.stage(stream, MessageStage.SENT, index);
     Optional<Hash32> transaction =
-        runs.find(stream, index).flatMap(stored -> stored.message().sourceTransaction());
+        runs.find(stream, index).flatMap(MessageRecord::sourceTransaction);
     if (sent.isEmpty() || transaction.isEmpty()) {
       return List.of();
     }
@@ -434,8 +373,8 @@ final class MessageSearch {
   }
 
   /**
-   * Returns a stream's transfers that are still delayed, by message index. Only the newest {@code
-   * scanMax} delay records are examined.
+   * Returns a stream's transfers that are still delayed, by message index. At most the newest
+   * {@code scanMax} are returned.
    */
   Map<Long, TransferDelay> delayed(StreamId stream, boolean isFinal) throws StoreException {
     return newest(
@@ -444,8 +383,8 @@ final class MessageSearch {
   }
 
   /**
-   * Implements {@link MessageIndex#unhandledResponses}. Only the newest {@code scanMax} records of
-   * unhandled responses are examined.
+   * Implements {@link MessageIndex#unhandledResponses}. At most the newest {@code scanMax} are
+   * returned.
    */
   Map<Long, Long> unhandledResponses(StreamId stream) throws StoreException {
     return newest(
@@ -457,7 +396,7 @@ final class MessageSearch {
       StageTable.StreamKind kind, Function<StageRange, Optional<T>> value) throws StoreException {
     StageTable stages = new StageTable(database);
     Map<Long, T> found = new TreeMap<>();
-    int[] seen = {0};
+
     database.scanDown(
         IndexColumns.STAGE,
         kind.key(-1),
@@ -465,7 +404,7 @@ final class MessageSearch {
         row -> {
           StageRange range = stages.decode(row);
           value.apply(range).ifPresent(result -> found.put(range.first(), result));
-          return ++seen[0] < scanMax;
+          return found.size() < scanMax;
         });
     return found;
   }

@@ -5,9 +5,11 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.TokenTransfer;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
+import dev.mallard.store.index.rows.DelayTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.apache.tuweni.bytes.Bytes;
 
@@ -31,6 +33,46 @@ sealed interface MessageUpdate {
       return messages.size();
     }
   }
+
+  /** Adds messages that fill a gap; see {@link IndexWriter#onOlderEntries}. */
+  record OlderEntries(List<MessageRecord> messages, long chainMillis) implements MessageUpdate {
+    public OlderEntries {
+      for (int i = 1; i < messages.size(); i++) {
+        if (messages.get(i).index() != messages.getFirst().index() + i) {
+          throw new IllegalArgumentException("the entries are not consecutive");
+        }
+      }
+    }
+
+    @Override
+    public int weight() {
+      return messages.size();
+    }
+  }
+
+  /**
+   * Updates that are stored together. {@code isWritten} completes once they are written or lost.
+   */
+  record Group(List<MessageUpdate> updates, CompletableFuture<Boolean> isWritten)
+      implements MessageUpdate {
+    @Override
+    public int weight() {
+      return updates.stream().mapToInt(MessageUpdate::weight).sum();
+    }
+  }
+
+  /** Records that the events of a range of finalized blocks were applied. */
+  record BlocksRead(StreamId stream, long first, long last) implements MessageUpdate {}
+
+  /** Replaces a reader's progress record. */
+  record Progress(StreamId stream, String name, Bytes record) implements MessageUpdate {}
+
+  /** Records a delay on the local chain. */
+  record Delay(DelayTable.Delayed delayed, boolean isFinal) implements MessageUpdate {}
+
+  /** Records the end of a delay on the local chain. */
+  record DelayEnd(StreamId stream, long id, DelayTable.End end, boolean isFinal)
+      implements MessageUpdate {}
 
   /** Records that a range of messages has reached a stage. */
   record Stage(StreamId stream, long first, long last, MessageStage stage, long wallMillis)
@@ -60,7 +102,7 @@ sealed interface MessageUpdate {
 
   /**
    * Records a detail that the local chain reported about a single message, such as its revert data
-   * or a payout delay. {@code kind} is the {@link StageTable} constant for that type of detail.
+   * or a retry. {@code kind} is the {@link StageTable} constant for that type of detail.
    */
   record Note(StreamId stream, int kind, StageRange single) implements MessageUpdate {}
 

@@ -1,14 +1,12 @@
 package dev.mallard.store.index;
 
 import dev.mallard.chain.EntryFact;
-import dev.mallard.chain.OutboxEntry;
-import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.chain.UnfinalEntries;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.store.index.coverage.Coverage;
 import dev.mallard.store.kv.DrainingThread;
 import dev.mallard.store.kv.StoreDatabase;
 import dev.mallard.store.kv.StoreException;
@@ -20,8 +18,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.tuweni.bytes.Bytes;
 import org.jspecify.annotations.Nullable;
 
@@ -31,18 +31,19 @@ import org.jspecify.annotations.Nullable;
  * failed, updates are counted and dropped, because no guarantee depends on them ([G-4]). Stages and
  * outcomes have no visible effect for messages that were never added or have been pruned.
  */
-public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
+public final class RocksMessageIndex extends UpdateWriter implements MessageIndex, AutoCloseable {
   private final StoreDatabase database;
   private final StoreMetrics metrics;
   private final int queueMessagesMax;
   private final MessageTable table;
-  private final MessageSearch search;
+  private final Function<StoreDatabase, MessageSearch> search;
   private final DrainingThread<Batch> thread;
   private final WritePacer pacer = new WritePacer(System::nanoTime);
   private final ArrayDeque<MessageUpdate> queue = new ArrayDeque<>();
-  private final TokenBridges tokenBridges = new TokenBridges();
+
   private final AtomicReference<@Nullable StoreException> failure = new AtomicReference<>();
   private int queuedMessages;
+  private volatile boolean hasBacklog;
   private volatile Consumer<MessageRecord> readListener = message -> {};
   private volatile Consumer<MessageRecord> ticketListener = message -> {};
   private volatile Consumer<List<Change>> changeListener = changes -> {};
@@ -61,29 +62,31 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
    */
   public RocksMessageIndex(
       StoreDatabase database,
+      RsmId local,
       StoreLimits limits,
       StoreMetrics metrics,
       Map<RsmId, BridgeAddress> tokenBridges)
       throws StoreException {
-    tokenBridges.forEach(this.tokenBridges::add);
+    super(new TokenBridges(), 0);
+    tokenBridges.forEach(tokenBridges()::add);
     this.database = database;
     this.metrics = metrics;
     this.queueMessagesMax = limits.indexQueueMessagesMax();
-    Fingerprints fingerprints = new Fingerprints(new RunTable(database));
-    this.table = new MessageTable(database, metrics, limits.messagesMax(), fingerprints);
+    this.table = new MessageTable(database, metrics, limits.messagesMax());
     this.search =
-        new MessageSearch(database, limits.searchScanMax(), this.tokenBridges, fingerprints);
+        snapshot -> new MessageSearch(snapshot, limits.searchScanMax(), tokenBridges(), local);
     this.thread =
         new DrainingThread<>(
             "mallard-index",
-            () -> queue.isEmpty() && !pacer.hasDeferred(),
+            this::isIdle,
             this::takeBatch,
             batch -> {
-              write(batch.updates(), batch.mayDefer());
+              writeBatch(batch.updates(), batch.mayDefer());
               pacer.endBatch(batch.mayDefer());
             });
     try {
       table.recover();
+      hasBacklog = table.hasBacklog();
     } catch (StoreException e) {
       if (database.failure().isPresent()) {
         table.close();
@@ -99,32 +102,47 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
   }
 
   @Override
-  public void onEntries(
-      StreamId stream,
-      long sequence,
-      long epoch,
-      List<OutboxEntry> entries,
-      List<Hash32> transactions) {
-    MessageUpdate.Entries added =
-        MessageUpdate.of(
-            stream,
-            sequence,
-            epoch,
-            entries,
-            transactions,
-            sender -> tokenBridges.mayBeTransfer(stream, sender));
-    enqueue(added);
-    added.messages().forEach(this::reportTicket);
+  public boolean offer(Consumer<IndexWriter> facts) {
+    MessageUpdate.Group group = collect(facts);
+    return group.updates().isEmpty() || (tryEnqueue(group) && isWorking());
+  }
+
+  @Override
+  public boolean write(Consumer<IndexWriter> facts) {
+    MessageUpdate.Group group = collect(facts);
+    // Each caller waits for its group, which bounds the groups that bypass the queue's limit.
+    if (!thread.withLock(() -> !thread.isClosing() && queue.add(group))) {
+      return false;
+    }
+    reportTickets(group);
+    try {
+      return group.isWritten().get();
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      return false;
+    } catch (ExecutionException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+
+  @Override
+  public Coverage coverage(StreamId stream) {
+    return table.coverage().written(stream);
+  }
+
+  @Override
+  public Optional<Bytes> progress(StreamId stream, String name) throws StoreException {
+    return table.coverage().progress(stream, name);
   }
 
   @Override
   public void expectTokenBridge(RsmId chain) {
-    tokenBridges.expect(chain);
+    tokenBridges().expect(chain);
   }
 
   @Override
   public void onTokenBridge(RsmId chain, BridgeAddress bridge) {
-    tokenBridges.add(chain, bridge);
+    tokenBridges().add(chain, bridge);
   }
 
   @Override
@@ -132,98 +150,30 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
     ticketListener = listener;
   }
 
+  private void reportTickets(MessageUpdate update) {
+    switch (update) {
+      case MessageUpdate.Entries entries -> entries.messages().forEach(this::reportTicket);
+      case MessageUpdate.Group group -> group.updates().forEach(this::reportTickets);
+      default -> {}
+    }
+  }
+
   private void reportTicket(MessageRecord message) {
     if (message.ticket().isPresent()
-        && tokenBridges.isSenderOf(message)
+        && tokenBridges().isSenderOf(message)
         && message.accounts().sender().isEmpty()) {
       ticketListener.accept(message);
     }
   }
 
   @Override
-  public void onAccounts(StreamId stream, long index, TransferAccounts accounts) {
-    enqueueNote(stream, StageTable.REFUND_ACCOUNT, StageRange.note(index, accounts.refundTo()));
-    if (!accounts.sender().isEmpty()) {
-      enqueueNote(stream, StageTable.SENDER_ACCOUNT, StageRange.note(index, accounts.sender()));
-    }
-  }
-
-  @Override
-  public void onStage(
-      StreamId stream, long firstIndex, long lastIndex, MessageStage stage, long wallMillis) {
-    if (lastIndex >= firstIndex) {
-      enqueue(new MessageUpdate.Stage(stream, firstIndex, lastIndex, stage, wallMillis));
-    }
-  }
-
-  @Override
-  public void onOutcomes(
-      StreamId stream,
-      long firstIndex,
-      List<Outcome> outcomes,
-      MessageStage stage,
-      Hash32 transaction,
-      long wallMillis) {
-    StageRange range = StageRange.of(firstIndex, outcomes, transaction, wallMillis);
-    enqueue(new MessageUpdate.Outcomes(stream, stage.code(), range));
-  }
-
-  @Override
-  public void onFailure(StreamId stream, long index, Bytes reason) {
-    int kept = Math.min(reason.size(), EntryFact.REASON_BYTES_MAX);
-    enqueueNote(stream, StageTable.REASON, StageRange.note(index, reason.slice(0, kept)));
-  }
-
-  @Override
-  public void onFinal(
-      StreamId stream,
-      long firstIndex,
-      List<Outcome> outcomes,
-      MessageStage stage,
-      Hash32 transaction,
-      long chainMillis) {
-    int kind = stage == MessageStage.RECEIPT ? StageTable.FINAL_RECEIPT : StageTable.FINAL;
-    StageRange range = StageRange.of(firstIndex, outcomes, transaction, chainMillis);
-    enqueue(new MessageUpdate.Outcomes(stream, kind, range));
-  }
-
-  @Override
-  public void onRetried(
-      StreamId stream, long index, Hash32 transaction, long chainMillis, boolean isFinal) {
-    enqueueNote(
-        stream, StageTable.RETRIED, StageRange.retried(index, transaction, chainMillis, isFinal));
-  }
-
-  @Override
   public boolean isRetryable(StreamId stream, long index) throws StoreException {
-    return reader().isRetryable(stream, index);
-  }
-
-  @Override
-  public void onFact(StreamId stream, long index, MessageStage stage, EntryFact fact) {
-    enqueue(new MessageUpdate.Fact(stream, index, stage, fact));
-  }
-
-  @Override
-  public void onDelay(StreamId stream, long index, TransferDelay delay, boolean isFinal) {
-    int kind = isFinal ? StageTable.FINAL_DELAY : StageTable.DELAY;
-    enqueueNote(stream, kind, StageRange.note(index, StageRange.note(delay)));
-  }
-
-  @Override
-  public void onAnswer(StreamId stream, long index, long entry) {
-    enqueueNote(
-        stream, StageTable.UNHANDLED_RESPONSE, StageRange.note(index, Bytes.ofUnsignedLong(entry)));
-  }
-
-  @Override
-  public void onRewound(StreamId stream, long count, boolean isIncoming) {
-    enqueue(new MessageUpdate.Rewound(stream, count, isIncoming));
+    return read(reader -> reader.isRetryable(stream, index));
   }
 
   @Override
   public void onUnfinalized(List<UnfinalEntries> blocks) {
-    changeListener.accept(unfinalized.replace(blocks, tokenBridges::of));
+    changeListener.accept(unfinalized.replace(blocks, tokenBridges()::of));
   }
 
   @Override
@@ -235,17 +185,17 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
   public List<EntryFact> facts(StreamId stream, long index) throws StoreException {
     // Peers trigger this read on the workers that verify bundles and acks, so it must not wait for
     // deferred writes. A peer repeats an unanswered query.
-    return search.facts(stream, index);
+    return database.atSnapshot(snapshot -> search.apply(snapshot).facts(stream, index));
   }
 
   @Override
   public Map<Long, TransferDelay> delayed(StreamId stream, boolean isFinal) throws StoreException {
-    return reader().delayed(stream, isFinal);
+    return read(reader -> reader.delayed(stream, isFinal));
   }
 
   @Override
   public Map<Long, Long> unhandledResponses(StreamId stream) throws StoreException {
-    return reader().unhandledResponses(stream);
+    return read(reader -> reader.unhandledResponses(stream));
   }
 
   @Override
@@ -255,7 +205,7 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
 
   @Override
   public Optional<MessageRecord> find(StreamId stream, long index) throws StoreException {
-    Optional<MessageRecord> kept = reader().find(stream, index);
+    Optional<MessageRecord> kept = read(reader -> reader.find(stream, index));
     kept.ifPresent(readListener);
     kept.ifPresent(this::reportTicket);
     return kept.isPresent()
@@ -267,12 +217,11 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
 
   @Override
   public Page search(MessageQuery query) throws StoreException {
-    Page page =
-        reader()
-            .search(
-                query,
-                unfinalized.newestFirst().stream().filter(query::matchesUnfinalized).toList());
+    List<MessageRecord> recent =
+        unfinalized.newestFirst().stream().filter(query::matchesUnfinalized).toList();
+    Page page = read(reader -> reader.search(query, recent));
     page.messages().forEach(this::reportTicket);
+    page.messages().stream().filter(message -> !recent.contains(message)).forEach(readListener);
     return page;
   }
 
@@ -284,10 +233,20 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
     return Optional.ofNullable(failure.get());
   }
 
-  /** Returns the read side, once any deferred updates are written. */
-  private MessageSearch reader() {
+  /** Reads one consistent state, once any deferred updates are written. */
+  private <T> T read(StoreDatabase.Read<MessageSearch, T> query) throws StoreException {
     pacer.beforeRead();
-    return search;
+    return database.atSnapshot(snapshot -> query.apply(search.apply(snapshot)));
+  }
+
+  private boolean isIdle() {
+    return queue.isEmpty()
+        && !pacer.hasDeferred()
+        && (!hasBacklog || thread.isClosing() || !isWorking());
+  }
+
+  private boolean isWorking() {
+    return failure.get() == null && database.failure().isEmpty();
   }
 
   private Batch takeBatch() {
@@ -297,17 +256,20 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
     return batch;
   }
 
-  private void enqueueNote(StreamId stream, int kind, StageRange single) {
-    enqueue(new MessageUpdate.Note(stream, kind, single));
+  @Override
+  void enqueue(MessageUpdate update) {
+    tryEnqueue(update);
   }
 
-  private void enqueue(MessageUpdate update) {
+  private boolean tryEnqueue(MessageUpdate update) {
     boolean isAccepted =
         thread.withLock(
             () -> !thread.isClosing() && (tryMergeIntoLast(update) || tryQueue(update)));
     if (!isAccepted) {
       onLost(update);
     }
+    reportTickets(update);
+    return isAccepted;
   }
 
   private boolean tryQueue(MessageUpdate update) {
@@ -351,13 +313,15 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
     }
   }
 
-  private void write(List<MessageUpdate> updates, boolean mayDefer) {
+  private void writeBatch(List<MessageUpdate> updates, boolean mayDefer) {
     try {
-      if (failure.get() == null && database.failure().isEmpty()) {
+      if (isWorking()) {
         for (MessageUpdate update : updates) {
           apply(update);
         }
         table.flush(mayDefer);
+        hasBacklog = table.hasBacklog();
+        updates.forEach(update -> complete(update, true));
         if (!updates.isEmpty()) {
           changeListener.accept(table.takeChanges());
         }
@@ -381,6 +345,13 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
 
   private void onLost(MessageUpdate update) {
     metrics.add(StoreMetrics.Counter.INDEX_LOST_MESSAGES, update.weight());
+    complete(update, false);
+  }
+
+  private static void complete(MessageUpdate update, boolean isWritten) {
+    if (update instanceof MessageUpdate.Group group) {
+      group.isWritten().complete(isWritten);
+    }
   }
 
   /** Writes the queued updates, then stops the writer thread. */

@@ -1,6 +1,8 @@
 package dev.mallard.store.index;
 
 import dev.mallard.store.index.IndexColumns.StoredMessage;
+import dev.mallard.store.index.rows.IndexBatch;
+import dev.mallard.store.index.rows.Position;
 import dev.mallard.store.kv.Family;
 import dev.mallard.store.kv.StoreDatabase;
 import dev.mallard.store.kv.StoreException;
@@ -70,7 +72,8 @@ final class RowMigration {
     }
     for (MessageRun run : runs) {
       writer.append(
-          new MessageRun(Math.max(run.firstArrival(), writer.arrivalNext()), run.messages()));
+          new MessageRun(
+              Position.live(Math.max(run.firstArrival(), writer.arrivalNext())), run.messages()));
     }
     for (StoredMessage stored : messages) {
       MessageRecord message = stored.message();
@@ -157,7 +160,9 @@ final class RowMigration {
     int from = 0;
     for (int to = 1; to <= stored.size(); to++) {
       if (to == stored.size() || stored.get(to).arrival() != stored.get(to - 1).arrival() + 1) {
-        runs.addAll(MessageRun.split(stored.get(from).arrival(), messages.subList(from, to)));
+        runs.addAll(
+            MessageRun.split(
+                Position.live(stored.get(from).arrival()), messages.subList(from, to)));
         from = to;
       }
     }

@@ -1,32 +1,30 @@
 package dev.mallard.store.index;
 
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.index.IndexColumns.StoredMessage;
+import dev.mallard.store.index.rows.Position;
+import dev.mallard.store.index.rows.RowKind;
+import dev.mallard.store.index.rows.Term;
 import dev.mallard.store.kv.Family;
 import dev.mallard.store.kv.RecordStore;
 import dev.mallard.store.kv.StoreDatabase;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.store.kv.StoreKeys;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Reads the stored messages. Each {@link MessageRun} has two rows: its record, keyed by stream and
  * last index, and a pointer to that record, keyed by its last arrival number (position in indexing
- * order). Runs never overlap in either order. Thread-safe.
+ * order). A backfilled run has a row with its {@link Position} instead of the pointer. Runs never
+ * overlap in either order. Thread-safe.
  */
 final class RunTable {
-  /**
-   * Earlier releases open this column family but never read it. They could not open a database with
-   * an additional one.
-   */
-  static final Family FAMILY = Family.DEFAULT;
+  static final Family FAMILY = RowKind.FAMILY;
 
-  private static final byte RECORD = 1;
-  private static final byte POINTER = 2;
+  static final int POSITION_VERSION = 1;
 
   private final StoreDatabase database;
 
@@ -43,17 +41,18 @@ final class RunTable {
   }
 
   static byte[] recordKey(StreamId stream, long last) {
-    return ByteBuffer.allocate(1 + StoreKeys.SEQUENCE_BYTES)
-        .put(RECORD)
-        .put(StoreKeys.numbered(stream, last))
-        .array();
+    return RowKind.RECORD.key(StoreKeys.numbered(stream, last));
+  }
+
+  static byte[] positionKey(MessageRun run) {
+    return RowKind.POSITION.key(StoreKeys.numbered(run.stream(), run.last()));
   }
 
   static byte[] pointerKey(long lastArrival) {
-    return ByteBuffer.allocate(1 + Long.BYTES).put(POINTER).putLong(lastArrival).array();
+    return RowKind.POINTER.key(IndexColumns.arrival(lastArrival));
   }
 
-  Optional<StoredMessage> find(StreamId stream, long index) throws StoreException {
+  Optional<MessageRecord> find(StreamId stream, long index) throws StoreException {
     return firstOverlapping(stream, index, index).map(run -> run.get(index));
   }
 
@@ -81,45 +80,72 @@ final class RunTable {
   /** Visits the runs of all streams. */
   void scanAll(Visitor<MessageRun> visitor) throws StoreException {
     database.scan(
-        FAMILY, new byte[] {RECORD}, new byte[] {POINTER}, row -> visitor.visit(decode(row)));
+        FAMILY, RowKind.RECORD.key(), RowKind.RECORD.end(), row -> visitor.visit(decode(row)));
   }
 
-  /** Visits a stream's messages with an index up to {@code highest}, highest first. */
-  void scanDown(StreamId stream, long highest, Visitor<StoredMessage> visitor)
+  /** Returns a stream's highest run that begins at or below an index. */
+  Optional<MessageRun> atOrBelow(StreamId stream, long index) throws StoreException {
+    Optional<MessageRun> holding = firstOverlapping(stream, index, index);
+    return holding.isPresent()
+        ? holding
+        : last(recordKey(stream, 0), recordKey(stream, index), row -> Optional.of(decode(row)));
+  }
+
+  /**
+   * Returns the newest live run that begins before a position, and ends at or after an arrival
+   * number.
+   */
+  Optional<MessageRun> liveBefore(Position before, long oldest, Predicate<MessageRun> filter)
       throws StoreException {
-    database.scanDown(
+    long newest = before.arrival() < 0 ? Long.MAX_VALUE : before.arrival();
+    Optional<MessageRun> holding =
+        fromArrival(Math.max(newest, oldest))
+            .filter(run -> run.start().isBefore(before))
+            .filter(filter);
+    return holding.isPresent()
+        ? holding
+        : last(pointerKey(oldest), pointerKey(newest), row -> resolve(pointer(row)).filter(filter));
+  }
+
+  /**
+   * Returns the newest run with a term's look-up row from {@code from} to {@code before},
+   * exclusive.
+   */
+  Optional<MessageRun> listedBefore(Term term, Position from, Position before)
+      throws StoreException {
+    return last(term.key(from), term.key(before), row -> read(row.value()));
+  }
+
+  /** Visits the backfilled runs from a position, oldest first. */
+  void scanBackfilled(Position from, Visitor<MessageRun> visitor) throws StoreException {
+    database.scan(
         FAMILY,
-        recordKey(stream, highest + MessageRun.MESSAGES_MAX),
-        recordKey(stream, 0),
+        Term.BACKFILLED.key(from),
+        Term.BACKFILLED.key(Position.END),
         row -> {
-          MessageRun run = decode(row);
-          for (long index = Math.min(highest, run.last()); index >= run.first(); index--) {
-            if (!visitor.visit(run.get(index))) {
-              return false;
-            }
-          }
-          return true;
+          Optional<MessageRun> run = read(row.value());
+          return run.isEmpty() || visitor.visit(run.get());
         });
   }
 
-  /** Visits the messages with an arrival number up to {@code newest}, newest first. */
-  void scanNewest(long newest, Visitor<StoredMessage> visitor) throws StoreException {
-    database.scanDown(
-        FAMILY,
-        pointerKey(newest + MessageRun.MESSAGES_MAX),
-        pointerKey(0),
-        row -> {
-          Optional<MessageRun> run = resolve(pointer(row));
-          if (run.isPresent()) {
-            for (long index = run.get().last(); index >= run.get().first(); index--) {
-              StoredMessage stored = run.get().get(index);
-              if (stored.arrival() <= newest && !visitor.visit(stored)) {
-                return false;
-              }
-            }
-          }
-          return true;
-        });
+  private interface RunReader {
+    Optional<MessageRun> read(RecordStore.Row row) throws StoreException;
+  }
+
+  private Optional<MessageRun> last(byte[] from, byte[] end, RunReader reader)
+      throws StoreException {
+    List<MessageRun> found = new ArrayList<>();
+    if (Arrays.compareUnsigned(from, end) < 0) {
+      database.scanDown(
+          FAMILY,
+          end,
+          from,
+          row -> {
+            reader.read(row).ifPresent(found::add);
+            return found.isEmpty();
+          });
+    }
+    return found.stream().findFirst();
   }
 
   /** Returns the run that holds an arrival number or, if there is none, the next newer run. */
@@ -147,18 +173,20 @@ final class RunTable {
   }
 
   /** Returns empty if the writer has deleted or replaced the run since the pointer was read. */
-  private Optional<MessageRun> resolve(Pointer pointer) throws StoreException {
-    byte[] key = recordKey(pointer.stream(), pointer.last());
+  Optional<MessageRun> resolve(Pointer pointer) throws StoreException {
+    return read(recordKey(pointer.stream(), pointer.last()))
+        .filter(run -> run.lastArrival() == pointer.lastArrival());
+  }
+
+  private Optional<MessageRun> read(byte[] key) throws StoreException {
     Optional<byte[]> record = database.get(FAMILY, key);
-    return record.isEmpty()
-        ? Optional.empty()
-        : Optional.of(decode(key, record.get()))
-            .filter(run -> run.lastArrival() == pointer.lastArrival());
+    return record.isEmpty() ? Optional.empty() : Optional.of(decode(key, record.get()));
   }
 
   private static Pointer pointer(RecordStore.Row row) {
     byte[] key = row.value();
-    return new Pointer(StoreKeys.numberAtEnd(row.key()), streamOf(key), StoreKeys.numberAtEnd(key));
+    return new Pointer(
+        StoreKeys.numberAtEnd(row.key()), RowKind.streamOf(key), StoreKeys.numberAtEnd(key));
   }
 
   private MessageRun decode(RecordStore.Row row) throws StoreException {
@@ -166,11 +194,24 @@ final class RunTable {
   }
 
   private MessageRun decode(byte[] key, byte[] record) throws StoreException {
-    return MessageRun.decode(
-        streamOf(key), StoreKeys.numberAtEnd(key), database.reader(FAMILY, key, record));
+    MessageRun run =
+        MessageRun.decode(
+            RowKind.streamOf(key),
+            StoreKeys.numberAtEnd(key),
+            database.reader(FAMILY, key, record));
+    return run.firstArrival() >= 0 ? run : new MessageRun(backfilledAt(run), run.messages());
   }
 
-  private static StreamId streamOf(byte[] recordKey) {
-    return StoreKeys.streamOf(Arrays.copyOfRange(recordKey, 1, recordKey.length));
+  /** A run that release 0.3.0 has shortened has no position, and counts as the oldest. */
+  private Position backfilledAt(MessageRun run) throws StoreException {
+    byte[] key = positionKey(run);
+    Optional<byte[]> record = database.get(FAMILY, key);
+    return record.isEmpty()
+        ? Position.backfilled(0, 0, run.stream(), run.first())
+        : database
+            .reader(FAMILY, key, record.get())
+            .decodeAll(
+                POSITION_VERSION,
+                in -> Position.backfilled(in.u64(), in.u64(), run.stream(), run.first()));
   }
 }

@@ -138,4 +138,29 @@ record StageRange(
     }
     return this;
   }
+
+  /** Returns whether this record of a retry comes from a finalized block. */
+  boolean isFinalRetry() {
+    return !note.isEmpty();
+  }
+
+  /** Returns this finalized receipt with its block's number, unless that is 0. */
+  StageRange inBlock(long block) {
+    return block == 0
+        ? this
+        : new StageRange(
+            first, last, wallMillis, transaction, outcomes, Bytes.ofUnsignedLong(block));
+  }
+
+  /** Returns the block number of a finalized receipt, or 0 if it is unknown. */
+  long block() {
+    return note.size() == Long.BYTES ? note.getLong(0) : 0;
+  }
+
+  /** Returns whether this finalized receipt is in an earlier block than another. */
+  boolean precedes(StageRange other) {
+    return (block() > 0 && other.block() > 0)
+        ? block() < other.block()
+        : wallMillis < other.wallMillis;
+  }
 }

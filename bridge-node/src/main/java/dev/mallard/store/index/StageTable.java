@@ -4,7 +4,6 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.store.kv.RecordStore;
 import dev.mallard.store.kv.StoreDatabase;
 import dev.mallard.store.kv.StoreException;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -59,8 +58,11 @@ final class StageTable {
   static final int RECIPIENT_ACCOUNT = 17;
   static final int REFUND_ACCOUNT = 18;
 
+  /** The record kind for responses that were handled in a finalized block. */
+  static final int HANDLED_RESPONSE = 19;
+
   /** The number of record kinds, which are numbered from 1. */
-  static final int KINDS = REFUND_ACCOUNT;
+  static final int KINDS = HANDLED_RESPONSE;
 
   /** The maximum number of records that one scan loads into the cache. */
   private static final int CHUNK = 64;
@@ -122,7 +124,8 @@ final class StageTable {
   Optional<StageRange> find(StreamKind kind, long index) throws StoreException {
     Chunk chunk = cache.get(kind);
     if (chunk == null || index < chunk.from() || index > chunk.to()) {
-      chunk = readDown(kind, index);
+      // Most reads concern one message, so only a second read of a kind loads a whole chunk.
+      chunk = readDown(kind, index, chunk == null ? 1 : CHUNK);
       cache.put(kind, chunk);
     }
     return Optional.ofNullable(chunk.ranges().floorEntry(index))
@@ -130,7 +133,7 @@ final class StageTable {
         .filter(range -> range.last() >= index);
   }
 
-  private Chunk readDown(StreamKind kind, long index) throws StoreException {
+  private Chunk readDown(StreamKind kind, long index, int limit) throws StoreException {
     TreeMap<Long, StageRange> ranges = new TreeMap<>();
     database.scanDown(
         IndexColumns.STAGE,
@@ -139,37 +142,19 @@ final class StageTable {
         row -> {
           StageRange range = decode(row);
           ranges.put(range.first(), range);
-          return ranges.size() < CHUNK;
+          return ranges.size() < limit;
         });
-    return new Chunk(ranges, ranges.size() < CHUNK ? 0 : ranges.firstKey(), index);
+    return new Chunk(ranges, ranges.size() < limit ? 0 : ranges.firstKey(), index);
   }
 
   /**
    * Returns the highest message index that a record of the kind covers, or 0 if there is no record.
    */
   long highest(StreamKind kind) throws StoreException {
-    return readDown(kind, Long.MAX_VALUE - 1).ranges().values().stream()
+    return readDown(kind, Long.MAX_VALUE - 1, 1).ranges().values().stream()
         .mapToLong(StageRange::last)
         .max()
         .orElse(0);
-  }
-
-  /** Returns the parts of a range that no record of the kind covers yet. */
-  List<StageRange> missingParts(StreamKind kind, StageRange range) throws StoreException {
-    List<StageRange> known = new ArrayList<>(find(kind, range.first()).stream().toList());
-    known.addAll(between(kind, range.first() + 1, range.last() + 1));
-    List<StageRange> missing = new ArrayList<>();
-    long next = range.first();
-    for (StageRange each : known) {
-      if (each.first() > next) {
-        missing.add(range.subRange(next, each.first() - 1));
-      }
-      next = Math.max(next, each.last() + 1);
-    }
-    if (next <= range.last()) {
-      missing.add(range.subRange(next, range.last()));
-    }
-    return missing;
   }
 
   /**

@@ -1,5 +1,7 @@
 package dev.mallard.store.kv;
 
+import static org.junit.jupiter.api.Assertions.fail;
+
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +25,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
+import org.rocksdb.Snapshot;
 import org.rocksdb.WriteOptions;
 
 /**
@@ -37,10 +40,16 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
   private final Map<Family, ColumnFamilyHandle> handles;
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
   private final AtomicReference<@Nullable StoreException> failure = new AtomicReference<>();
+  private final @Nullable Snapshot snapshot;
   private boolean closed;
 
   private StoreDatabase(
-      Path folder, RocksSettings settings, RocksDB rocks, Map<Family, ColumnFamilyHandle> handles) {
+      Path folder,
+      RocksSettings settings,
+      RocksDB rocks,
+      Map<Family, ColumnFamilyHandle> handles,
+      @Nullable Snapshot snapshot) {
+    this.snapshot = snapshot;
     this.folder = folder;
     this.settings = settings;
     this.rocks = rocks;
@@ -107,7 +116,7 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
       for (Family family : families) {
         handles.put(family, next.next());
       }
-      return new StoreDatabase(folder, settings, rocks, handles);
+      return new StoreDatabase(folder, settings, rocks, handles, null);
     } catch (RocksDBException e) {
       settings.close();
       throw StoreFailures.of(folder, create ? "create it" : "open it", e);
@@ -134,7 +143,35 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
 
   @Override
   public Optional<byte[]> get(Family family, byte[] key) throws StoreException {
-    return access("read " + family.title(), r -> Optional.ofNullable(r.get(handle(family), key)));
+    return access(
+        "read " + family.title(),
+        r -> {
+          try (ReadOptions options = new ReadOptions().setSnapshot(snapshot)) {
+            return Optional.ofNullable(r.get(handle(family), options, key));
+          }
+        });
+  }
+
+  /** Computes a result from stored data. */
+  public interface Read<S, T> {
+    T apply(S source) throws StoreException;
+  }
+
+  /**
+   * Runs reads on a view that later writes do not change. The view must only be read, and only
+   * during this call.
+   */
+  public <T> T atSnapshot(Read<StoreDatabase, T> reads) throws StoreException {
+    return access(
+        "read it",
+        r -> {
+          Snapshot taken = r.getSnapshot();
+          try {
+            return reads.apply(new StoreDatabase(folder, settings, r, handles, taken));
+          } finally {
+            r.releaseSnapshot(taken);
+          }
+        });
   }
 
   @Override
@@ -197,7 +234,8 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
         r -> {
           try (Slice lower = new Slice(from);
               Slice upper = new Slice(to);
-              ReadOptions options = new ReadOptions().setIterateUpperBound(upper);
+              ReadOptions options =
+                  new ReadOptions().setSnapshot(snapshot).setIterateUpperBound(upper);
               RocksIterator row =
                   r.newIterator(
                       handle(family), isDown ? options.setIterateLowerBound(lower) : options)) {

@@ -42,6 +42,9 @@ public record StoreLimits(
   /** The maximum number of rows in one page of search results. */
   public static final int PAGE_ROWS_MAX = 200;
 
+  /** The value of {@code messagesMax} at which the index never prunes. */
+  public static final int ALL_MESSAGES = Integer.MAX_VALUE;
+
   private static final long MIB = 1L << 20;
 
   public StoreLimits {
@@ -88,6 +91,23 @@ public record StoreLimits(
         commitBytesMax,
         indexQueueMessagesMax,
         messagesMax,
+        searchScanMax,
+        blockCacheBytes,
+        writeBuffersBytes,
+        walBytesMax,
+        openFilesMax);
+  }
+
+  /** Returns a copy whose index keeps the given number of messages. */
+  public StoreLimits withHistory(int messages) {
+    return new StoreLimits(
+        journalQueueCommitsMax,
+        journalQueueBytesMax,
+        groupCommitsMax,
+        groupBytesMax,
+        commitBytesMax,
+        indexQueueMessagesMax,
+        messages,
         searchScanMax,
         blockCacheBytes,
         writeBuffersBytes,

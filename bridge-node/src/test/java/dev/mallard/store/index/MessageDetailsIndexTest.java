@@ -204,7 +204,9 @@ class MessageDetailsIndexTest {
         Optional.of(hash(71)),
         find(IN, 1).status().deliveryTransaction(),
         "a reorg moved the delivery to another block");
-    assertEquals(9_999L, find(IN, 1).status().times().get(MessageStage.EXECUTED));
+    assertTrue(find(IN, 1).status().isBlockTime(MessageStage.EXECUTED));
+    assertEquals(9_999L, find(IN, 1).status().observed().get(MessageStage.EXECUTED));
+    assertEquals(8_000L, find(IN, 1).status().times().get(MessageStage.EXECUTED));
   }
 
   @Test

@@ -12,6 +12,11 @@ import dev.mallard.chain.Outcome;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.BridgeStore;
+import dev.mallard.store.index.coverage.CoverageTable;
+import dev.mallard.store.index.rows.IndexBatch;
+import dev.mallard.store.index.rows.Position;
+import dev.mallard.store.index.rows.RowKind;
+import dev.mallard.store.index.rows.Term;
 import dev.mallard.store.kv.Family;
 import dev.mallard.store.kv.RecordBatch;
 import dev.mallard.store.kv.RecordWriter;
@@ -80,9 +85,9 @@ class MessageTableTest {
   }
 
   private void open(int kept) throws StoreException {
-    Fingerprints fingerprints = new Fingerprints(new RunTable(database));
-    table = new MessageTable(database, new StoreMetrics(), kept, fingerprints);
-    search = new MessageSearch(database, 200, bridges, fingerprints);
+
+    table = new MessageTable(database, new StoreMetrics(), kept);
+    search = new MessageSearch(database, 200, bridges, OUT.source());
     table.recover();
   }
 
@@ -113,6 +118,7 @@ class MessageTableTest {
       }
       table.flush(false);
       model.prune(KEPT);
+      assertLookupsMatchRuns();
       if (random.nextInt(10) == 0) {
         table.close();
         model.reopen();
@@ -141,26 +147,28 @@ class MessageTableTest {
       }
       if (index % step == 0) {
         table.flush(index < 600);
-        assertTrue(rows(RunTable.FAMILY) <= 2 * (KEPT + KEPT / 8));
+        assertTrue(rows(RowKind.RECORD) + rows(RowKind.POINTER) <= 2 * (KEPT + KEPT / 8));
       }
     }
 
-    assertEquals(2 * KEPT, rows(RunTable.FAMILY));
+    assertEquals(2 * KEPT, rows(RowKind.RECORD) + rows(RowKind.POINTER));
     assertEquals(KEPT, rows(IndexColumns.STAGE));
     int unswept = rows(IndexColumns.TRANSACTION) - KEPT;
     assertTrue(unswept >= 0 && unswept <= (hasRepeats ? KEPT / 3 : 0), unswept + " rows remain");
   }
 
   @Test
-  void aBundleTakesTwoRows() throws StoreException {
+  void underLoadABundleTakesTwoRows() throws StoreException {
     add(bundle(OUT, 1, 64));
-    table.flush(false);
+    table.flush(true);
+    add(bundle(OUT, 65, 64));
+    table.flush(true);
 
     int rows = 0;
     for (Family family : BridgeStore.FAMILIES) {
       rows += rows(family);
     }
-    assertEquals(2, rows);
+    assertEquals(2 * 2 + rows(RowKind.TOTALS) + rows(RowKind.COVERAGE), rows);
   }
 
   @Test
@@ -181,8 +189,7 @@ class MessageTableTest {
     table.close();
     writeAsRelease(bundle(OUT, 1, 2 * RowMigration.STEP_MESSAGES + 1));
     try (IndexBatch batch = new IndexBatch(database, new StoreMetrics())) {
-      RunTable runs = new RunTable(database);
-      RunWriter writer = new RunWriter(runs, batch, new Fingerprints(runs));
+      RunWriter writer = new RunWriter(database, batch, new CoverageTable(database, batch, KEPT));
       writer.recover();
       assertTrue(new RowMigration(database, batch, writer).step());
     }
@@ -235,7 +242,8 @@ class MessageTableTest {
     StoreMetrics metrics = new StoreMetrics();
     for (int start = 0; start < 2; start++) {
       try (RocksMessageIndex index =
-          new RocksMessageIndex(database, StoreLimits.defaults(), metrics, Map.of())) {
+          new RocksMessageIndex(
+              database, OUT.source(), StoreLimits.defaults(), metrics, Map.of())) {
         assertEquals(Optional.empty(), index.failure());
       }
       assertEquals(1, metrics.get(StoreMetrics.Counter.INDEX_LOST_MESSAGES));
@@ -268,7 +276,8 @@ class MessageTableTest {
     Semaphore writing = new Semaphore(0);
     CompletableFuture<Void> resume = new CompletableFuture<>();
     try (RocksMessageIndex index =
-        new RocksMessageIndex(database, StoreLimits.defaults(), new StoreMetrics(), Map.of())) {
+        new RocksMessageIndex(
+            database, OUT.source(), StoreLimits.defaults(), new StoreMetrics(), Map.of())) {
       index.setChangeListener(_ -> {
         writing.release();
         resume.join();
@@ -338,7 +347,9 @@ class MessageTableTest {
     assertEquals(model.find(stream, index), search.find(stream, index));
     assertIterableEquals(
         model.stored().reversed().stream().map(MessageTableTest::position).toList(), positions());
-    assertEquals(2 * new RunTable(database).pointers(0, -1).size(), rows(RunTable.FAMILY));
+    assertEquals(
+        2 * new RunTable(database).pointers(0, -1).size(),
+        rows(RowKind.RECORD) + rows(RowKind.POINTER));
     int criterion = random.nextInt(6);
     Bytes account = account();
     BridgeAddress address = BridgeAddress.of(pick(ADDRESSES).toArray());
@@ -366,7 +377,12 @@ class MessageTableTest {
 
   private List<String> positions() throws StoreException {
     List<String> positions = new ArrayList<>();
-    new RunTable(database).scanNewest(Long.MAX_VALUE, stored -> positions.add(position(stored)));
+    MessageScan scan = new MessageScan(database).all();
+    for (Optional<MessageScan.Hit> hit = scan.before(Position.END);
+        hit.isPresent();
+        hit = scan.before(hit.get().position())) {
+      positions.add(hit.get().position().token() + " " + hit.get().message().id());
+    }
     return positions;
   }
 
@@ -423,5 +439,17 @@ class MessageTableTest {
     List<byte[]> keys = new ArrayList<>();
     database.scanAll(family, row -> keys.add(row.key()));
     return keys.size();
+  }
+
+  private int rows(RowKind kind) throws StoreException {
+    List<byte[]> keys = new ArrayList<>();
+    database.scan(RowKind.FAMILY, kind.key(), kind.end(), row -> keys.add(row.key()));
+    return keys.size();
+  }
+
+  private void assertLookupsMatchRuns() throws StoreException {
+    List<Term> terms = new ArrayList<>();
+    new RunTable(database).scanAll(run -> terms.addAll(MessageScan.termsOf(run)));
+    assertEquals(terms.size(), rows(RowKind.LOOKUP));
   }
 }

@@ -9,6 +9,7 @@ import dev.mallard.stake.EpochStart;
 import dev.mallard.stake.Hash32;
 import dev.mallard.store.StoreFixtures;
 import dev.mallard.store.StoreSample;
+import dev.mallard.store.index.rows.Position;
 import dev.mallard.store.journal.JournalColumns;
 import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.store.kv.RecordReader;
@@ -39,7 +40,7 @@ public final class StoreRecordFuzzer {
           in -> JournalColumns.EVIDENCE.decode(key(), in),
           in -> JournalColumns.STAKES.decode(StoreKeys.numbered(OUT, Epoch.FIRST.number()), in),
           in -> IndexColumns.MESSAGE.decode(key(), in).message().transfer().map(String::valueOf),
-          in -> MessageRun.decode(OUT, 64, in).get(64).message().ticket(),
+          in -> MessageRun.decode(OUT, 64, in).get(64).ticket(),
           in -> callAccessors(IndexColumns.STAGE.decode(DELAYS.key(1), in).range()),
           in -> in.decodeAll(1, r -> JournalOneMessage.read(key(), r)));
 
@@ -78,7 +79,7 @@ public final class StoreRecordFuzzer {
         bytes(
             JournalColumns.STAKES,
             new StoreWrite.Stakes(OUT, new EpochStart(StoreSample.table(), 1))),
-        new MessageRun(1, List.of(message)).encode(new RecordWriter(1_024)),
+        new MessageRun(Position.live(1), List.of(message)).encode(new RecordWriter(1_024)),
         bytes(IndexColumns.MESSAGE, new IndexColumns.StoredMessage(1, message)),
         bytes(
             IndexColumns.STAGE,

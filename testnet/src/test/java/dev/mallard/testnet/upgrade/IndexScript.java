@@ -28,6 +28,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -46,6 +48,10 @@ public final class IndexScript {
   private static final List<StreamId> STREAMS = List.of(OUT, OUT.reverse());
   private static final int[] BUNDLE_SIZES = {1, 64, 3, 17, 1, 130, 2, 65};
   private static final int ACCOUNTS = 9;
+
+  /** Only finalized stages have a time from this one. */
+  private static final long FINAL_MILLIS = 1_000_000_000;
+
   private static final BridgeAddress BRIDGE = address(0);
 
   private final MessageIndex index;
@@ -129,33 +135,66 @@ public final class IndexScript {
     switch (random.nextInt(step < FIRST_REWIND ? 9 : 10)) {
       case 0, 1, 2 -> index.onOutcomes(stream, one, outcomes, stage, hash(step), step);
       case 3 ->
-          index.onFinal(
+          reportFinal(
               stream,
               one,
               stage == MessageStage.RECEIPT ? executedIfEven(one, outcomes) : outcomes,
-              stage,
-              hash(step),
-              1_000L * step);
+              stage);
       case 4 -> index.onFailure(stream, one, Bytes.ofUnsignedInt(step));
-      case 5 -> index.onRetried(stream, one, hash(step), step, random.nextBoolean());
+      case 5 -> index.onRetried(stream, one, hash(step), step, mayFinalizeRetry(stream, one));
       case 6 -> {
         // This script reports a latest block first. Release 0.2.0 wrongly omits a delay that
-        // only a finalized block reports; MessageDetailsIndexTest covers that case.
-        index.onDelay(stream, one, delay(step), false);
+        // only a finalized block reports; MessageDetailsIndexTest covers that case. It also
+        // wrongly shows a local delay for an executed outgoing transfer.
+        index.onDelay(OUT.reverse(), one, delay(step), false);
         if (random.nextBoolean()) {
-          index.onDelay(stream, one, delay(step), true);
+          index.onDelay(OUT.reverse(), one, delay(step), true);
         }
       }
       case 7 -> index.onAnswer(stream, one + one % 2, step);
-      case 8 ->
+      case 8 -> {
+        if (timeOf(stream, one, stage) < FINAL_MILLIS) {
           index.onFact(
               stream,
               one,
               pick(List.of(MessageStage.SENT, stage)),
               new EntryFact(hash(step), step, Optional.empty(), Bytes.EMPTY, Optional.empty()));
+        }
+      }
       default -> index.onRewound(stream, first - 1, !stream.equals(OUT));
     }
+    awaitWritten(2);
+  }
+
+  /**
+   * Finalizes what the latest blocks showed. Where the two differ, 0.2.0 shows the latest blocks,
+   * and this version the finalized ones; IndexHistoryTest covers that.
+   */
+  private void reportFinal(StreamId stream, long first, List<Outcome> outcomes, MessageStage stage)
+      throws StoreException {
+    long millis = FINAL_MILLIS + 1_000L * step;
+    index.onOutcomes(stream, first, outcomes, stage, hash(step), millis);
     awaitWritten(1);
+    int count = 0;
+    while (count < outcomes.size() && timeOf(stream, first + count, stage) == millis) {
+      count++;
+    }
+    if (count > 0) {
+      index.onFinal(stream, first, outcomes.subList(0, count), stage, hash(step), millis);
+    }
+  }
+
+  /** Release 0.2.0 does not show the time of a finalized retry of a retryable message. */
+  private boolean mayFinalizeRetry(StreamId stream, long at) throws StoreException {
+    return index
+        .find(stream, at)
+        .filter(message -> (message.flags() & OutboxEntry.KEEP) == 0)
+        .isPresent();
+  }
+
+  private long timeOf(StreamId stream, long at, MessageStage stage) throws StoreException {
+    Matcher time = Pattern.compile(stage + "=([0-9]+)").matcher(index.find(stream, at).toString());
+    return time.find() ? Long.parseLong(time.group(1)) : 0;
   }
 
   /**
@@ -202,7 +241,7 @@ public final class IndexScript {
   private void awaitWritten(int phase) throws StoreException {
     long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
     for (int round = 0; round < 2; round++) {
-      TransferDelay marker = delay(4 * step + 2 * phase + round);
+      TransferDelay marker = delay(6 * step + 2 * phase + round);
       index.onDelay(MARKERS, 1, marker, false);
       while (!index.delayed(MARKERS, false).containsValue(marker)) {
         if (System.nanoTime() - deadline > 0) {

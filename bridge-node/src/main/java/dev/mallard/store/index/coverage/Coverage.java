@@ -3,7 +3,7 @@ package dev.mallard.store.index.coverage;
 /**
  * The part of one stream's history that the index has written. Queued updates do not count.
  *
- * @param entries the indexes of the stored messages
+ * @param entries the indexes of the stored messages from {@code floor} upwards
  * @param blocks the finalized blocks of the local chain whose events were applied
  * @param floor one above the highest index that pruning has deleted
  * @param messagesMax the history setting, which all streams share
