@@ -41,6 +41,7 @@ import dev.mallard.app.cli.node.StatusCommand;
 import dev.mallard.app.cli.price.PriceCommand;
 import dev.mallard.app.cli.validator.ValidatorCommand;
 import dev.mallard.chain.Printable;
+import dev.mallard.config.FileErrors;
 import dev.mallard.config.input.PrivateKeys;
 import dev.mallard.config.input.Urls;
 import dev.mallard.family.chain.ChainNames;
@@ -52,10 +53,6 @@ import dev.mallard.wire.Release;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.FileSystemException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -185,7 +182,8 @@ public final class Mallard extends CommandGroup {
       chains.resolve();
       return SendingCommand.run(named.getLast(), () -> new CommandLine.RunLast().execute(parsed));
     } catch (IOException failure) {
-      throw new CommandLine.ExecutionException(named.getLast(), describeFailure(failure), failure);
+      throw new CommandLine.ExecutionException(
+          named.getLast(), FileErrors.describe(failure), failure);
     } finally {
       CommandChains.close(named.getLast());
       chains.reportChangedFiles();
@@ -285,29 +283,11 @@ public final class Mallard extends CommandGroup {
       return onFailure(Objects.requireNonNull(wrapped.getCause()), command, parsed);
     }
     if (failure instanceof IOException || failure instanceof SignerUnavailableException) {
-      command.getErr().println("mallard: " + describeFailure(failure));
+      command.getErr().println("mallard: " + FileErrors.describe(failure));
 
       command.getErr().flush();
       return ExitCode.FAILED;
     }
     throw failure;
-  }
-
-  /**
-   * Returns a failure's message. Adds the reason to a file system error, for which the JDK often
-   * gives only the file name.
-   */
-  private static String describeFailure(Exception failure) {
-    if (failure instanceof FileSystemException file && file.getReason() == null) {
-      String reason =
-          switch (file) {
-            case NoSuchFileException absent -> "there is no such file or folder";
-            case AccessDeniedException denied -> "access is denied";
-            case FileAlreadyExistsException taken -> "it already exists";
-            default -> "file system error (" + file.getClass().getSimpleName() + ")";
-          };
-      return file.getFile() + ": " + reason;
-    }
-    return String.valueOf(failure.getMessage());
   }
 }

@@ -68,4 +68,10 @@ public interface Planner {
 
   /** Plans the first epoch, unless it has begun. The plan fails if the candidates have changed. */
   Plan beginFirstEpoch(Candidates reviewed) throws IOException;
+
+  /**
+   * Fails if an interrupted run has begun the first epoch with other validators than it showed.
+   * Does nothing where the registry rules that out.
+   */
+  default void verifyFirstEpoch() throws IOException {}
 }

@@ -103,8 +103,10 @@ final class AlgorandTransactions implements TransactionPort<AlgorandTransactions
       results = algod.sendAndWait(group).stream().map(PendingTransaction::transaction).toList();
       return transaction.with(Status.EXECUTED);
     } catch (AlgodException failure) {
-      // Even a payment that this algod has refused or dropped may be in another node's pool.
-      if (failure instanceof AlgodException.Rejected && transaction.label().isEmpty()) {
+      // Even a group that this algod has refused or dropped may be in another node's pool. If
+      // a rival holds its lease, that rival takes the step, and this group must not be sent later.
+      if (failure instanceof AlgodException.Rejected
+          && (transaction.label().isEmpty() || hasLostLease(transaction, failure))) {
         throw new TransactionPort.Dropped(failure);
       }
       if (transaction.status() == Status.SIGNED) {
@@ -119,6 +121,11 @@ final class AlgorandTransactions implements TransactionPort<AlgorandTransactions
               + (" It can take effect until round " + signed.slot() + ": repeat this command"),
           failure);
     }
+  }
+
+  private static boolean hasLostLease(TransactionRecord transaction, AlgodException failure) {
+    return transaction.kind() != TransactionRecord.Kind.PAYMENT
+        && String.valueOf(failure.getMessage()).contains("overlapping lease");
   }
 
   @Override

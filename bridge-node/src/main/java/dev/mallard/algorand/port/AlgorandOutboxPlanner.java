@@ -12,6 +12,7 @@ import dev.mallard.algorand.replace.AlgorandReplacement;
 import dev.mallard.algorand.validator.AlgorandEarnings;
 import dev.mallard.bridge.connect.MessagePrice;
 import dev.mallard.bridge.register.PermanentEffects;
+import dev.mallard.bridge.send.Runner;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.OutboxClient;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
@@ -38,12 +39,19 @@ record AlgorandOutboxPlanner(AlgorandDeployment deployment, AlgorandWallet walle
   private static final int PRICE_TRANSACTIONS = 3;
 
   @Override
-  public Plan open(Deployment remote, BigInteger weiPerGas) throws IOException {
+  public Plan open(Deployment remote, BigInteger wanted) throws IOException {
     SetupSteps setup = new SetupSteps(deployment.chain(), wallet);
     Step.Check isOpen = () -> deployment.outbox().opening(remote.id()).isPresent();
     if (isOpen.holds()) {
       return setup.plan(List.of());
     }
+    // The price follows the gas market, but a recorded group can only be sent again unchanged.
+    String prefix = "open " + deployment.chain().apps().outbox().id() + " " + remote.id() + " at ";
+    BigInteger weiPerGas =
+        Runner.newest(setup.plan(List.of()).payer(), prefix)
+            .filter(earlier -> earlier.status().isOpen())
+            .map(earlier -> new BigInteger(earlier.label().substring(prefix.length())))
+            .orElse(wanted);
     if (weiPerGas.compareTo(AlgorandPrices.RULES.max()) > 0) {
       throw MessagePrice.tooHigh(remote.id(), weiPerGas, deployment.family().traits().currency());
     }
@@ -69,15 +77,15 @@ record AlgorandOutboxPlanner(AlgorandDeployment deployment, AlgorandWallet walle
             + (" ALGO per message with a gas limit of " + MessagePrice.EXAMPLE_GAS)
             + (" (" + route.price() + " microALGO per million gas, and ")
             + (route.messageGas() + " gas of overhead per message)");
-    return setup.plan(
-        List.of(
-            setup
-                .step(
-                    description,
-                    Deposits.STREAM,
-                    isOpen,
-                    deployment.chain().apps().outbox().open(wallet.signer(), route))
-                .permanent(PermanentEffects.STREAM)));
+    Step step =
+        setup
+            .step(
+                description,
+                Deposits.STREAM,
+                isOpen,
+                deployment.chain().apps().outbox().open(wallet.signer(), route))
+            .permanent(PermanentEffects.STREAM);
+    return setup.plan(List.of(Runner.labelled(prefix + weiPerGas, step)));
   }
 
   @Override

@@ -11,6 +11,7 @@ import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.algorand.pause.AlgorandHolds;
 import dev.mallard.algorand.transfer.AssetSender;
 import dev.mallard.bridge.register.PermanentEffects;
+import dev.mallard.bridge.send.Runner;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.token.PeerBox;
 import dev.mallard.chain.algorand.internal.token.TokenClient;
@@ -100,7 +101,8 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
             description,
             () -> rate.matches(deployment.tokenBridge().limit(token.address(), from)),
             limitCalls(token.id(), from, rate));
-    return byAdmin(rate.isNone() ? step.permanent(PermanentEffects.LIMIT_REMOVAL) : step);
+    return limitChange(
+        token.id(), from, rate.isNone() ? step.permanent(PermanentEffects.LIMIT_REMOVAL) : step);
   }
 
   @Override
@@ -112,12 +114,20 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
           requireUnit(token, form);
           wallet.execute(deployment.chain().apps(), limitCalls(token, from, rate));
         };
-    return byAdmin(
+    return limitChange(
+        token,
+        from,
         new Step(
             description,
             GROUP_FEES,
             () -> deployment.tokenBridge().wasLimitSet(token, from),
             task));
+  }
+
+  /** Setting a limit refills its capacity, so a second execution would release more. */
+  private Change limitChange(TokenId token, RsmId from, Step step) throws IOException {
+    String label = "limit " + token.chain() + " " + token.address().toHex() + " " + from;
+    return byAdmin(Runner.labelled(label, step));
   }
 
   /** A limit is planned before its asset exists, and is wrong for an asset with other decimals. */
@@ -152,12 +162,14 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
                 () -> deployment.tokens().peer(from).map(PeerBox::freeSlots).orElse(0L) >= free,
                 client().addSlots(wallet.signer(), from, missing))
             .permanent(PermanentEffects.SLOTS);
+    // Arrivals use slots, so the number of free ones does not show an earlier payment.
+    Plan plan = wallet.plan(deployment.id().toString(), List.of(payment));
     return Optional.of(
         new AlgorandChange(
             deployment.chain(),
             deployment.tokenBridge().address(),
             wallet,
-            payment,
+            Runner.once(plan, List.of("slots " + from)).steps().getFirst(),
             /* needsAdmin= */ false));
   }
 

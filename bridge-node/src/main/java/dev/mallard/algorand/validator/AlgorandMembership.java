@@ -6,6 +6,7 @@ import static dev.mallard.algorand.account.AlgorandAccounts.withinSupply;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandTexts;
 import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.bridge.send.Runner;
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.algorand.internal.app.Bond;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
@@ -167,18 +168,21 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
               Bytes.ofUnsignedLong(before.stake()));
       calls.set(0, calls.getFirst().withLease(lease));
     }
-    return resumable(
-        (before.isListed() ? "update the stake of " : "rejoin with ")
-            + key.toHex()
-            + (missing == 0 ? "" : ", and bond " + algo(missing)),
-        missing,
-        () -> bond().filter(held -> held.isListed() && held.stake() >= target).isPresent(),
-        () -> {
-          if (requireBond().stake() != before.stake()) {
-            throw new IOException("the bond has changed meanwhile: repeat the command");
-          }
-          send(calls);
-        });
+    Step step =
+        resumable(
+            (before.isListed() ? "update the stake of " : "rejoin with ")
+                + key.toHex()
+                + (missing == 0 ? "" : ", and bond " + algo(missing)),
+            missing,
+            () -> bond().filter(held -> held.isListed() && held.stake() >= target).isPresent(),
+            () -> {
+              if (requireBond().stake() != before.stake()) {
+                throw new IOException("the bond has changed meanwhile: repeat the command");
+              }
+              send(calls);
+            });
+    // The lease changes with the epoch, so it does not exclude every second payment.
+    return missing > 0 ? Runner.labelled("bond " + key.toHex(), step) : step;
   }
 
   @Override
@@ -197,12 +201,15 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
       throw new IOException(
           "--fund: --key is the bridge key itself; fund " + address + " from another account");
     }
-    return plan(
-        resumable(
-            "send " + algo(missing) + " to " + address + ", which pays for deliveries",
-            missing,
-            () -> chain.algod().account(address).amount() >= target,
-            () -> fund(funded, target, missing)));
+    Plan funding =
+        plan(
+            resumable(
+                "send " + algo(missing) + " to " + address + ", which pays for deliveries",
+                missing,
+                () -> chain.algod().account(address).amount() >= target,
+                () -> fund(funded, target, missing)));
+    // A running node spends the funds, so its balance does not show an earlier payment.
+    return Runner.once(funding, List.of("fund " + address));
   }
 
   /**

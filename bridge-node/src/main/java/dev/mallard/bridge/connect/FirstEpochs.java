@@ -40,7 +40,12 @@ public final class FirstEpochs {
       }
       plans.add(planner.beginFirstEpoch(candidates));
     }
-    return dialog.execute(plans);
+    Dialog.Result result = dialog.execute(plans);
+    // This comes last, because an earlier run's activation can be mined at any time until now.
+    for (Planner planner : planners) {
+      planner.verifyFirstEpoch();
+    }
+    return result;
   }
 
   /** Checks the keys that the terms exclude or admit against the given chains. */

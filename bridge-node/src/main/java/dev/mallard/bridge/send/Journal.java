@@ -1,6 +1,7 @@
 package dev.mallard.bridge.send;
 
 import dev.mallard.chain.TimedWait;
+import dev.mallard.config.FileErrors;
 import java.io.IOException;
 import java.nio.channels.FileLock;
 import java.nio.file.Path;
@@ -240,6 +241,13 @@ final class Journal {
     }
   }
 
+  /** Takes the labels from such transactions, so that no repeat counts them. */
+  synchronized void removeLabels(Predicate<TransactionRecord> condition) {
+    for (String key : List.copyOf(held.keySet())) {
+      places(key, condition).forEach(place -> settle(place, get(place).withoutLabel()));
+    }
+  }
+
   private RunRecord changed(Place place, TransactionRecord transaction) {
     List<TransactionRecord> all = new ArrayList<>(get(place.key()).transactions());
     all.set(place.index(), transaction);
@@ -278,7 +286,7 @@ final class Journal {
 
   private String unwritable(IOException failure) {
     return ("transactions cannot be recorded in " + folder.root())
-        + (" (" + failure.getClass().getSimpleName() + ": " + failure.getMessage() + ")")
+        + (" (" + FileErrors.describe(failure) + ")")
         + ": set MALLARD_STATE_DIR to a writable folder";
   }
 

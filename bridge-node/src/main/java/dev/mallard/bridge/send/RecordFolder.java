@@ -272,6 +272,9 @@ final class RecordFolder implements AutoCloseable {
     if (Files.isDirectory(folder)) {
       return;
     }
+    if (Files.isRegularFile(folder)) {
+      throw new IOException(folder + " is not a folder");
+    }
     create(parent(folder));
     if (isPosix(folder)) {
       Files.createDirectories(

@@ -33,9 +33,6 @@ public final class Runner {
   /** After this time, a step that no pool holds has stale checks, and a new one takes its nonce. */
   private static final Duration RESEND_AGE_MAX = Duration.ofMinutes(5);
 
-  /** After this time, an executed step that is no payment may be wanted again. */
-  private static final Duration REUSE_AGE_MAX = Duration.ofHours(1);
-
   private static final int VARIATIONS_MAX = 32;
 
   private record CurrentStep(String description, String payment, Kind kind) {
@@ -58,6 +55,7 @@ public final class Runner {
   private final Journal journal;
   private final Tracker tracker;
   private final Blockers blockers;
+  private final LabelledSteps labelled;
   private final Set<Sender> resumed = new HashSet<>();
 
   /** The keys of the interrupted runs that this one repeats. */
@@ -65,9 +63,6 @@ public final class Runner {
 
   /** The transactions of other runs that this payment would duplicate. */
   private final Set<String> duplicated = new HashSet<>();
-
-  /** The executed transactions of earlier runs that this one must not send again. */
-  private final List<TransactionRecord> executed = new ArrayList<>();
 
   private boolean isPaid;
 
@@ -79,6 +74,7 @@ public final class Runner {
     this.journal = new Journal(folder, invocation, clock);
     this.tracker = new Tracker(journal, user, clock);
     this.blockers = new Blockers(invocation, tracker);
+    this.labelled = new LabelledSteps(tracker);
   }
 
   /** Returns the runner of this thread's command. Test networks also send outside commands. */
@@ -209,6 +205,7 @@ public final class Runner {
   private <U> TransactionRecord sign(TransactionPort<U> port, U unsigned) throws IOException {
     CurrentStep step = STEP.orElse(CurrentStep.NONE);
     Kind kind = invocation.isPayment() && isLabelled() ? Kind.PAYMENT : step.kind();
+    labelled.requireKnown(port.sender(), LABEL.orElse(""));
     Optional<TransactionRecord> earlier = superseded(port);
     for (int attempt = 0; attempt < VARIATIONS_MAX; attempt++) {
       SignedTransaction signed = port.sign(unsigned, earlier, attempt);
@@ -324,8 +321,11 @@ public final class Runner {
             run.key(),
             one -> one.sender().equals(port.sender()) && (one.counts() || one.status().isOpen()))) {
       boolean wasOpen = journal.get(place).status().isOpen();
-      TransactionRecord found = tracker.lookUp(port, place);
+      // A search can read 1,000 blocks, and sending a group again is safe without one.
+      boolean skipsSearch = invocation.isUrgent() && !port.sender().hasNonces();
+      TransactionRecord found = skipsSearch ? journal.get(place) : tracker.lookUp(port, place);
       if (found.status().isUndecided()) {
+        labelled.note(run, found);
         onUndecided(found);
         continue;
       }
@@ -334,16 +334,12 @@ public final class Runner {
         continueOpen(port, place);
       }
       TransactionRecord result = journal.get(place);
+      labelled.note(run, result);
       if (result.status() == Status.REVERTING) {
         onUndecided(result);
-      } else if (result.status() == Status.EXECUTED) {
-        if (wasOpen && result.kind() == Kind.GUARDED) {
-          user.warn(
-              "the earlier " + result.describe() + " after its command ended: check its result");
-        }
-        if (invocation.isPayment() || tracker.isYounger(result, REUSE_AGE_MAX)) {
-          executed.add(result);
-        }
+      } else if (result.status() == Status.EXECUTED && wasOpen && result.kind() == Kind.GUARDED) {
+        user.warn(
+            "the earlier " + result.describe() + " after its command ended: check its result");
       }
     }
   }
@@ -376,7 +372,7 @@ public final class Runner {
     }
   }
 
-  /** Refuses to continue a payment. For any other step, the chain's state decides. */
+  /** Refuses to continue a payment. Any other step is planned from the chain's state. */
   private void onUndecided(TransactionRecord found) throws IOException {
     if (found.kind() == Kind.PAYMENT) {
       String remedy =
@@ -424,14 +420,30 @@ public final class Runner {
   /** Returns the transaction with which an earlier run has executed the labelled step. */
   public static Optional<TransactionRecord> executed(Plan.Payer payer, String label)
       throws IOException {
+    return resumedSender(payer)
+        .flatMap(sender -> CURRENT.get().labelled.find(sender, label, Status.EXECUTED));
+  }
+
+  /**
+   * Returns the newest transaction of this command whose label has the prefix, and that has
+   * executed or may. The rest of its label can hold what its step was planned from.
+   */
+  public static Optional<TransactionRecord> newest(Plan.Payer payer, String prefix)
+      throws IOException {
+    return resumedSender(payer).flatMap(sender -> CURRENT.get().labelled.newest(sender, prefix));
+  }
+
+  /** Removes the labels with the prefix from this command's records. */
+  public static void forget(Plan.Payer payer, String prefix) throws IOException {
+    resumedSender(payer).ifPresent(sender -> CURRENT.get().labelled.forget(sender, prefix));
+  }
+
+  private static Optional<Sender> resumedSender(Plan.Payer payer) throws IOException {
     if (!CURRENT.isBound() || !(payer instanceof TransactionPort.Payer wallet)) {
       return Optional.empty();
     }
     resume(wallet.port());
-    Sender sender = wallet.port().sender();
-    return CURRENT.get().executed.stream()
-        .filter(one -> one.sender().equals(sender) && one.label().equals(label))
-        .findFirst();
+    return Optional.of(wallet.port().sender());
   }
 
   /**
@@ -463,6 +475,11 @@ public final class Runner {
   /** Returns a task whose transaction {@link #executed} finds by the label. */
   public static Step.Task labelled(String label, Step.Task task) {
     return () -> runWith(LABEL, label, task);
+  }
+
+  /** Labels a step's transaction. The chain's state still decides whether the step is done. */
+  public static Step labelled(String label, Step step) {
+    return step.with(step.isDone(), labelled(label, step.task()));
   }
 
   private static <T> void runWith(ScopedValue<T> name, T value, Step.Task task) throws IOException {

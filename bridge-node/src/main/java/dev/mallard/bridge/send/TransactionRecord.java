@@ -71,7 +71,8 @@ public record TransactionRecord(
       this.text = text;
     }
 
-    boolean isOpen() {
+    /** Returns whether it can still execute. */
+    public boolean isOpen() {
       return this == SIGNED || this == POOLED || this == MISSING;
     }
 
@@ -94,6 +95,11 @@ public record TransactionRecord(
   public TransactionRecord with(Status next, String version) {
     return new TransactionRecord(
         sender, step, payment, label, kind, sentMillis, checkpoints, signed, next, version);
+  }
+
+  TransactionRecord withoutLabel() {
+    return new TransactionRecord(
+        sender, step, payment, "", kind, sentMillis, checkpoints, signed, status, id);
   }
 
   TransactionRecord sentAt(long millis) {

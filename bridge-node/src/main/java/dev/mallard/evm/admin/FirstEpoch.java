@@ -4,6 +4,8 @@ import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
 import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.bridge.register.PermanentEffects;
+import dev.mallard.bridge.send.Runner;
+import dev.mallard.bridge.send.TransactionRecord;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.ContractState;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
@@ -163,10 +166,53 @@ public final class FirstEpoch {
     requireClosed();
     candidates.requireUnchanged(stakes(callView(registry.candidates())));
     BigInteger count = BigInteger.valueOf(candidates.included().size());
-    deployment.transaction(registry, registry.activate(count, candidates.totalStake())).execute();
-    candidates.requireUnchanged(
-        stakes(ContractState.tableOf(registry, BigInteger.ONE).validators()),
-        "The epoch has begun with the changed set: unless you trust it, deploy new contracts");
+    String reviewed =
+        candidates.included().stream()
+            .map(one -> one.key().toHex() + "=" + one.stake())
+            .collect(Collectors.joining(" "));
+    Runner.labelled(
+            labelPrefix(deployment) + reviewed,
+            deployment.transaction(registry, registry.activate(count, candidates.totalStake())))
+        .execute();
+    requireBegunAsReviewed();
+  }
+
+  /** Compares the first epoch with the candidates that a recorded activation names, if any. */
+  public static void verifyRecorded(WritableChain deployment) throws IOException {
+    String prefix = labelPrefix(deployment);
+    Optional<TransactionRecord> activation = Runner.newest(deployment.wallet(), prefix);
+    if (activation.isEmpty() || !deployment.hasEpoch()) {
+      return;
+    }
+    List<Candidate> reviewed =
+        Stream.of(activation.get().label().substring(prefix.length()).split(" ", -1))
+            .map(entry -> entry.split("=", -1))
+            .map(pair ->
+                new Candidate(
+                    BridgeAddress.fromHex(pair[0]),
+                    new BigInteger(pair[1]),
+                    Optional.empty(),
+                    /* isExcluded= */ false))
+            .toList();
+    new FirstEpoch(deployment, new Candidates(deployment.id(), stakeUnit(deployment), reviewed))
+        .requireBegunAsReviewed();
+  }
+
+  private void requireBegunAsReviewed() throws IOException {
+    var begun = stakes(ContractState.tableOf(registry, BigInteger.ONE).validators());
+    try {
+      candidates.requireUnchanged(
+          begun,
+          "The epoch has begun with the changed set: unless you trust it, deploy new contracts");
+    } catch (Refusal changed) {
+      // An administrator who trusts the set repeats the command.
+      Runner.forget(deployment.wallet(), labelPrefix(deployment));
+      throw changed;
+    }
+  }
+
+  private static String labelPrefix(WritableChain deployment) {
+    return "activate " + deployment.file().registry().toHex() + " with ";
   }
 
   private void requireClosed() throws IOException {

@@ -54,6 +54,8 @@ record EvmTransactions(Wallet wallet, ChainClient chain)
       Versions old = decode(earlier.get().signed());
       Optional<Versions> higher = chain.transactions().outbid(wallet.signer(), old, call);
       if (higher.isPresent() && canAfford(higher.get())) {
+        chain.report(
+            "outbidding " + earlier.get().id() + " with fees of " + describeFees(higher.get()));
         return encode(higher.get());
       }
       if (collisions == 0
@@ -67,8 +69,16 @@ record EvmTransactions(Wallet wallet, ChainClient chain)
   }
 
   private boolean canAfford(Versions signed) throws IOException {
-    BigInteger fees = signed.feePerGas().multiply(BigInteger.valueOf(signed.template().gas()));
-    return fees.add(signed.template().value()).compareTo(chain.balance(wallet.address())) <= 0;
+    return feesMax(signed).add(signed.template().value()).compareTo(chain.balance(wallet.address()))
+        <= 0;
+  }
+
+  private static BigInteger feesMax(Versions signed) {
+    return signed.feePerGas().multiply(BigInteger.valueOf(signed.template().gas()));
+  }
+
+  private String describeFees(Versions signed) {
+    return "at most " + chain.currency().exact(feesMax(signed));
   }
 
   private long vary(long gas, int collisions) throws IOException {
@@ -175,7 +185,9 @@ record EvmTransactions(Wallet wallet, ChainClient chain)
       throw new UncheckedIOException(failure.getMessage(), failure);
     }
     chain.report(
-        "raising the fees: sending transaction "
+        "raising the fees to "
+            + describeFees(next)
+            + ": sending transaction "
             + next.hashes().getLast().toHex()
             + " in its place");
   }

@@ -68,6 +68,11 @@ public record EvmPlanner(EvmDeployment deployment, WritableChain chain) implemen
   }
 
   @Override
+  public void verifyFirstEpoch() throws IOException {
+    FirstEpoch.verifyRecorded(chain);
+  }
+
+  @Override
   public TokenPlanner tokenBridge() {
     return new EvmTokenPlanner(chain);
   }

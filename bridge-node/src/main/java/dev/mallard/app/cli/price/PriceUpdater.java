@@ -178,10 +178,7 @@ final class PriceUpdater {
   }
 
   private static Plan labelled(Plan plan) {
-    return plan.with(
-        plan.steps().stream()
-            .map(step -> step.with(step.isDone(), Runner.labelled(LABEL, step.task())))
-            .toList());
+    return plan.with(plan.steps().stream().map(step -> Runner.labelled(LABEL, step)).toList());
   }
 
   private void report(DueStep due, boolean isOnlyPlanned) throws IOException {
