@@ -1,6 +1,5 @@
 package dev.mallard.evm.client;
 
-import org.web3j.protocol.core.Request;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.send.Runner;
@@ -320,13 +319,7 @@ public final class ChainClient implements AutoCloseable {
   long gasFor(Wallet from, String to, BigInteger valueWei, String data) throws IOException {
     Transaction call =
         new Transaction(from.address(), null, null, null, to.isEmpty() ? null : to, valueWei, data);
-    @SuppressWarnings("unchecked") // web3j has no overload with a block.
-var request = (Request<Object, EthEstimateGas>) web3j.ethEstimateGas(call);
-if (Runner.supersededSlot(from.port().sender()).isPresent()) {
-// Some nodes default to the pending state, in which the transaction to replace has executed.
-request.setParams(List.of(call, DefaultBlockParameterName.LATEST));
-}
-EthEstimateGas response = request.send();
+    EthEstimateGas response = new EvmTransactions(from, this).estimate(call);
     if (response.hasError()) {
       throw new IOException(Reverts.reason(response, currency));
     }

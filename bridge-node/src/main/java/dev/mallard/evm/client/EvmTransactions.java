@@ -1,5 +1,6 @@
 package dev.mallard.evm.client;
 
+import dev.mallard.bridge.send.Runner;
 import dev.mallard.bridge.send.SignedTransaction;
 import dev.mallard.bridge.send.TransactionPort;
 import dev.mallard.bridge.send.TransactionRecord;
@@ -25,7 +26,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.web3j.protocol.core.DefaultBlockParameter;
 import org.web3j.protocol.core.DefaultBlockParameterName;
+import org.web3j.protocol.core.Request;
+import org.web3j.protocol.core.methods.request.Transaction;
 import org.web3j.protocol.core.methods.response.EthBlock;
+import org.web3j.protocol.core.methods.response.EthEstimateGas;
 
 /** Signs, sends and looks up a wallet's transactions. A recorded transaction keeps its nonce. */
 record EvmTransactions(Wallet wallet, ChainClient chain)
@@ -40,6 +44,16 @@ record EvmTransactions(Wallet wallet, ChainClient chain)
   public TransactionPort.Sender sender() {
     return new TransactionPort.Sender(
         "eip155:" + chain.chainId(), wallet.address(), /* hasNonces= */ true);
+  }
+
+  EthEstimateGas estimate(Transaction call) throws IOException {
+    @SuppressWarnings("unchecked") // web3j has no overload with a block.
+    var request = (Request<Object, EthEstimateGas>) chain.web3j().ethEstimateGas(call);
+    if (Runner.supersededSlot(sender()).isPresent()) {
+      // Some nodes default to the pending state, in which the transaction to replace has executed.
+      request.setParams(List.of(call, DefaultBlockParameterName.LATEST));
+    }
+    return request.send();
   }
 
   @Override

@@ -157,7 +157,7 @@ final class InterruptedPaymentTest {
     Files.writeString(folder.resolve("state"), "not a folder");
     run(pay + KEY).expect(1);
     assertPaid(0);
-    assertContains(run(pay).expect(0).err(), "MALLARD_STATE_DIR");
+    assertContains(run(pay).expect(0).err(), "MALLARD_STATE_DIR", "state is not a folder");
     assertPaid(1);
   }
 
@@ -209,8 +209,7 @@ final class InterruptedPaymentTest {
       chains.a.rpc.order("anvil_setNextBlockBaseFeePerGas", "0x2540be400");
       chains.a.rpc.order("anvil_mine", 1);
 
-      run(transfer).expect(0);
-
+      assertContains(run(transfer).expect(0).out(), "raising the fees to at most 0.00");
       assertEquals(Optional.empty(), chains.a.client.receipt(first));
       assertEquals(BigInteger.ONE, chains.a.nonce(HOLDER));
       assertContains(run("transfer --json --follow " + first + files).expect(0).out(), "71-72-1");

@@ -78,9 +78,7 @@ public final class AlgorandStory {
     commands.run(Story.setup(own.resolve("leaver"), 12, "./new/a.toml", "./new/b.toml") + key);
     bridge.cli.expect(0, Story.setup(own.resolve("b"), 11, "./new/b.toml", "./new/a.toml") + key);
     commands.run("validator join --config ./new/a/node.toml --bond 40 --fund 21" + key);
-    // A price that followed the gas market would change the group, which must then expire first.
-    commands.run(
-        "connect ./new/b.toml ./new/a.toml --coin-value 10000 --wei-per-gas 4000000000" + key);
+    commands.run("connect ./new/b.toml ./new/a.toml --coin-value 10000" + key);
   }
 
   private void leave(Path folder) throws Exception {

@@ -48,6 +48,9 @@ final class AlgorandRunnerTest {
   private AlgorandWallet wallet;
   private volatile String lost;
   private boolean isUrgent;
+  private String command = "connect";
+  private ObservedChain.Algorand chain;
+  private List<String> labels = List.of();
 
   private record Script() implements Invocation.User {
     @Override
@@ -65,8 +68,8 @@ final class AlgorandRunnerTest {
   @BeforeEach
   void loseAGroup() throws IOException {
     algod = DevAlgod.start(Files.createDirectory(folder.resolve("algod")));
-    ObservedChain chain = new ObservedChain.Algorand(algod);
-    proxy = StubHttpServer.start("/", exchange -> forward(chain, exchange));
+    chain = new ObservedChain.Algorand(algod);
+    proxy = StubHttpServer.start("/", this::forward);
     Algod client = new Algod(URI.create(proxy.url()), "");
     wallet =
         new AlgorandWallet(
@@ -77,7 +80,7 @@ final class AlgorandRunnerTest {
     algod.makeBlock();
   }
 
-  private void forward(ObservedChain chain, HttpExchange exchange) throws IOException {
+  private void forward(HttpExchange exchange) throws IOException {
     String path = exchange.getRequestURI().toString();
     byte[] body = exchange.getRequestBody().readAllBytes();
     chain.transactionIn(path, body).ifPresent(sent::add);
@@ -110,10 +113,11 @@ final class AlgorandRunnerTest {
           wallet.send(
               new GroupPlanner(wallet.algod(), wallet.signer()).build(calls, params).orThrow());
         };
-    List<Plan> plans =
-        List.of(wallet.plan("7", List.of(new Step("bind", 0, task).permanent("it stays"))));
+    Step plain = new Step("bind", 0, task);
+    Step step = command.equals("pause") ? plain : plain.permanent("it stays");
+    List<Plan> plans = List.of(Runner.once(wallet.plan("7", List.of(step)), labels));
     Invocation invocation =
-        new Invocation("connect", false, isUrgent, Optional.empty(), false, new Script());
+        new Invocation(command, false, isUrgent, Optional.empty(), false, new Script());
     Runner runner =
         new Runner(
             folder.resolve("state"),
@@ -145,6 +149,41 @@ final class AlgorandRunnerTest {
     run(2, () -> assertEquals(List.of(), sent));
     assertEquals(1, sent.size());
     assertNotEquals(lost, sent.getFirst());
+  }
+
+  @Test
+  void aLabelledStepIsBuiltAgainOnlyAfterProvenAbsence() throws IOException {
+    labels = List.of("slots");
+    chain.rejectNext();
+    assertThrows(IOException.class, () -> run(1, () -> {}));
+    for (int round = 0; round < VALID_ROUNDS; round++) {
+      algod.makeBlock();
+    }
+    sent.clear();
+    chain.hide("/v2/blocks/.*");
+    assertThrows(IOException.class, () -> run(1, () -> {}));
+    assertEquals(List.of(), sent);
+    chain.hide("");
+    run(1, () -> {});
+    assertEquals(1, sent.size());
+  }
+
+  @Test
+  void aPauseIsSentAgainWithoutASearch() throws IOException {
+    command = "pause";
+    isUrgent = true;
+    lost = null;
+    assertThrows(IOException.class, () -> run(2, () -> {}));
+    lost = sent.getFirst();
+    sent.clear();
+    algod.makeBlock();
+    blockReads.set(0);
+    run(
+        2,
+        () -> {
+          assertEquals(List.of(lost), sent);
+          assertEquals(0, blockReads.get());
+        });
   }
 
   @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpExchange;
 import dev.mallard.app.Mallard;
 import dev.mallard.app.SendingCommand;
+import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.http.HttpStatusException;
 import dev.mallard.fixture.StubHttpServer;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +29,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.web3j.crypto.Hash;
 import picocli.CommandLine;
 
 /**
@@ -38,8 +42,13 @@ import picocli.CommandLine;
 public final class Interrupter implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  /** A repeat that only waits for a pending transaction gets its block after this time. */
-  private static final Duration PENDING_MAX = Duration.ofSeconds(10);
+  /** The age at which the runner no longer waits for a pooled transaction. */
+  private static final Duration STUCK_AGE = Duration.ofMinutes(1);
+
+  /** On a connection that stays open, a longer response would wait for a delayed TCP ACK. */
+  private static final int ONE_WRITE_BYTES = 4_000;
+
+  private static final Pattern SENT_MILLIS = Pattern.compile("(?<=\"sentMillis\":)\\d+");
 
   private final Path folder;
   private final String previousState;
@@ -48,13 +57,16 @@ public final class Interrupter implements AutoCloseable {
   private Supplier<Point> points = () -> Point.NEVER;
   private volatile Map<Path, String> filesAtKill;
   private ObservedChain withPending;
-  private Instant startedAt = Instant.now();
+  private final Set<ObservedChain> withUnderpriced = new HashSet<>();
 
   /** When a command is killed, relative to one of its transactions. */
   public enum Point {
     NEVER,
     BEFORE_SENDING,
+    /** The original wins: it is mined as soon as a command waits or sends. */
     WHILE_PENDING,
+    /** A replacement wins: the original is stuck, and the next block follows the next sending. */
+    WHILE_UNDERPRICED,
     AFTER_INCLUSION
   }
 
@@ -88,13 +100,18 @@ public final class Interrupter implements AutoCloseable {
     return all;
   }
 
+  /** Returns whether a transaction still waits for its replacement. */
+  public synchronized boolean hasUnderpriced() {
+    return !withUnderpriced.isEmpty();
+  }
+
   /** Runs a command, and asks for a point whenever it sends a transaction for the first time. */
   public Result run(String line, Supplier<Point> chosen) throws Exception {
     synchronized (this) {
       points = chosen;
       filesAtKill = null;
-      startedAt = Instant.now();
     }
+    Instant startedAt = Instant.now();
     String[] words = route(line, true).replace(" ./", " " + folder + "/").split(" ", -1);
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
@@ -109,9 +126,21 @@ public final class Interrupter implements AutoCloseable {
       if (filesAtKill != null) {
         thread.interrupt();
       }
+      includeIfAwaited(thread);
     }
     restore(filesAtKill == null ? files() : filesAtKill, false);
     return new Result(filesAtKill != null, exit.get(), out.toString(), err.toString());
+  }
+
+  private synchronized void includeIfAwaited(Thread command) throws IOException {
+    if (withPending != null
+        && filesAtKill == null
+        && Stream.of(command.getStackTrace())
+            .anyMatch(frame ->
+                frame.getClassName().equals(TimedWait.class.getName())
+                    && frame.getMethodName().equals("pause"))) {
+      includePending();
+    }
   }
 
   private synchronized void handle(ObservedChain chain, HttpExchange exchange) throws IOException {
@@ -126,7 +155,9 @@ public final class Interrupter implements AutoCloseable {
       response = refused.body().getBytes(StandardCharsets.UTF_8);
     }
     try (exchange) {
-      exchange.getResponseHeaders().add("Connection", "close");
+      if (response.length > ONE_WRITE_BYTES) {
+        exchange.getResponseHeaders().add("Connection", "close");
+      }
       exchange.sendResponseHeaders(status, response.length);
       exchange.getResponseBody().write(response);
     }
@@ -137,7 +168,13 @@ public final class Interrupter implements AutoCloseable {
       throw new HttpStatusException(503, "", "killed");
     }
     Optional<String> transaction = chain.transactionIn(path, body);
-    if (transaction.isPresent() || Instant.now().isAfter(startedAt.plus(PENDING_MAX))) {
+    if (transaction.isPresent() && withUnderpriced.remove(chain)) {
+      seen.add(transaction.get());
+      byte[] response = chain.request(path, body);
+      chain.includePending();
+      return response;
+    }
+    if (transaction.isPresent()) {
       includePending();
     }
     switch (transaction.isPresent() && seen.add(transaction.get()) ? points.get() : Point.NEVER) {
@@ -148,6 +185,12 @@ public final class Interrupter implements AutoCloseable {
       case WHILE_PENDING -> {
         chain.sendWithoutBlock(path, body);
         withPending = chain;
+      }
+      case WHILE_UNDERPRICED -> {
+        chain.sendWithoutBlock(path, body);
+        chain.raiseFees();
+        withUnderpriced.add(chain);
+        ageRecords();
       }
       case AFTER_INCLUSION -> {
         chain.sendWithoutBlock(path, body);
@@ -162,6 +205,22 @@ public final class Interrupter implements AutoCloseable {
     if (withPending != null) {
       withPending.includePending();
       withPending = null;
+    }
+  }
+
+  /** Backdates the recent records, so that a repeat finds their transactions stuck. */
+  private void ageRecords() throws IOException {
+    long latest = Instant.now().minus(STUCK_AGE).toEpochMilli();
+    Map<Path, String> records = new HashMap<>();
+    collect(folder.resolve("state/transactions/open"), records);
+    for (Map.Entry<Path, String> file : records.entrySet()) {
+      String[] parts = file.getValue().split("[0-9a-f]{64}\n", 2);
+      String body =
+          SENT_MILLIS
+              .matcher(parts[1])
+              .replaceAll(sent -> Long.toString(Math.min(latest, Long.parseLong(sent.group()))));
+      byte[] checksum = Hash.sha256(body.getBytes(StandardCharsets.UTF_8));
+      Files.writeString(file.getKey(), parts[0] + HexFormat.of().formatHex(checksum) + "\n" + body);
     }
   }
 
@@ -185,13 +244,17 @@ public final class Interrupter implements AutoCloseable {
   }
 
   private void restore(Map<Path, String> files, boolean isProxied) throws IOException {
-    for (Path file : files().keySet()) {
+    Map<Path, String> present = files();
+    for (Path file : present.keySet()) {
       if (!files.containsKey(file)) {
         Files.delete(file);
       }
     }
     for (Map.Entry<Path, String> file : files.entrySet()) {
-      Files.writeString(file.getKey(), route(file.getValue(), isProxied));
+      String text = route(file.getValue(), isProxied);
+      if (!text.equals(present.get(file.getKey()))) {
+        Files.writeString(file.getKey(), text);
+      }
     }
   }
 

@@ -1,7 +1,10 @@
 package dev.mallard.testnet.repeat;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import dev.mallard.chain.algorand.internal.algod.Block;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.chain.http.HttpStatusException;
 import dev.mallard.evm.client.ChainClient;
@@ -12,10 +15,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.web3j.abi.datatypes.Address;
@@ -23,6 +28,9 @@ import org.web3j.crypto.Hash;
 import org.web3j.crypto.TransactionDecoder;
 import org.web3j.protocol.core.methods.response.Transaction;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A development chain whose transactions a test can delay and list. */
 public interface ObservedChain {
@@ -37,12 +45,18 @@ public interface ObservedChain {
 
   void includePending() throws IOException;
 
+  /** Raises the market's fees above those of the pending transaction. */
+  default void raiseFees() {
+    throw new UnsupportedOperationException("this chain has no replacements");
+  }
+
   /** Describes the transactions since the last call, without what depends on time or chance. */
   List<String> newTransactions() throws IOException;
 
   /** An anvil that mines each transaction at once. */
   final class Evm implements ObservedChain {
     private static final String TRANSFER = Hash.sha3String("Transfer(address,address,uint256)");
+    private static final String TIP = "eth_maxPriorityFeePerGas";
     private static final Pattern SENT = Pattern.compile("eth_sendRawTransaction.*?(0x\\w+)");
 
     private final URI url;
@@ -52,6 +66,10 @@ public interface ObservedChain {
     /** Names contracts in the order of their appearance: empty transfers shift their addresses. */
     private final Map<String, String> names = new HashMap<>();
 
+    /** The hashes of the transactions that a replacement must keep out of every block. */
+    private final Set<String> underpriced = new HashSet<>();
+
+    private String newestHash = "";
     private long block;
     private volatile boolean hasReceipts = true;
     private BigInteger emptyNonce;
@@ -78,7 +96,31 @@ public interface ObservedChain {
       }
       return body.length == 0
           ? http.getOrThrow(path)
-          : http.post(text.getBytes(StandardCharsets.UTF_8));
+          : withRaisedTip(text, http.post(text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @Override
+    public void raiseFees() {
+      underpriced.add(newestHash);
+    }
+
+    /** Adds one wei to the suggested tip for each underpriced transaction so far. */
+    private byte[] withRaisedTip(String request, byte[] response) {
+      if (underpriced.isEmpty() || !request.contains(TIP)) {
+        return response;
+      }
+      JsonMapper json = JsonMapper.shared();
+      JsonNode results = json.readTree(response);
+      for (JsonNode call : json.readTree(request).findParents("method")) {
+        for (JsonNode result : results.findParents("result")) {
+          if (call.get("method").asString().equals(TIP)
+              && call.get("id").equals(result.get("id"))) {
+            long tip = Long.decode(result.get("result").asString()) + underpriced.size();
+            ((ObjectNode) result).put("result", "0x" + Long.toHexString(tip));
+          }
+        }
+      }
+      return json.writeValueAsBytes(results);
     }
 
     /** Responds from now on as if the index of transactions were pruned. */
@@ -94,6 +136,7 @@ public interface ObservedChain {
           .map(match -> match.group(1))
           .map(raw -> {
             var sent = TransactionDecoder.decode(raw);
+            newestHash = Hash.sha3(raw);
             if (isEmpty(sent.getValue(), sent.getData())) {
               emptyNonce = sent.getNonce();
               return "a block on " + url;
@@ -145,6 +188,7 @@ public interface ObservedChain {
       while (block < client.latestBlock()) {
         for (Object included : client.block(++block).getTransactions()) {
           Transaction sent = (Transaction) included;
+          assertFalse(underpriced.contains(sent.getHash()), sent.getHash() + " was not replaced");
           if (isEmpty(sent.getValue(), sent.getInput())) {
             continue;
           }
@@ -178,7 +222,12 @@ public interface ObservedChain {
     private final DevAlgod algod;
     private final HttpEndpoint http;
     private final int port;
+
+    /** Numbers accounts and applications in the order of their appearance: some are random. */
+    private final Map<Object, Integer> numbers = new HashMap<>();
+
     private byte[] pending = {};
+    private volatile boolean rejectsNext;
     private long round;
     private volatile String hidden = "";
 
@@ -193,6 +242,11 @@ public interface ObservedChain {
       hidden = regex;
     }
 
+    /** Rejects the next group, which stays pending as if another node had accepted it. */
+    public void rejectNext() {
+      rejectsNext = true;
+    }
+
     @Override
     public int port() {
       return port;
@@ -202,6 +256,11 @@ public interface ObservedChain {
     public byte[] request(String path, byte[] body) throws IOException {
       if (path.matches(hidden)) {
         throw new HttpStatusException(404, "", "{\"message\":\"not found\"}");
+      }
+      if (rejectsNext && path.equals(SEND)) {
+        rejectsNext = false;
+        sendWithoutBlock(path, body);
+        throw new HttpStatusException(400, "", "{\"message\":\"rejected\"}");
       }
       return body.length == 0 ? http.getOrThrow(path) : http.post(path, body);
     }
@@ -228,18 +287,21 @@ public interface ObservedChain {
         found.add(
             algod.client().block(++round).transactions().stream()
                 .map(Block.Entry::transaction)
-                .map(sent ->
-                    sent.type()
-                        + " "
-                        + sent.arguments().stream().limit(1).toList()
-                        + " with "
-                        + sent.amount()
-                        + ": "
-                        + sent.logs().size()
-                        + " logs")
+                .map(this::describe)
                 .collect(Collectors.joining(", ", "group ", "")));
       }
       return found;
+    }
+
+    private String describe(ExecutedTransaction sent) {
+      return (sent.type() + " from " + number(sent.sender()) + " to " + number(sent.receiver()))
+          + (" calls " + sent.arguments().stream().limit(1).toList())
+          + (" of " + number(sent.applicationId()))
+          + (" with " + sent.amount() + ": " + sent.logs().size() + " logs");
+    }
+
+    private int number(Object party) {
+      return numbers.computeIfAbsent(party, _ -> numbers.size());
     }
   }
 }

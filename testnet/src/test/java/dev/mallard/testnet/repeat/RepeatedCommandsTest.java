@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -39,11 +40,15 @@ import picocli.CommandLine.Model.CommandSpec;
  * of each family's {@link Story}.
  */
 final class RepeatedCommandsTest {
-  private static final long SEED = Long.getLong("repeat.seed", 1);
+  private static final long SEED = Long.getLong("mallard.repeat.seed", 1);
   private static final int SAMPLED_ONE_IN = 8;
   private static final int KILLS_MAX = 50;
   private static final List<Point> POINTS =
-      List.of(Point.BEFORE_SENDING, Point.WHILE_PENDING, Point.AFTER_INCLUSION);
+      List.of(
+          Point.WHILE_UNDERPRICED,
+          Point.AFTER_INCLUSION,
+          Point.WHILE_PENDING,
+          Point.BEFORE_SENDING);
   private static final String ONLY_ALGORAND = "token (slots|opt-in)";
   private static final String ONLY_EVM =
       "gateway .*|recover .*|council (propose|approve)|migrate|validator rotate-key";
@@ -55,7 +60,12 @@ final class RepeatedCommandsTest {
   private final Map<String, CommandSpec> sending = new TreeMap<>();
   @TempDir private Path temp;
 
-  private record Effect(String command, List<String> transactions) {}
+  /**
+   * What a command has done.
+   *
+   * @param refusal its error. In a clean run, that of a dry run after the completed command
+   */
+  private record Effect(String command, List<String> transactions, Optional<String> refusal) {}
 
   @BeforeEach
   void findSendingCommands() {
@@ -87,20 +97,23 @@ final class RepeatedCommandsTest {
   @Tag("system")
   @Tag("daily")
   Stream<DynamicTest> everyTransactionOnEvmChains() throws Exception {
-    return atEveryPoint(EvmStory::tell, ONLY_ALGORAND);
+    return atEveryPoint(EvmStory::tell, ONLY_ALGORAND, POINTS.stream());
   }
 
   @TestFactory
   @Tag("clients")
   Stream<DynamicTest> everyTransactionOnAlgorand() throws Exception {
-    return atEveryPoint(AlgorandStory::tell, ONLY_EVM);
+    return atEveryPoint(
+        AlgorandStory::tell,
+        ONLY_EVM,
+        POINTS.stream().filter(point -> point != Point.WHILE_UNDERPRICED));
   }
 
-  private Stream<DynamicTest> atEveryPoint(Story story, String excluded) throws Exception {
+  private Stream<DynamicTest> atEveryPoint(Story story, String excluded, Stream<Point> points)
+      throws Exception {
     List<Effect> clean = clean(story, excluded);
-    return POINTS.stream()
-        .map(point ->
-            DynamicTest.dynamicTest(point.name(), () -> replay(story, clean, () -> point)));
+    return points.map(
+        point -> DynamicTest.dynamicTest(point.name(), () -> replay(story, clean, () -> point)));
   }
 
   private List<Effect> clean(Story story, String excluded) throws Exception {
@@ -117,7 +130,32 @@ final class RepeatedCommandsTest {
     assertAll(
         "seed " + SEED,
         IntStream.range(0, clean.size())
-            .mapToObj(i -> () -> assertEquals(clean.get(i), effects.get(i))));
+            .mapToObj(i -> () -> assertSameEffect(clean.get(i), effects.get(i))));
+  }
+
+  private static void assertSameEffect(Effect clean, Effect repeated) {
+    assertEquals(clean.transactions(), repeated.transactions(), clean.command());
+    if (repeated.refusal().isPresent()) {
+      assertEquals(
+          clean.refusal(),
+          repeated.refusal(),
+          clean.command() + " may fail only as it does after a complete run");
+    }
+  }
+
+  /** Returns a command's error, without addresses, hashes and times. */
+  private static Optional<String> refusal(Result result) {
+    if (result.code() == 0) {
+      return Optional.empty();
+    }
+    String error =
+        result
+            .err()
+            .lines()
+            .filter(line -> line.startsWith("mallard: "))
+            .reduce((_, last) -> last)
+            .orElseGet(() -> result.out().lines().toList().getLast());
+    return Optional.of(error.replaceAll("0x\\w+|[A-Z2-7]{52,}|[-\\d]+T[:\\d]+Z", "_"));
   }
 
   private List<Effect> tell(Story story, Supplier<Point> points) throws Exception {
@@ -149,15 +187,20 @@ final class RepeatedCommandsTest {
       result = interrupter.run(keyed, points);
     }
     String context = line + ", after " + kills + " kills:\n" + result.out() + result.err();
-    Effect effect = new Effect(command, interrupter.newTransactions());
+    List<String> transactions = interrupter.newTransactions();
     assertTrue(
         result.code() == 0 || (result.code() == 1 && kills > 0 && command.matches(REFUSING)),
         context);
-    assertFalse(effect.transactions().isEmpty(), context);
+    assertFalse(transactions.isEmpty(), context);
+    assertFalse(interrupter.hasUnderpriced(), context);
     if (isPayment) {
       interrupter.run(keyed, points).expect(0);
       assertEquals(List.of(), interrupter.newTransactions(), "a key outlives " + line);
     }
-    return effect;
+    if (kills == 0 && command.matches(REFUSING)) {
+      result = interrupter.run(line + " --dry-run", points);
+    }
+
+    return new Effect(command, transactions, refusal(result));
   }
 }

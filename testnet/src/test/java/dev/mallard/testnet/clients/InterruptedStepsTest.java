@@ -1,0 +1,105 @@
+package dev.mallard.testnet.clients;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.config.SecretFile;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.testnet.localnet.chain.AnvilChain;
+import dev.mallard.testnet.repeat.Interrupter;
+import dev.mallard.testnet.repeat.Interrupter.Point;
+import dev.mallard.testnet.repeat.Interrupter.Result;
+import dev.mallard.testnet.repeat.ObservedChain;
+import dev.mallard.testnet.repeat.Story;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests that the repeat of a step on Algorand sends the recorded group, and no second one. */
+@Tag("clients")
+final class InterruptedStepsTest {
+  private static final String CONNECT = "connect ./new/b.toml ./new/a.toml --coin-value 10000";
+  private static final String FILES = " --chain ./algorand.toml --chain ./evm.toml";
+
+  @TempDir private Path folder;
+  @AutoClose private DevAlgod algod;
+  @AutoClose private AnvilChain anvil;
+  @AutoClose private ChainClient client;
+  @AutoClose private Interrupter interrupter;
+  private ObservedChain.Algorand chain;
+  private ManualBridge bridge;
+
+  @BeforeEach
+  void start() throws Exception {
+    algod = DevAlgod.start(Files.createDirectory(folder.resolve("algod")));
+    anvil = AnvilChain.start(AnvilSide.CHAIN, 0, 0, 2, folder);
+    client = anvil.client();
+    interrupter = new Interrupter(folder);
+    chain = new ObservedChain.Algorand(algod);
+    interrupter.observe(chain);
+    bridge = new ManualBridge(algod, anvil, client, folder);
+  }
+
+  private Result run(String line, Point point) throws Exception {
+    return interrupter.run(line + bridge.asAdmin, () -> point);
+  }
+
+  private void deployAnotherPair() throws Exception {
+    Path own = Files.createDirectory(folder.resolve("new"));
+    SecretFile.write(own.resolve("token"), algod.token());
+    for (String line :
+        List.of(
+            "deploy --chain-id 7 --out ./new/a.toml --rpc-token-file ./new/token --rpc "
+                + algod.url(),
+            "deploy --out ./new/b.toml --rpc " + anvil.rpcUrl(),
+            Story.setup(own.resolve("a"), 10, "./new/a.toml", "./new/b.toml"),
+            Story.setup(own.resolve("b"), 11, "./new/b.toml", "./new/a.toml"))) {
+      run(line, Point.NEVER).expect(0);
+    }
+  }
+
+  @Test
+  void aRejectedGroupThatMustNotExecuteTwiceKeepsItsBytes() throws Exception {
+    ManualTokens tokens = new ManualTokens(bridge);
+    deployAnotherPair();
+    run(CONNECT, Point.NEVER).expect(0);
+    List<String> rebuilt = new ArrayList<>();
+    for (String line :
+        List.of(
+            "token slots 64" + FILES,
+            "token limit " + tokens.wrappedEther + " --to 4160 --capacity 1 --per-day 1" + FILES,
+            "validator join --config ./new/a/node.toml --bond 40",
+            "validator join --config ./new/a/node.toml --bond 40 --fund 30")) {
+      chain.rejectNext();
+      run(line, Point.NEVER).expect(1);
+      algod.makeBlock();
+      // Only new bytes are interrupted.
+      Result repeat = run(line, Point.BEFORE_SENDING);
+      if (repeat.isKilled()) {
+        rebuilt.add(line);
+      } else {
+        repeat.expect(0);
+      }
+    }
+    assertEquals(List.of(), rebuilt);
+  }
+
+  @Test
+  void aConnectionKeepsThePriceOfItsRecordedGroup() throws Exception {
+    deployAnotherPair();
+
+    // The groups admit the validator, begin the epoch, and open the stream.
+    var points = List.of(Point.NEVER, Point.NEVER, Point.BEFORE_SENDING).iterator();
+    assertTrue(interrupter.run(CONNECT + bridge.asAdmin, points::next).isKilled());
+    client.node().order("anvil_setNextBlockBaseFeePerGas", "0x77359400");
+    client.node().order("anvil_mine", 1);
+    run(CONNECT, Point.NEVER).expect(0);
+  }
+}
