@@ -5,6 +5,7 @@ import dev.mallard.chain.algorand.internal.algod.RecordedAlgod;
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.app.SharedAlgod;
 import dev.mallard.chain.algorand.internal.app.TestBridge;
+import dev.mallard.chain.algorand.internal.app.TestKey;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -32,6 +33,11 @@ final class ConnectorReleasedProgramsTest extends ConnectorScenario {
   @Override
   RecordedAlgod server() {
     return proxy;
+  }
+
+  @Override
+  TestKey unfundedKey() {
+    return TestKey.of("poor, with released programs");
   }
 
   @Override

@@ -344,9 +344,14 @@ abstract class ConnectorScenario extends TransferScenario {
     assertTrue(connector.isAllReported(OUTGOING));
   }
 
+  /** Returns a key that the scenario funds. Subclasses that share an algod need different ones. */
+  TestKey unfundedKey() {
+    return TestKey.of("poor");
+  }
+
   @Test
   final void aNodeWithoutFundsSaysWhereToSendThemAndGivesNothingUp() throws Exception {
-    TestKey poor = TestKey.of("poor");
+    TestKey poor = unfundedKey();
     AlgorandConnector unfunded =
         new AlgorandConnector(
             TestBridge.CHAIN,
