@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import org.apache.tuweni.bytes.Bytes;
 
@@ -36,13 +37,17 @@ public record SearchRoutes(
   private static final Pattern LIMIT = Pattern.compile("[0-9]{1,4}");
 
   private record Messages(
-      List<MessageJson> messages, Optional<String> next, Optional<Unknown> unknown) {}
+      List<MessageJson> messages, Optional<String> next, Optional<Unknown> unknown) {
+    Messages(List<MessageJson> rows, MessageReader.Page page) {
+      this(rows, page.next(), page.unknown());
+    }
+  }
 
   private record Transfers(
-      List<MessageJson> transfers, Optional<String> next, Optional<Unknown> unknown) {}
-
-  private interface Document {
-    Object of(List<MessageJson> rows, Optional<String> next, Optional<Unknown> unknown);
+      List<MessageJson> transfers, Optional<String> next, Optional<Unknown> unknown) {
+    Transfers(List<MessageJson> rows, MessageReader.Page page) {
+      this(rows, page.next(), page.unknown());
+    }
   }
 
   /**
@@ -128,7 +133,10 @@ public record SearchRoutes(
     return Bytes.wrap(address.toBytes());
   }
 
-  private void send(Exchange exchange, MessageQuery query, Document document) {
+  private void send(
+      Exchange exchange,
+      MessageQuery query,
+      BiFunction<List<MessageJson>, MessageReader.Page, Object> document) {
     reads.read(
         exchange,
         () -> reader.search(query),
@@ -137,7 +145,7 @@ public record SearchRoutes(
               page.reports().stream()
                   .map(row -> MessageJson.of(row, view.traits(), guide))
                   .toList();
-          exchange.sendJson(document.of(rows, page.next(), page.unknown()));
+          exchange.sendJson(document.apply(rows, page));
         });
   }
 
