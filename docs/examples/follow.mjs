@@ -6,10 +6,12 @@ import { connect } from 'mallard-client';
 const [node, id] = process.argv.slice(2);
 const mallard = await connect(node);
 const told = new Set();
-for await (const { stages, isFinal, outcome, reason } of mallard.message(id).stages()) {
+let result;
+for await (const { stages, status, outcome, reason } of mallard.message(id).stages()) {
   for (const { stage, at } of stages.filter((one) => !told.has(one.stage))) {
     console.log(`${at}  ${stage}`);
     told.add(stage);
   }
-  if (isFinal) console.log(reason ? `${outcome}: ${reason}` : outcome);
+  result = reason ? `${outcome}: ${reason} (status ${status})` : status;
 }
+console.log(result);

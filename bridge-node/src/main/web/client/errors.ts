@@ -1,4 +1,5 @@
 import type { Hex } from 'viem';
+import type { Unknown } from './types.js';
 
 /**
  * What went wrong, for programs.
@@ -11,6 +12,7 @@ import type { Hex } from 'viem';
  * - `balance`: too little to pay with
  * - `replaced`: another transaction took the place of this one
  * - `unknown`: the call may or may not have been sent; look it up before you repeat it
+ * - `status-unknown`: no node knows what became of a message; the field `unknown` says why
  * - `refused`: a contract refuses it; nothing was sent, or the transaction reverted
  * - `chain-away`: the wallet can't reach its chain
  * - `unexpected`: anything else, such as an exception in a callback; see `cause`
@@ -24,6 +26,7 @@ export type ErrorKind =
   | 'balance'
   | 'replaced'
   | 'unknown'
+  | 'status-unknown'
   | 'refused'
   | 'chain-away'
   | 'unexpected';
@@ -37,6 +40,8 @@ export interface ErrorDetails {
   contractError?: string;
   /** What the contract said, for `decodeErrorResult` of viem. */
   data?: Hex;
+  /** Why the node does not know a message or its status. */
+  unknown?: Unknown | undefined;
   /** The exception behind it. */
   cause?: unknown;
 }
@@ -48,15 +53,17 @@ export class MallardError extends Error {
   readonly problem: string | undefined;
   readonly contractError: string | undefined;
   readonly data: Hex | undefined;
+  readonly unknown: Unknown | undefined;
 
   constructor(
     readonly kind: ErrorKind,
     message: string,
     readonly remedy: string,
-    { status, problem, contractError, data, cause }: ErrorDetails = {},
+    { status, problem, contractError, data, unknown, cause }: ErrorDetails = {},
   ) {
     super(message, cause === undefined ? {} : { cause });
     [this.status, this.problem, this.contractError, this.data] = [status, problem, contractError, data];
+    this.unknown = unknown;
   }
 }
 
@@ -67,6 +74,15 @@ export function unknownOutcome(reason: string, details: ErrorDetails = {}): Mall
     `It is unknown whether this was sent. ${reason}`,
     'Look it up before you repeat it: in the wallet, in a block explorer, or among your account’s messages.',
     details,
+  );
+}
+
+export function unknownStatus(id: string, unknown: Unknown): MallardError {
+  return new MallardError(
+    'status-unknown',
+    `The status of message ${id} is unknown: ${unknown.detail}.`,
+    `It may have arrived, so do not send it again. Ask another node, or the chains with \`mallard message ${id}\`.`,
+    { unknown },
   );
 }
 

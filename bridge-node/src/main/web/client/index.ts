@@ -16,6 +16,7 @@ import {
 } from './input.js';
 import { endsOf, isToGateway, namesAsSender, SentMessage, sleep } from './message.js';
 import { NodeApi, noNode } from './node.js';
+import { withStatus } from './status.js';
 import { findToken, roundDown, smallestAmount } from './tokens.js';
 import { checkAmount, checkWarnings, fitToDestination } from './transfer-checks.js';
 import type {
@@ -34,6 +35,7 @@ import type {
   Status,
   Token,
   TransferRequest,
+  Unknown,
 } from './types.js';
 import { type Wallet, WalletChain } from './wallet.js';
 
@@ -66,6 +68,8 @@ export interface ConnectOptions {
   wallet?: Wallet | ((chains: Chain[]) => Wallet);
   /** The node's token, if it wants one. */
   token?: string;
+  /** Further nodes, which are asked about a message if the first does not know its status or is unreachable. */
+  fallbacks?: (string | { url: string; token?: string })[];
 }
 
 export interface SendOptions {
@@ -88,13 +92,24 @@ export function connect(url: string, options?: ConnectOptions): Promise<Mallard>
   return open(url, options).catch(rethrow);
 }
 
-async function open(url: string, options: ConnectOptions = {}): Promise<Mallard> {
-  checkFields('second argument', options, ['wallet', 'token']);
-  const { wallet, token } = options;
+function readUrl(url: unknown): string {
   // Only a web page can resolve a relative URL.
   if (typeof url !== 'string' || !('location' in globalThis || /^\W*https?:\/\//i.test(url)))
     throw new MallardError('refused', 'The node’s address is no HTTP URL.', 'Write it as in http://127.0.0.1:8080.');
-  const node = new NodeApi(url, token);
+  return url;
+}
+
+function openFallback(node: string | { url: string; token?: string }): NodeApi {
+  if (typeof node === 'string') return new NodeApi(readUrl(node));
+  checkFields('fallback node', node, ['url', 'token']);
+  return new NodeApi(readUrl(node.url), node.token);
+}
+
+async function open(url: string, options: ConnectOptions = {}): Promise<Mallard> {
+  checkFields('second argument', options, ['wallet', 'token', 'fallbacks']);
+  const { wallet, token, fallbacks = [] } = options;
+  if (!Array.isArray(fallbacks)) throw new MallardError('refused', '`fallbacks` is not an array.', 'List the nodes’ URLs.');
+  const node = new NodeApi(readUrl(url), token, fallbacks.map(openFallback));
   const mallard = await new Mallard(node, EMPTY).load().catch(async (error) => {
     if (!(await node.isChain())) throw error;
     throw new MallardError(
@@ -236,25 +251,28 @@ export class Mallard {
     account: Address | string,
     options: { role?: 'sender' | 'recipient' | 'any'; limit?: number; before?: string } = {},
     signal?: AbortSignal,
-  ): Promise<{ messages: Message[]; next?: string }> {
+  ): Promise<{ messages: Message[]; next?: string; unknown?: Unknown }> {
     checkFields('second argument', options, ['role', 'limit', 'before']);
     const query = { ...options, limit: options.limit ?? 50, account: readParty('account', account) };
     const found: Message[] = [];
+    let unknown: Unknown | undefined;
     for (let { before } = options; ;) {
-      type Page = { messages: Message[]; next?: string };
-      const { messages, next } = await this.#node.get<Page>('/v1/messages/search', { ...query, before }, signal);
-      found.push(...messages);
-      if (!next || found.length >= query.limit) return { messages: found, ...(next && { next }) };
+      const page = await this.#node.get<Page<'messages'>>('/v1/messages/search', { ...query, before }, signal);
+      const { messages, next } = page;
+      found.push(...messages.map(withStatus));
+      unknown ??= page.unknown;
+      if (!next || found.length >= query.limit) return { messages: found, ...(next && { next }), ...(unknown && { unknown }) };
       before = next;
     }
   }
 
   /** A page of messages, newest first. */
-  messages(
+  async messages(
     filter: { tx?: Hex | string; sender?: Hex | string; state?: string; stream?: string; limit?: number; before?: string },
     signal?: AbortSignal,
-  ): Promise<{ messages: Message[]; next?: string }> {
-    return this.#node.get('/v1/messages', filter, signal);
+  ): Promise<{ messages: Message[]; next?: string; unknown?: Unknown }> {
+    const page = await this.#node.get<Page<'messages'>>('/v1/messages', filter, signal);
+    return { ...page, messages: page.messages.map(withStatus) };
   }
 
   /** Token transfers that an account sends or receives, newest first. */
@@ -271,8 +289,10 @@ export class Mallard {
     account: Address | string,
     { limit, before }: { limit?: number; before?: string } = {},
     signal?: AbortSignal,
-  ): Promise<{ transfers: Message[]; next?: string }> {
-    return this.#node.get('/v1/transfers', { account: readAccount('account', account).address, limit, before }, signal);
+  ): Promise<{ transfers: Message[]; next?: string; unknown?: Unknown }> {
+    const query = { account: readAccount('account', account).address, limit, before };
+    const page = await this.#node.get<Page<'transfers'>>('/v1/transfers', query, signal);
+    return { ...page, transfers: page.transfers.map(withStatus) };
   }
 
   /** Pays out a delayed transfer to its recipient. Open to the recipient and to any externally owned account. */
@@ -413,6 +433,8 @@ export class Mallard {
     throw new MallardError('refused', `Message ${id} is not on its chain.`, 'Ask a node that knows its transaction.');
   }
 }
+
+type Page<Field extends string> = Record<Field, Message[]> & { next?: string; unknown?: Unknown };
 
 interface Sender {
   wallet: WalletChain;

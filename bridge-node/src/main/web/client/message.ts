@@ -1,16 +1,22 @@
 import type { Address, Hex } from 'viem';
-import { guardMethods, MallardError } from './errors.js';
+import { guardMethods, MallardError, unknownStatus } from './errors.js';
 import { isSame } from './input.js';
+import { isPassing, lookUp } from './lookup.js';
 import type { NodeApi } from './node.js';
-import type { Deployment, Message } from './types.js';
+import { isLasting, isStuck, withStatus } from './status.js';
+import type { Deployment, Message, Unknown } from './types.js';
 
 const PAUSE_MILLIS_MIN = 300;
 const PAUSE_MILLIS_MAX = 5_000;
+/** A read makes a node ask other nodes, so a gap counts only if it remains after this time. */
+const RECHECK_MILLIS = 1_000;
 
 export interface FollowOptions {
   signal?: AbortSignal;
   /** Called when the node is unreachable, and with `undefined` that it is back. */
   onAway?: (error: MallardError | undefined) => void;
+  /** Called while the node does not have the message, with the reason if the message exists or may exist. */
+  onMissing?: (unknown: Unknown | undefined) => void;
 }
 
 /** A message that can be followed. */
@@ -45,38 +51,53 @@ export class SentMessage {
 
   /** What the node knows of it now. */
   async now(signal?: AbortSignal): Promise<Message> {
-    const message = await this.#node.get<Message>(`/v1/messages/${this.id}`, {}, signal);
+    const message = await lookUp(this.#node, this.id, signal);
     return this.#isThis(message) ? message : this.#findAgain(signal);
   }
 
   /**
    * The message at once and after each change, until nothing more will happen. Events tell of changes; where they don't
    * come through, or the node is unreachable, it is polled, so that the final state is never missed.
+   *
+   * Throws `status-unknown` if no node knows the status or is still reading it. If only the receipt is unknown, the last
+   * message is not `isFinal`.
    */
-  async *stages({ signal, onAway }: FollowOptions = {}): AsyncGenerator<Message> {
+  async *stages({ signal, onAway, onMissing }: FollowOptions = {}): AsyncGenerator<Message> {
     let last = '';
     let pause = PAUSE_MILLIS_MIN;
-    for (let hasEvents = true; !signal?.aborted; hasEvents = !hasEvents) {
+    let wasStuck = false;
+    for (let hasEvents = true; !signal?.aborted; hasEvents = !hasEvents && !wasStuck) {
+      let gap: Unknown | undefined;
       try {
-        for await (const message of hasEvents ? this.#listen(signal) : this.#ask(signal)) {
-          pause = PAUSE_MILLIS_MIN;
+        for await (const message of hasEvents ? this.#listen(signal, onMissing) : this.#ask(signal)) {
+          // A fallback node is polled, perhaps for days, so only a change resets the pause.
+          if (this.#node.fallbacks.length === 0) pause = PAUSE_MILLIS_MIN;
           onAway?.(undefined);
           if (!this.#isThis(message)) {
             await this.#findAgain(signal);
             break;
           }
           const text = JSON.stringify(message);
-          if (text === last) continue;
-          last = text;
-          yield message;
+          if (text !== last) {
+            [last, pause] = [text, PAUSE_MILLIS_MIN];
+            yield message;
+          }
           if (message.isFinal) return;
+          if (!isStuck(message)) continue;
+          if (wasStuck && message.status !== 'unknown') return;
+          gap = message.unknown;
+          break;
         }
       } catch (error) {
         if (signal?.aborted) return;
         if (!(error instanceof MallardError) || !isPassing(error)) throw error;
         if (error.kind === 'node-away') onAway?.(error);
+        if (error.status === 404) onMissing?.(error.unknown);
+        if (isLasting(error.unknown) && !hasEvents) gap = error.unknown;
       }
-      await sleep(pause, signal);
+      if (gap && wasStuck) throw unknownStatus(this.id, gap);
+      wasStuck = !!gap;
+      await sleep(wasStuck ? RECHECK_MILLIS : pause, signal);
       pause = Math.min(2 * pause, PAUSE_MILLIS_MAX);
     }
   }
@@ -118,17 +139,26 @@ export class SentMessage {
       );
     }
     this.#id = found.id;
-    return found;
+    return withStatus(found);
   }
 
-  async *#listen(signal?: AbortSignal): AsyncGenerator<Message> {
+  /** Ends early if a look-up has to take over: to ask the fallback nodes, or to confirm that the message is missing. */
+  async *#listen(signal: AbortSignal | undefined, onMissing: FollowOptions['onMissing']): AsyncGenerator<Message> {
+    const hasFallbacks = this.#node.fallbacks.length > 0;
     for await (const { event, data } of this.#node.events<Message>(`/v1/messages/${this.id}/events`, {}, signal)) {
-      if (event === 'message') yield data;
+      if (event === 'message') {
+        const message = withStatus(data);
+        if (hasFallbacks && message.unknown) return;
+        yield message;
+      } else if (event === 'unknown') {
+        if (hasFallbacks || isLasting(data?.unknown)) return;
+        onMissing?.(data?.unknown);
+      }
     }
   }
 
   async *#ask(signal?: AbortSignal): AsyncGenerator<Message> {
-    yield await this.#node.get<Message>(`/v1/messages/${this.id}`, {}, signal);
+    yield await lookUp(this.#node, this.id, signal);
   }
 }
 
@@ -150,11 +180,6 @@ export function isToGateway({ chains }: Deployment, message: Message): boolean {
 /** What no reorganisation changes. */
 function contentOf({ sender, recipient, payloadBytes, transfer }: Message): string {
   return [sender, recipient, payloadBytes, transfer?.amount, transfer?.recipient].join();
-}
-
-/** Unknown yet, too fast, too busy, or away: all of it passes. */
-function isPassing({ kind, status = 0 }: MallardError): boolean {
-  return kind === 'node-away' || status === 404 || status === 406 || status === 429 || status >= 500;
 }
 
 export function sleep(millis: number, signal?: AbortSignal): Promise<void> {

@@ -1,5 +1,6 @@
 import { MallardError } from './errors.js';
 import { trim } from './input.js';
+import type { Unknown } from './types.js';
 
 /** Longest silence of a node that sends a sign of life every 15 seconds. */
 const SILENCE_MILLIS_MAX = 40_000;
@@ -11,7 +12,12 @@ export class NodeApi {
   readonly #url: string;
   readonly #headers: Record<string, string>;
 
-  constructor(url: string, token?: string) {
+  /** @param fallbacks the nodes to ask about a message that this node does not know */
+  constructor(
+    url: string,
+    token?: string,
+    readonly fallbacks: NodeApi[] = [],
+  ) {
     this.#url = trim(url).replace(/\/+$/, '');
     this.#headers = token ? { authorization: `Bearer ${trim(token)}` } : {};
   }
@@ -73,13 +79,13 @@ export class NodeApi {
       signal: signal ?? null,
     }).catch(away);
     if (response.ok) return response;
-    type Problem = { type?: string; title?: string; detail?: string; remedy?: string };
+    type Problem = { type?: string; title?: string; detail?: string; remedy?: string; unknown?: Unknown };
     const problem: Problem = (await response.json().catch(() => null)) ?? {};
     throw new MallardError(
       'node-refused',
       problem.detail ?? problem.title ?? `The bridge node answered with status ${response.status}.`,
       problem.remedy ?? 'Try again in a moment.',
-      { status: response.status, problem: problem.type },
+      { status: response.status, problem: problem.type, unknown: problem.unknown },
     );
   }
 }

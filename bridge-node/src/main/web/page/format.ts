@@ -52,15 +52,20 @@ export function roughly(seconds: number): string {
 export function roundedUp(seconds: number): string {
   const minutes = Math.ceil(seconds / 60);
   if (minutes < 120) return minutes === 1 ? 'a minute' : `${minutes} minutes`;
+  const rest = (number: number, unit: string) => (number ? ` and ${count(number, unit)}` : '');
+  if (minutes < 48 * 60) return `${Math.floor(minutes / 60)} hours${rest(minutes % 60, 'minute')}`;
   const hours = Math.ceil(minutes / 60);
-  if (hours < 48) return `${hours} hours`;
-  const days = `${Math.floor(hours / 24)} days`;
-  return hours % 24 === 0 ? days : `${days} and ${count(hours % 24, 'hour')}`;
+  return `${Math.floor(hours / 24)} days${rest(hours % 24, 'hour')}`;
 }
 
 /** "1 bundle", "1,204 bundles". */
 export function count(number: number, thing: string): string {
   return `${number.toLocaleString('en')} ${thing}${number === 1 ? '' : 's'}`;
+}
+
+/** A stage's time, with an asterisk if it is the node's own observation. */
+export function stageTime(stage: Message['stages'][number]): string {
+  return clock(stage.millis) + (stage.clock === 'node' ? '*' : '');
 }
 
 export function clock(millis: number): string {

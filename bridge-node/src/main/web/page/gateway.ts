@@ -18,7 +18,8 @@ export function isAtGateway(deployment: Deployment, message: Message): boolean {
 /** The message as its sender sees it: a gateway executes it even if the application behind it reverts. */
 export function withGatewayOutcome(deployment: Deployment, message: Message, details?: MessageDetails): Shown {
   const error = details?.gatewayFailure;
-  if (error) return { ...message, state: 'failed', outcome: 'failed', isRetryable: true, error, gateway: 'stored' };
+  const failed = { state: 'failed', status: 'failed', outcome: 'failed' } as const;
+  if (error) return { ...message, ...failed, isRetryable: true, error, gateway: 'stored' };
   return isAtGateway(deployment, message) && !details?.delivery ? { ...message, gateway: 'unknown' } : message;
 }
 

@@ -1,14 +1,15 @@
 import { useEffect, useState } from 'preact/hooks';
 import { type Address, type Hex as HexText, isHash, zeroAddress } from 'viem';
-import { isSame, type Mallard, type MallardError, type Message, type MessageDetails } from '../client/index.js';
+import { isSame, type Mallard, type MallardError, type Message, type MessageDetails, type Unknown } from '../client/index.js';
 import { parseAddress } from '../client/input.js';
 import { sleep } from '../client/message.js';
+import { isLasting } from '../client/status.js';
 import { smallestAmount } from '../client/tokens.js';
 import { Release } from './algorand/actions.js';
 import { bridge, isAway, toError } from './bridge.js';
 import { useCell } from './cell.js';
 import { Details, useDetails } from './details.js';
-import { addressOn, chainOf, clock, duration, endsOf, nameOf, roughly, sentence, subjectOf, symbolOf, tokenOf } from './format.js';
+import { addressOn, chainOf, duration, endsOf, nameOf, roughly, roundedUp, sentence, stageTime, subjectOf, symbolOf, tokenOf } from './format.js';
 import { withGatewayOutcome } from './gateway.js';
 import { noteSent } from './own.js';
 import { Hex, Notice, Track, Trouble, useNow, Waiting } from './parts.js';
@@ -17,7 +18,16 @@ import { replaceRoute, route } from './route.js';
 import { sendingError } from './transfer.js';
 import { chooseWallet } from './wallet-button.js';
 import { connected } from './wallets.js';
-import { outcomeOf, STAGES, storyOf } from './words.js';
+import { explain, outcomeOf, STAGES, storyOf } from './words.js';
+
+const UNKNOWN_PAUSE_MILLIS = 10_000;
+
+interface Followed {
+  message?: Message;
+  /** Why the node does not have the message. */
+  missing?: Unknown | undefined;
+  error?: MallardError;
+}
 
 /** Follows one message; by its transaction until it has a number. */
 export function MessageView({ id }: { id: string }) {
@@ -94,21 +104,30 @@ function Unnumbered(props: { transaction: HexText; from: number; account: Addres
 }
 
 /** The message as it changes. A reorganisation may give it another number: then the address changes too. */
-function useMessage(id: string, transaction?: HexText): { message?: Message; error?: MallardError } {
+function useMessage(id: string, transaction?: HexText): Followed {
   const mallard = useCell(bridge);
-  const [known, setKnown] = useState<{ message?: Message; error?: MallardError }>({});
+  const [known, setKnown] = useState<Followed>({});
   useEffect(() => {
     const end = new AbortController();
     setKnown({});
     void (async () => {
-      try {
-        const onAway = (error?: MallardError) => (isAway.value = !!error);
-        for await (const message of mallard.message(id, transaction).stages({ signal: end.signal, onAway })) {
-          if (message.id !== id) return replaceRoute(`#/message/${message.id}?tx=${message.sourceTransaction}`);
-          setKnown({ message });
+      const onAway = (error?: MallardError) => (isAway.value = !!error);
+      const onMissing = (missing?: Unknown) => setKnown((last) => ({ ...last, missing }));
+      let sent;
+      // A gap can still close, as when the other chain's nodes return, so an open page keeps asking.
+      while (!end.signal.aborted) {
+        try {
+          sent ??= mallard.message(id, transaction);
+          for await (const message of sent.stages({ signal: end.signal, onAway, onMissing })) {
+            if (message.id !== id) return replaceRoute(`#/message/${message.id}?tx=${message.sourceTransaction}`);
+            setKnown({ message });
+            if (message.isFinal) return;
+          }
+        } catch (thrown) {
+          const error = toError(thrown);
+          if (!end.signal.aborted && error.kind !== 'status-unknown') return setKnown((last) => ({ ...last, error }));
         }
-      } catch (error) {
-        if (!end.signal.aborted) setKnown((last) => ({ ...last, error: toError(error) }));
+        await sleep(UNKNOWN_PAUSE_MILLIS, end.signal);
       }
     })();
     return () => end.abort();
@@ -117,7 +136,7 @@ function useMessage(id: string, transaction?: HexText): { message?: Message; err
 }
 
 function Numbered({ id, transaction }: { id: string; transaction: HexText | undefined }) {
-  const { message: followed, error } = useMessage(id, transaction);
+  const { message: followed, missing, error } = useMessage(id, transaction);
   // The events of an old message end at once, before the other chain's nodes have responded.
   const [message = followed] = useRefreshed(followed?.isFinal ? [followed] : []);
   const began = useState(Date.now)[0];
@@ -128,6 +147,16 @@ function Numbered({ id, transaction }: { id: string; transaction: HexText | unde
       <article class="message">
         <h1>Message {id}</h1>
         <Trouble error={error} what="This message" />
+      </article>
+    );
+  }
+  if (!message && missing && isLasting(missing)) {
+    return (
+      <article class="message">
+        <h1>Message {id}</h1>
+        <Notice mood="waits" title="This node does not have the message.">
+          {explain(id, missing)}
+        </Notice>
       </article>
     );
   }
@@ -144,7 +173,9 @@ function Numbered({ id, transaction }: { id: string; transaction: HexText | unde
         ) : (
           <Waiting rows={4} label="Loading the message" />
         )}
-        {isLate && !unlisted && <p class="soft">The node has not seen it yet. This page shows it as soon as it does.</p>}
+        {isLate && !unlisted && (
+          <p class="soft">{missing ? explain(id, missing) : 'The node has not seen it yet. This page shows it as soon as it does.'}</p>
+        )}
       </article>
     );
   }
@@ -174,7 +205,7 @@ function Known({ delivered, now }: { delivered: Message; now: number }) {
         <p>{text}</p>
       </div>
       <Track steps={steps} />
-      {mood === 'busy' && !message.outcome && <TimeLeft message={message} now={now} />}
+      {message.status === 'pending' && <TimeLeft message={message} now={now} />}
       {message.isRetryable ? (
         <Retry message={message} details={detailed.details} now={now} />
       ) : (
@@ -244,8 +275,9 @@ function Help({ message, now }: { message: Message; now: number }) {
   const wallet = useCell(connected);
   const waits = message.transfer?.waits;
   const left = (waits?.untilMillis ?? 0) - now;
+  const wait = left < 60_000 ? duration(left) : roundedUp(left / 1000);
   if (left > 0)
-    return <p class="soft help">{`The tokens can be released in ${duration(left)}. You can return to this page later.`}</p>;
+    return <p class="soft help">{`The tokens can be released in ${wait}. You can return to this page later.`}</p>;
   const chain = deployment.chains.find(({ id }) => id === waits?.chain);
   if (chain?.family === 'algorand') return <Release chain={chain} message={message} />;
   if (waits)
@@ -310,13 +342,14 @@ function Life({ message }: { message: Message }) {
     <section aria-labelledby="life">
       <h2 id="life">Timeline</h2>
       <ol class="life">
-        {message.stages.map(({ stage, millis }, i) => {
+        {message.stages.map((one, i) => {
+          const { stage, millis } = one;
           const before = message.stages[i - 1]?.millis;
           return (
             <li key={stage}>
-              <time datetime={new Date(millis).toISOString()}>{clock(millis)}</time>
+              <time datetime={new Date(millis).toISOString()}>{stageTime(one)}</time>
               <span>{STAGES[stage]}</span>
-              <span class="soft">{before === undefined ? '' : `+${duration(millis - before)}`}</span>
+              <span class="soft">{before === undefined || before > millis ? '' : `+${duration(millis - before)}`}</span>
             </li>
           );
         })}
@@ -327,6 +360,9 @@ function Life({ message }: { message: Message }) {
           </li>
         )}
       </ol>
+      {message.stages.some(({ clock }) => clock === 'node') && (
+        <p class="soft footnote">* When this node observed the stage. The other times are block timestamps.</p>
+      )}
     </section>
   );
 }

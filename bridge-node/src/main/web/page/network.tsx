@@ -2,6 +2,7 @@ import type { Coverage, Deployment, Health, Overdue, Peers, Status, Stream } fro
 import { bridge, useAnswer } from './bridge.js';
 import { useCell } from './cell.js';
 import { coinOf, coinsOf, count, duration, nameOf, percent, sentence, shorten } from './format.js';
+import { History } from './history.js';
 import { withCode } from './older-nodes.js';
 import { Hex, Trouble, useNow, Waiting } from './parts.js';
 import { describeState, findWarnings } from './warnings.js';
@@ -74,10 +75,12 @@ export function Network() {
             key={stream.id}
             stream={stream}
             overdue={status.overdue?.find((late) => late.stream === stream.id)}
+            noQuorum={status.health.find((check) => check.code === 'stream-no-quorum' && check.stream === stream.id)}
             deployment={deployment}
           />
         ))}
       </ul>
+      {!!status.index?.length && <History index={status.index} deployment={deployment} />}
       <NodePanel status={status} deployment={deployment} />
     </section>
   );
@@ -189,13 +192,13 @@ function CoverageNote({ coverage }: { coverage: Coverage }) {
   );
 }
 
-function StreamRow(props: { stream: Stream; overdue: Overdue | undefined; deployment: Deployment }) {
-  const { stream, overdue, deployment } = props;
+function StreamRow(props: { stream: Stream; overdue: Overdue | undefined; noQuorum: Health | undefined; deployment: Deployment }) {
+  const { stream, overdue, noQuorum, deployment } = props;
   const { source, destination, lagBundles, waitsOn, halted, sourceSide, destinationSide } = stream;
   const entries = sourceSide?.entries ?? destinationSide?.executedEntries ?? 0;
-  const mood = halted ? 'bad' : overdue || lagBundles > 0 ? 'waits' : 'good';
-  const progress = lagBundles > 0 ? `${count(lagBundles, 'bundle')} behind` : 'Up to date';
-  const cause = halted || overdue?.summary || (lagBundles > 0 && waitsOn);
+  const mood = halted ? 'bad' : overdue || noQuorum || lagBundles > 0 ? 'waits' : 'good';
+  const progress = noQuorum ? 'No quorum' : lagBundles > 0 ? `${count(lagBundles, 'bundle')} behind` : 'Up to date';
+  const cause = halted || overdue?.summary || (lagBundles > 0 && waitsOn) || noQuorum?.detail;
   return (
     <li>
       <b>

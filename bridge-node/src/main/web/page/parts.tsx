@@ -5,7 +5,7 @@ import { algorandKindOf } from '../client/families.js';
 import type { Message, MallardError } from '../client/index.js';
 import { bridge, useToken } from './bridge.js';
 import { useCell } from './cell.js';
-import { briefOf, clock, duration, endsOf, explorerUrl, nameOf, shorten, subjectOf } from './format.js';
+import { briefOf, clock, duration, endsOf, explorerUrl, nameOf, shorten, subjectOf, stageTime } from './format.js';
 import { useGatewayOutcomes } from './gateway.js';
 import { useRefreshed } from './refresh.js';
 import { type Step, storyOf } from './words.js';
@@ -136,14 +136,14 @@ export function Ago({ millis }: { millis: number }) {
 
 /** The way from chain to chain: what is behind, what is now, what is ahead. */
 export function Track({ steps }: { steps: Step[] }) {
-  const words = { done: 'done', now: 'in progress', ahead: 'not started', bad: 'failed', waits: 'delayed' };
+  const words = { done: 'done', now: 'in progress', ahead: 'not started', bad: 'failed', waits: 'delayed', unknown: 'unknown' };
   return (
     <ol class="track">
-      {steps.map(({ label, state, millis }) => (
+      {steps.map(({ label, state, at }) => (
         <li key={label} class={state} aria-current={state === 'now' || state === 'waits' ? 'step' : undefined}>
           <b>{label}</b>
           <span class="unseen">{words[state]}</span>
-          <small>{millis && state !== 'ahead' ? clock(millis) : ''}</small>
+          <small>{at && state !== 'ahead' ? stageTime(at) : ''}</small>
         </li>
       ))}
     </ol>

@@ -1,15 +1,16 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Message } from '../client/index.js';
 import { sleep } from '../client/message.js';
+import { isStuck } from '../client/status.js';
 import { bridge } from './bridge.js';
 import { useCell } from './cell.js';
-import { isPayoutUnconfirmed, isRefundUnconfirmed, timeOf } from './words.js';
+import { timeOf } from './words.js';
 
 /** A node sends 8 status requests a second for all its clients, so one tab takes less than a third of them. */
 const PAUSE_MILLIS = 400;
 const RETRY_MILLIS_MIN = 3_000;
 const RETRY_MILLIS_MAX = 30_000;
-/** The other chain's nodes may have pruned a final message, and then never supply its missing facts. */
+/** The other chain's nodes may have pruned a message, and then never supply its missing facts. */
 const FINAL_READS_MAX = 3;
 
 let queue = Promise.resolve();
@@ -22,14 +23,13 @@ function awaitTurn(): Promise<void> {
 }
 
 function needsRead(message: Message, reads: number): boolean {
-  if (!message.isFinal) return true;
-  const isIncomplete = isPayoutUnconfirmed(message) || isRefundUnconfirmed(message) || !timeOf(message, 'sent');
-  return isIncomplete && reads < FINAL_READS_MAX;
+  if (isStuck(message)) return reads < FINAL_READS_MAX;
+  return !message.isFinal || (!timeOf(message, 'sent') && reads < FINAL_READS_MAX);
 }
 
 /**
- * Keeps listed messages up to date. A listing has only the node's own facts: the node asks the other chain's nodes when
- * a message is read by ID, and a later read shows their response.
+ * Keeps listed messages up to date. A read makes the node ask the other chain's nodes, and a later read shows their
+ * response. Nodes up to 0.3.0 do so only for a read by ID.
  */
 export function useRefreshed(listed: Message[]): Message[] {
   const mallard = useCell(bridge);

@@ -1,15 +1,16 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Mallard, MallardError, Message } from '../client/index.js';
+import type { Mallard, MallardError, Message, Unknown } from '../client/index.js';
 import { bridge, toError, useAnswer } from './bridge.js';
 import { useCell } from './cell.js';
 import type { Filter } from './filters.js';
 import { count } from './format.js';
 import { useGatewayOutcomes } from './gateway.js';
+import { Incomplete } from './history.js';
 import { MessageTable } from './message-table.js';
 import { Trouble, Waiting } from './parts.js';
 import { useRefreshed } from './refresh.js';
-import { categoryOf, isPayoutUnconfirmed } from './words.js';
+import { categoryOf } from './words.js';
 
 const POLL_MILLIS = 3_000;
 const SCAN_POLL_MILLIS = 15_000;
@@ -27,6 +28,7 @@ interface Search extends Filter {
 interface Page {
   messages: Message[];
   next?: string | undefined;
+  unknown?: Unknown | undefined;
 }
 
 async function readPage(mallard: Mallard, search: Search, before?: string, signal?: AbortSignal): Promise<Page> {
@@ -34,8 +36,8 @@ async function readPage(mallard: Mallard, search: Search, before?: string, signa
   const page = { limit: category ? FILTERED_PAGE_SIZE : PAGE_SIZE, ...(before && { before }) };
   if (account) return mallard.search(account, { ...page, role }, signal);
   if (transaction) return mallard.messages({ ...page, tx: transaction }, signal);
-  const { messages, next } = await mallard.messages({ ...page, ...(stream && { stream }) }, signal);
-  return { messages: messages.filter(({ isSystem }) => !isSystem), next };
+  const { messages, ...rest } = await mallard.messages({ ...page, ...(stream && { stream }) }, signal);
+  return { messages: messages.filter(({ isSystem }) => !isSystem), ...rest };
 }
 
 async function scanByState(mallard: Mallard, search: Search, signal: AbortSignal): Promise<Message[]> {
@@ -71,13 +73,13 @@ export function Results(search: Search): JSX.Element {
 
   const matches = shown.filter((message) => !category || categoryOf(message) === category);
   const beyond = append(page.messages, matches).length - page.messages.length;
-  const unconfirmed = shown.filter((one) => isPayoutUnconfirmed(one) || one.state === 'quacked' || one.gateway === 'unknown');
+  const unconfirmed = shown.filter((one) => categoryOf(one) === 'pending' && (one.unknown || one.state === 'quacked' || one.gateway));
   const loaded = count(page.messages.length, account || transaction ? 'message' : 'user message');
   const scope = page.next ? `the newest ${loaded}` : `the ${loaded} that this node has`;
   const loadOlder = async () => {
     try {
-      const { messages, next } = await readPage(mallard, search, page.next);
-      setExtended({ messages: append(page.messages, messages), next });
+      const { messages, next, unknown = page.unknown } = await readPage(mallard, search, page.next);
+      setExtended({ messages: append(page.messages, messages), next, unknown });
       setOlderError(undefined);
     } catch (thrown) {
       setOlderError(toError(thrown));
@@ -87,7 +89,7 @@ export function Results(search: Search): JSX.Element {
     <>
       <p class="soft scope">
         {page.messages.length === 0 && !page.next
-          ? 'No messages found. This node keeps only recent messages to and from its own chain.'
+          ? 'No messages found. This node has only messages to and from its own chain.'
           : stream || category
             ? `Found ${matches.length - beyond} among ${scope}.`
             : `Showing ${scope}.`}
@@ -96,6 +98,7 @@ export function Results(search: Search): JSX.Element {
           unconfirmed.length > 0 &&
           ` Counted as pending until the destination confirms the outcome: ${count(unconfirmed.length, 'message')}.`}
       </p>
+      <Incomplete unknown={page.unknown} />
       {error && error.kind !== 'node-away' && <Trouble error={error} what="The explorer" />}
       {matches.length > 0 && <MessageTable messages={matches} />}
       {olderError && <Trouble error={olderError} what="The explorer" />}

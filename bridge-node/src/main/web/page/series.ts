@@ -25,7 +25,8 @@ export interface Series {
 
 /** Returns when the node began to relay a message. Unlike the time of sending, the nodes of both chains know it. */
 export function relayedAt(message: Message): number | undefined {
-  return timeOf(message, 'finalized', 'crossed', 'held');
+  // A message that the node has read from history may have only block times.
+  return timeOf(message, 'finalized', 'crossed', 'held') ?? (message.outcome && timeOf(message, 'sent', 'executed'));
 }
 
 /** Returns the milliseconds from sending to execution, if both times are known and their clocks agree on the order. */

@@ -12,10 +12,11 @@ function describeOverdue(deployment: Deployment, { stream, waitedSeconds, summar
 
 /** Returns a quote's warnings with the status's overdue message, which is known even if no quote arrives. */
 export function withOverdue(deployment: Deployment, quoted: QuoteWarning[], late: Overdue | undefined): QuoteWarning[] {
-  if (!late) return quoted;
+  // The quote's own warning also counts the time before the node saw the message.
+  if (!late || quoted.some(({ code }) => code === 'overdue')) return quoted;
   const text = `${describeOverdue(deployment, late)}.`;
   const remedy = 'Your message would wait behind it for an unknown time. If it is urgent, do not send it now.';
-  return [...quoted.filter(({ code }) => code !== 'overdue'), { code: 'overdue', text, remedy, isFatal: false }];
+  return [...quoted, { code: 'overdue', text, remedy, isFatal: false }];
 }
 
 /** Returns the faults that do not affect readiness, as passing health checks: overdue messages, then faulty RPCs. */

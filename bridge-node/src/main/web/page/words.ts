@@ -1,4 +1,5 @@
-import type { Deployment, Message, Stage } from '../client/index.js';
+import type { Deployment, Message, MessageStatus, Stage, Unknown } from '../client/index.js';
+import { isLasting } from '../client/status.js';
 import { clock, endsOf, nameOf, sentence } from './format.js';
 
 type Waits = NonNullable<NonNullable<Message['transfer']>['waits']>;
@@ -18,101 +19,123 @@ export interface Story {
 
 export interface Step {
   label: string;
-  state: 'done' | 'now' | 'ahead' | 'bad' | 'waits';
-  millis?: number | undefined;
+  state: 'done' | 'now' | 'ahead' | 'bad' | 'waits' | 'unknown';
+  /** The stage whose time is shown. */
+  at?: Stage | undefined;
 }
 
 /** The states by which the explorer filters. */
-export const CATEGORIES = { pending: 'Pending', delayed: 'Delayed', arrived: 'Arrived', failed: 'Failed or refunded' };
+export const CATEGORIES = {
+  pending: 'Pending',
+  delayed: 'Delayed',
+  arrived: 'Arrived',
+  failed: 'Failed or refunded',
+  unknown: 'Unknown',
+};
 
 export type Category = keyof typeof CATEGORIES;
 
-/** Returns the time of the first of these stages that the message has reached. */
-export function timeOf({ stages }: Message, ...names: Stage['stage'][]): number | undefined {
-  return stages.find(({ stage }) => names.includes(stage))?.millis;
+const CATEGORY_OF: Record<MessageStatus, Category> = {
+  pending: 'pending',
+  delivered: 'arrived',
+  'payout-delayed': 'delayed',
+  failed: 'failed',
+  expired: 'failed',
+  'refund-pending': 'failed',
+  'refund-needs-retry': 'delayed',
+  'refund-delayed': 'delayed',
+  refunded: 'failed',
+  cancelled: 'failed',
+  unknown: 'unknown',
+};
+
+function stageOf({ stages }: Message, ...names: Stage['stage'][]): Stage | undefined {
+  return stages.find(({ stage }) => names.includes(stage));
 }
 
-/**
- * Whether only a receipt reports the transfer's success. A receipt says "executed" for a delayed payout too; a source
- * node learns of the delay from the destination's nodes, together with the `executed` stage.
- */
-export function isPayoutUnconfirmed(message: Message): boolean {
-  const { transfer, state, outcome } = message;
-  return !!transfer && state === 'receipt' && outcome === 'executed' && timeOf(message, 'executed') === undefined;
+/** Returns the time of the first of these stages that the message has reached. */
+export function timeOf(message: Message, ...names: Stage['stage'][]): number | undefined {
+  return stageOf(message, ...names)?.millis;
 }
 
 /** Returns how the message ended. A transfer counts as executed only once it is known to have been paid out. */
-export function outcomeOf(message: Message): 'executed' | 'failed' | 'expired' | undefined {
-  const { state, outcome, transfer } = message;
-  const known = state === 'executed' || state === 'failed' || state === 'expired' ? state : outcome;
-  return known === 'executed' && (transfer?.waits || isPayoutUnconfirmed(message)) ? undefined : known;
-}
-
-/** Whether a failed transfer's refund has not been reported. A destination node learns of it from the source's nodes. */
-export function isRefundUnconfirmed(message: Message): boolean {
-  const { transfer, outcome } = message;
-  return !!transfer && (outcome === 'failed' || outcome === 'expired') && timeOf(message, 'receipt') === undefined;
+export function outcomeOf({ status, outcome, isRetryable }: Message): 'executed' | 'failed' | 'expired' | undefined {
+  if (status === 'delivered') return 'executed';
+  if (outcome === 'executed') return status === 'cancelled' ? 'failed' : undefined;
+  return status === 'unknown' && isRetryable ? undefined : outcome;
 }
 
 export function categoryOf(message: Shown): Category {
-  if (message.transfer?.waits || message.untakenAnswer) return 'delayed';
-  const outcome = outcomeOf(message);
-  if (!outcome || message.gateway === 'unknown') return 'pending';
-  return outcome === 'executed' ? 'arrived' : 'failed';
+  const { status = 'unknown', unknown, untakenAnswer, gateway } = message;
+  if (status === 'unknown' && !isLasting(unknown)) return outcomeOf(message) ? 'failed' : 'pending';
+  if (untakenAnswer && !unknown) return 'delayed';
+  return gateway === 'unknown' ? 'pending' : CATEGORY_OF[status];
 }
 
 export function storyOf(deployment: Deployment, message: Shown): Story {
-  const { transfer, state, wantsReceipt, untakenAnswer, error } = message;
+  const { transfer, state, status, unknown, wantsReceipt } = message;
   const outcome = outcomeOf(message);
   const isBad = outcome === 'failed' || outcome === 'expired';
-  const at = (...names: Stage['stage'][]) => timeOf(message, ...names);
+  const at = (...names: Stage['stage'][]) => stageOf(message, ...names);
   // No stage records when a delayed payout was released.
   const paidAt = (stage: Stage['stage']) => (transfer?.wasDelayed ? undefined : at(stage));
-  const isDelivered = transfer?.waits || isPayoutUnconfirmed(message);
-  const reached = message.gateway === 'unknown' ? 3 : outcome ? 4 : isDelivered ? 3 : state === 'sent' ? 1 : 2;
+  const reached = message.gateway === 'unknown' ? 3 : outcome ? 4 : message.outcome ? 3 : state === 'sent' ? 1 : 2;
   const ending = reached === 4 && outcome && { executed: 'Arrived', failed: 'Failed', expired: 'Expired' }[outcome];
+  const [now, ahead] = isLasting(unknown) ? (['unknown', 'unknown'] as const) : (['now', 'ahead'] as const);
   const steps: Step[] = [
-    { label: 'Sent', millis: at('sent') },
-    { label: 'Finalized', millis: at('finalized', 'certified') },
-    { label: reached > 2 ? 'Relayed' : 'Relaying', millis: at('crossed', 'held', 'quacked') },
-    ending ? { label: ending, millis: isBad ? at('executed') : paidAt('executed') } : { label: transfer ? 'Payout' : 'Execution' },
-  ].map((step, i) => ({ ...step, state: i < reached ? 'done' : i === reached ? 'now' : 'ahead' }));
+    { label: 'Sent', at: at('sent') },
+    { label: 'Finalized', at: at('finalized', 'certified') },
+    { label: reached > 2 ? 'Relayed' : 'Relaying', at: at('crossed', 'held', 'quacked') },
+    ending ? { label: ending, at: isBad ? at('executed') : paidAt('executed') } : { label: transfer ? 'Payout' : 'Execution' },
+  ].map((step, i) => ({ ...step, state: i < reached ? 'done' : i === reached ? now : ahead }));
   const last = steps[3] as Step;
   if (isBad) last.state = 'bad';
-  else if (transfer?.waits) last.state = 'waits';
-  if (isBad && (transfer || wantsReceipt) && error?.name !== 'Cancelled' && !message.isReportedByClaim) {
-    const isHeldUp = transfer?.waits || untakenAnswer;
-    const isDone = at('receipt') && !isHeldUp;
+  else if (status === 'payout-delayed') last.state = 'waits';
+  if (isBad && (transfer || wantsReceipt) && status !== 'cancelled' && !message.isReportedByClaim) {
+    const isHeldUp = categoryOf(message) === 'delayed';
+    const isDone = transfer ? status === 'refunded' : at('receipt') && !isHeldUp && !unknown;
     const [open, done] = transfer ? ['Refund', 'Refunded'] : ['Notification', 'Sender notified'];
     const label = isDone ? done : open;
-    steps.push({ label, state: isHeldUp ? 'waits' : isDone ? 'done' : 'now', millis: paidAt('receipt') });
+    steps.push({ label, state: isHeldUp ? 'waits' : isDone ? 'done' : now, at: paidAt('receipt') });
   }
-  return { steps, ...tell(deployment, message, outcome, !!at('receipt')) };
+  return { steps, ...tell(deployment, message, outcome) };
 }
 
-function tell(
-  deployment: Deployment,
-  message: Shown,
-  outcome: ReturnType<typeof outcomeOf>,
-  isReported: boolean,
-): Omit<Story, 'steps'> {
-  const { transfer, state, untakenAnswer, error } = message;
+/** Says why the node does not know a message or its status, and what to do. */
+export function explain(id: string, unknown: Unknown): string {
+  const remedy = isLasting(unknown)
+    ? `Use another node, or ask the chains: mallard message ${id}`
+    : 'This page updates when the node knows more.';
+  return `${sentence(unknown.detail)} ${remedy}`;
+}
+
+/** @param refusal why the message failed; empty if it is not known to have failed */
+function tellUnknown(message: Message, unknown: Unknown, destination: string, refusal: string): Omit<Story, 'steps'> {
+  const { id, transfer, outcome } = message;
+  let [reading, lasting, known] = ['Checking status', 'Status unknown', 'It may already have been delivered.'];
+  if (transfer && outcome === 'executed')
+    [reading, lasting, known] = ['Confirming payout', 'Payout unconfirmed', `${destination} has accepted the transfer.`];
+  else if (transfer && refusal) [reading, lasting, known] = ['Confirming refund', 'Refund unconfirmed', refusal];
+  else if (outcome) known = `${reasonOf(message)} A retry may have succeeded since.`;
+  const delay = transfer?.waits ? ' The tokens were delayed, and may have been released since.' : '';
+  const text = `${known}${delay} ${explain(id, unknown)}`;
+  return isLasting(unknown) ? { mood: 'waits', headline: lasting, text } : { mood: 'busy', headline: reading, text };
+}
+
+function tell(deployment: Deployment, message: Shown, outcome: ReturnType<typeof outcomeOf>): Omit<Story, 'steps'> {
+  const { transfer, state, status, unknown, untakenAnswer } = message;
   const [source, destination] = endsOf(message).map((id) => nameOf(deployment, id)) as [string, string];
   const isBad = outcome === 'failed' || outcome === 'expired';
   const why = outcome === 'expired' ? 'It was delivered after its deadline.' : isBad ? reasonOf(message) : '';
-  if (error?.name === 'Cancelled') return { mood: 'bad', headline: 'Payout cancelled', text: reasonOf(message) };
+  if (status === 'unknown' && unknown) return tellUnknown(message, unknown, destination, why);
+  if (status === 'cancelled') return { mood: 'bad', headline: 'Payout cancelled', text: reasonOf(message) };
   if (message.gateway === 'stored') return { mood: 'bad', headline: 'Failed in the gateway', text: why };
   if (message.gateway === 'unknown') {
     const text = `The ERC-7786 gateway on ${destination} has it. Whether its application ran is not known yet.`;
     return { mood: 'waits', headline: 'At the gateway', text };
   }
   if (transfer?.waits) return tellWaiting(transfer.waits, isBad ? source : destination, why);
-  if (isPayoutUnconfirmed(message)) {
-    const text = `${destination} has accepted the transfer. Its nodes have not confirmed whether it was paid out or delayed.`;
-    if (message.isFinal) return { mood: 'waits', headline: 'Payout unconfirmed', text: `${text} Check the recipient’s balance.` };
-    return { mood: 'busy', headline: 'Confirming payout', text: `${text} If this persists, check the recipient’s balance.` };
-  }
-  if (untakenAnswer) {
+  if (untakenAnswer && !unknown) {
     const [what, who] = transfer ? ['refund', 'bridge'] : ['response', 'application'];
     return {
       mood: 'waits',
@@ -123,23 +146,19 @@ function tell(
         'A retry shows here once it is finalized.',
     };
   }
-  if (outcome === 'executed') {
+  if (status === 'delivered') {
     const text = transfer ? `The recipient has the tokens on ${destination}.` : `It was executed on ${destination}.`;
     return { mood: 'good', headline: 'Arrived', text: transfer?.wasDelayed ? `${text} They were released after a delay.` : text };
   }
-  if (isBad && (!transfer || message.isReportedByClaim)) {
+  if (status === 'failed' || status === 'expired') {
     const effect = transfer ? 'it is refunded' : 'its sender is notified';
     const claim = `Its payload is too long for Algorand, so ${effect} only by a claim: mallard claim ${message.id}`;
     const text = message.isReportedByClaim ? `${why} ${claim}` : why;
     return { mood: 'bad', headline: outcome === 'expired' ? 'Expired' : `Failed on ${destination}`, text };
   }
-  if (isBad && isReported)
+  if (status === 'refunded')
     return { mood: 'bad', headline: 'Refunded', text: `${why} The tokens were refunded on ${source}.` };
-  if (isBad && message.isFinal) {
-    const text = `${why} The nodes of ${source} have not confirmed the refund. Check the balance of the refund address.`;
-    return { mood: 'bad', headline: 'Refund unconfirmed', text };
-  }
-  if (isBad) {
+  if (status === 'refund-pending') {
     const text = `${why} The tokens will be refunded on ${source}. If this persists, that chain’s nodes show whether a retry is needed.`;
     return { mood: 'bad', headline: 'Refund pending', text };
   }

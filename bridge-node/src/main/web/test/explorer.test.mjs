@@ -161,3 +161,56 @@ test('an empty node and invalid filters are reported', async (t) => {
   for (const text of ['no user messages in the last 24 hours', 'No messages found', 'route filter is invalid', 'state filter is invalid'])
     await page.getByText(text).waitFor();
 });
+
+const PRUNED = { reason: 'pruned', detail: 'the history is pruned' };
+
+test('an unknown status is shown with its reason, and replaced once the node knows it', async (t) => {
+  const { node, page } = await open(t, '#/explorer?state=unknown', [outgoing(5, MINUTE)]);
+  const restore = await serveMessage({ node, page }, ({ stages }) => ({
+    status: 'unknown',
+    unknown: PRUNED,
+    state: 'finalized',
+    isFinal: false,
+    outcome: undefined,
+    stages: stages.slice(0, 2).map((stage, i) => ({ ...stage, clock: i ? 'node' : 'block' })),
+  }));
+  assert.equal(await column(page, 'State').innerText(), 'Status unknown');
+  await column(page, 'Message ID').getByRole('link').click();
+  assert.match(await page.locator('.state').innerText(), /The history is pruned\. .*mallard message 31337-31338-1/);
+  assert.equal(await page.locator('.track .now').count(), 0);
+  assert.deepEqual((await page.locator('.life li').allInnerTexts()).map((text) => text.includes('*')), [false, true]);
+  restore();
+  await page.getByText('The recipient has the tokens').waitFor();
+});
+
+test('a missing message is promised only while the node is reading it', async (t) => {
+  const { page } = await open(t, '#/message/31337-31338-1', []);
+  let unknown = { reason: 'not-read', detail: 'the node is still reading' };
+  await page.route('**/v1/messages/31337-31338-1{,/events}', (route) => route.fulfill({ status: 404, json: { unknown } }));
+  await page.reload();
+  await page.getByText('The node is still reading. This page updates').waitFor();
+  unknown = PRUNED;
+  await page.getByText('The history is pruned').waitFor();
+  assert.doesNotMatch(await page.locator('.message').innerText(), /This page/);
+});
+
+test('an empty list says that it is incomplete', async (t) => {
+  const { page } = await open(t, '#/explorer', []);
+  await page.route(/\/v1\/messages\?/, (route) => route.fulfill({ json: { messages: [], unknown: PRUNED } }));
+  await page.reload();
+  await page.getByText('Messages may be missing. The history is pruned.').waitFor();
+});
+
+test('the network view shows the index’s progress, and a route without a quorum', async (t) => {
+  const { node, page } = await open(t, '#/network', []);
+  const status = await (await fetch(`${node.url}/v1/status`)).json();
+  const stream = '31337-31338';
+  const [entryGaps, blockGaps] = [[{ first: 1, last: 30, reason: 'not-read' }], [{ first: 5, last: 9, reason: 'pruned' }]];
+  status.index = [{ stream, filling: true, count: 100, indexed: 70, entryGaps, blockGaps }];
+  status.health.push({ component: `stream ${stream}`, ok: true, code: 'stream-no-quorum', stream, detail: 'no quorum' });
+  await page.route(/\/v1\/status/, (route) => route.fulfill({ json: status }));
+  await page.reload();
+  const text = await page.getByRole('region', { name: 'Message history' }).innerText();
+  assert.match(text, /70 of 100 messages\s+Still to read: 30 messages\. Pruned: the events of 5 blocks\./);
+  assert.deepEqual(await page.locator('.streams .mood').allInnerTexts(), ['No quorum', 'Up to date', 'Indexing']);
+});

@@ -331,7 +331,7 @@ test('a failure on Algorand does not blame the recipient, and names the claim th
   const error = { name: 'Error', text: 'it says: the payload is too long', data: '0x' };
   for (const needsClaim of [false, true]) {
     const page = await openPage(browser, node.url);
-    await showAlgorand(page, node.url, { state: 'failed', wantsReceipt: true, error, isReportedByClaim: needsClaim });
+    await showAlgorand(page, node.url, { state: 'failed', outcome: 'failed', wantsReceipt: true, error, isReportedByClaim: needsClaim });
     await page.goto(`${node.url}/#/message/31338-31337-1`);
     await page.getByText('“the payload is too long”').waitFor(PATIENCE);
     const text = await page.locator('body').innerText();
@@ -362,7 +362,7 @@ test('an oversized transfer to Algorand names its claim, and is not shown as ref
   const transfer = { token, amount: '1', sender: account, recipient: account, refundTo: account };
   const stages = ['sent', 'executed', 'receipt'].map((stage) => ({ stage, millis: Date.now() }));
   const page = await openPage(browser, node.url);
-  await showAlgorand(page, node.url, { state: 'failed', error, transfer, stages, isReportedByClaim: true });
+  await showAlgorand(page, node.url, { state: 'failed', outcome: 'failed', error, transfer, stages, isReportedByClaim: true });
   await page.goto(`${node.url}/#/message/31338-31337-1`);
   await page.getByText('“the payload is too long”').waitFor(PATIENCE);
   const text = await page.locator('.state').innerText();

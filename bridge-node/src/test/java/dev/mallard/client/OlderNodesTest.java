@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.api.json.Json;
 import dev.mallard.status.HealthCode;
 import dev.mallard.status.NodeStatus.Health;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -65,5 +67,17 @@ final class OlderNodesTest {
 
   private static ObjectNode object() {
     return JsonNodeFactory.instance.objectNode();
+  }
+
+  @Test
+  void commandsDeriveTheSameStatusAsTheClients() {
+    JsonMapper.shared()
+        .readTree(Path.of("src/test/resources/client-cases.json"))
+        .get("older")
+        .forEachEntry((name, test) ->
+            assertEquals(
+                test.get("status").asString(),
+                OlderNodes.status(test.get("message")).word(),
+                name));
   }
 }

@@ -50,6 +50,11 @@ final class PageTest {
     new BrowserTests(temp).run(Map.of(), "npm", "run", "test:explorer");
   }
 
+  @Test
+  void theClientPassesTheSharedStatusCases() throws Exception {
+    new BrowserTests(temp).run(Map.of(), "npm", "run", "test:status");
+  }
+
   private String network() {
     return temp.resolve("network").toString();
   }

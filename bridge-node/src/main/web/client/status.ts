@@ -1,0 +1,38 @@
+import type { Message, MessageStatus, Stage, Unknown } from './types.js';
+
+const ASKED: Unknown = { reason: 'not-read', detail: 'the node is asking the other chain’s nodes about the message' };
+const SILENT: Unknown = { reason: 'remote', detail: 'the other chain’s nodes do not report the message’s status' };
+
+/** Whether waiting for the node does not help. This includes reasons that a later release adds. */
+export function isLasting(unknown: Unknown | undefined): boolean {
+  return !!unknown && unknown.reason !== 'not-read';
+}
+
+/** Whether a gap keeps the node from reporting more. Without only the receipt, it still sees a release or a retry. */
+export function isStuck({ status, unknown, isRetryable }: Message): boolean {
+  return isLasting(unknown) && (status === 'unknown' || !(status === 'payout-delayed' || isRetryable));
+}
+
+/** Adds `status` and `unknown` to a message from a node up to release 0.3.0, which sends neither. */
+export function withStatus(message: Message): Message {
+  if (message.status) return message;
+  const status = deriveStatus(message);
+  if (status !== 'unknown') return { ...message, status };
+  return { ...message, status, isFinal: false, unknown: message.isFinal ? SILENT : ASKED };
+}
+
+function deriveStatus(message: Message): MessageStatus {
+  const { outcome, transfer, isFinal } = message;
+  const has = (wanted: Stage['stage']) => message.stages.some(({ stage }) => stage === wanted);
+  // These nodes call a message final when they stop waiting for the other chain's nodes.
+  if (!outcome) return isFinal ? 'unknown' : 'pending';
+  if (transfer?.waits) return outcome === 'executed' ? 'payout-delayed' : 'refund-delayed';
+  if (transfer && message.error?.name === 'Cancelled') return 'cancelled';
+  // A receipt reports neither a delayed payout nor a retry; only the destination does.
+  if (outcome === 'executed') return transfer && !has('executed') ? 'unknown' : 'delivered';
+  if (transfer?.wasDelayed) return 'refunded';
+  if (!transfer || message.isReportedByClaim) return message.isRetryable && !has('executed') ? 'unknown' : outcome;
+  if (message.untakenAnswer) return 'refund-needs-retry';
+  if (has('receipt')) return 'refunded';
+  return isFinal ? 'unknown' : 'refund-pending';
+}

@@ -1,0 +1,86 @@
+// Runs the cases that all clients share, with and without event streams.
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import fs from 'node:fs';
+import http from 'node:http';
+import { describe, test } from 'node:test';
+import { importClient } from './browser.mjs';
+
+const ID = '1-2-3';
+const suite = JSON.parse(fs.readFileSync(new URL('../../../test/resources/client-cases.json', import.meta.url), 'utf8'));
+const { connect } = await importClient();
+
+/** Starts a node that sends the responses in order and repeats the last. An event stream sends all that remain. */
+async function serve(t, responses, hasEvents) {
+  const [left, tokens] = [[...responses], new Set()];
+  const next = () => (left.length > 1 ? left.shift() : left[0]);
+  const codeOf = (body) => (typeof body?.status === 'number' ? body.status : body && 200);
+  const server = http.createServer(({ url, headers }, response) => {
+    tokens.add(headers.authorization);
+    if (url === '/v1/deployment') return response.end('{"chains":[]}');
+    const isStream = url.endsWith('/events');
+    if (isStream && !hasEvents) return response.writeHead(406).end();
+    if (isStream && [200, 404].includes(codeOf(left[0]))) {
+      for (const body of [...left].map(next)) {
+        const [event, data] = codeOf(body) === 200 ? ['message', body] : ['unknown', { unknown: body.unknown }];
+        response.write(`event: ${event}\ndata: ${JSON.stringify(data)}\n\n`);
+      }
+      return;
+    }
+    const body = next();
+    return body ? response.writeHead(codeOf(body)).end(JSON.stringify(body)) : response.destroy();
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  t.after(() => server.close().closeAllConnections());
+  return { url: `http://127.0.0.1:${server.address().port}`, tokens };
+}
+
+for (const [name, { message, status }] of Object.entries(suite.older)) {
+  test(`an older node: ${name}`, async (t) => {
+    const page = { messages: [message], transfers: [message] };
+    const mallard = await connect((await serve(t, [message, page])).url);
+    const account = `0x${'11'.repeat(20)}`;
+    assert.equal((await mallard.message(ID).now()).status, status);
+    assert.equal((await mallard.messages({})).messages[0].status, status);
+    assert.equal((await mallard.search(account)).messages[0].status, status);
+    assert.equal((await mallard.transferPage(account)).transfers[0].status, status);
+  });
+}
+
+// The timeout is below the 40 s after which the client gives up on a silent event stream.
+describe('following', { concurrency: true, timeout: 35_000 }, () => {
+  for (const [name, { nodes, end }] of Object.entries(suite.following)) {
+    for (const hasEvents of [true, false]) {
+      test(`${name}, ${hasEvents ? 'with events' : 'polled'}`, async (t) => {
+        const started = nodes.map((names) => serve(t, names.map((one) => suite.responses[one]), hasEvents));
+        const [url, ...fallbacks] = (await Promise.all(started)).map((node) => node.url);
+        const ended = await (await connect(url, { fallbacks })).message(ID).outcome({ signal: t.signal }).then(
+          ({ status }) => status,
+          (error) => (error.kind === 'status-unknown' ? `unknown: ${error.unknown.reason}` : `HTTP ${error.status}`),
+        );
+        assert.equal(ended, end);
+      });
+    }
+  }
+});
+
+test('each node gets only its own API token', async (t) => {
+  const nodes = await Promise.all([1, 2, 3].map(() => serve(t, [suite.responses['404 pruned']])));
+  const fallbacks = [nodes[1].url, { url: nodes[2].url, token: 'third' }];
+  const mallard = await connect(nodes[0].url, { token: 'first', fallbacks });
+  const { unknown } = suite.responses['404 pruned'];
+  await assert.rejects(mallard.message(ID).now(), { kind: 'node-refused', status: 404, unknown });
+  assert.deepEqual(nodes.flatMap(({ tokens }) => [...tokens]), ['Bearer first', undefined, 'Bearer third']);
+});
+
+test('invalid fallbacks are refused', async (t) => {
+  const { url } = await serve(t, []);
+  for (const fallbacks of [url, [''], [null], [{ url, key: 'x' }]])
+    await assert.rejects(connect(url, { fallbacks }), { kind: 'refused' });
+});
+
+test('a search is incomplete if any of its pages is', async (t) => {
+  const { unknown } = suite.responses.pruned;
+  const mallard = await connect((await serve(t, [{ messages: [], next: '1', unknown }, { messages: [] }])).url);
+  assert.deepEqual(await mallard.search(`0x${'11'.repeat(20)}`), { messages: [], unknown });
+});
