@@ -73,7 +73,7 @@ public record MessageFacts(
     boolean isByClaim = wantsFailure && message.payloadBytes() > destination.answeredBytesMax();
     boolean hasResponse =
         progress.isExecuted() ? message.has(OutboxEntry.ANSWER) : wantsFailure && !isByClaim;
-    boolean isResponseSeen = delay != Delay.NONE;
+    boolean isResponseSeen = progress.isResponseHandled() || delay != Delay.NONE;
     return new MessageFacts(progress.times().keySet(), progress.outcome(), delay, Set.of())
         .with(Flag.TRANSFER, message.transfer().isPresent())
         .with(Flag.EXPECTS_RECEIPT, message.isAnswered())

@@ -4,6 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.store.index.TransferAccounts;
+import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.index.MessageOutcome;
+import dev.mallard.status.IndexStatus;
+import java.util.Map;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TransferDelay;
@@ -211,6 +217,18 @@ final class MessageRoutesTest {
         message.getString("waitsOn"));
     add(8, MessageStage.RECEIPT);
     assertFalse(rest.json("/v1/messages/1-2-8").containsKey("waitsOn"));
+  }
+
+  @Test
+  void aHandledResponseProvesTheRefundDespiteAGap() throws Exception {
+    Map<MessageStage, Long> times = Map.of(MessageStage.RECEIPT, 2_000L);
+    MessageOutcome handled = new MessageOutcome(Optional.empty(), Optional.empty(), Optional.of(Outcome.FAILED), Optional.empty(), Optional.empty(), Optional.empty(),
+        times, times.keySet(), Map.of(MessageStage.RECEIPT, 2_700L), /* isResponseHandled= */ true);
+    rest.view().index().insert(new MessageRecord(FakeNodeView.OUT, 1, 1, 1, FakeMessageIndex.SENDER, FakeMessageIndex.SENDER, OutboxEntry.RECEIPT, 0, 100, Optional.of(FakeMessageIndex.TRANSFER), Optional.empty(), handled, TransferAccounts.NONE));
+    rest.view().setGaps(IndexStatus.StreamIndex.unread(FakeNodeView.OUT));
+    JsonObject message = rest.json("/v1/messages/1-2-1");
+    assertEquals("refunded", message.getString("status"));
+    assertEquals(2_700, message.getJsonArray("stages").getJsonObject(0).getLong("observedMillis"));
   }
 
   @Test

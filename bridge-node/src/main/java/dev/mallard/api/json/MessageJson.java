@@ -64,7 +64,7 @@ public record MessageJson(
 
   record Failure(String name, String text, Optional<Bytes> data) {}
 
-  record Stage(String stage, String at, long millis, String clock) {}
+  record Stage(String stage, String at, long millis, String clock, Optional<Long> observedMillis) {}
 
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   record Waiting(String kind, Optional<Long> bundle, String replicas, String error) {
@@ -163,7 +163,7 @@ public record MessageJson(
                     Json.word(stage),
                     Json.timeOfMillis(at),
                     at,
-                    progress.isBlockTime(stage) ? "block" : "node")));
+                    progress.isBlockTime(stage) ? "block" : "node", Optional.ofNullable(progress.observed().get(stage)).filter(seen -> !seen.equals(at)))));
     return rows;
   }
 }

@@ -16,6 +16,9 @@ import tools.jackson.databind.JsonNode;
 public final class StageTimes {
   private final Map<String, Map<Stage, Long>> times = new HashMap<>();
 
+  /** Used only for stages that no node observed, because a block's time counts whole seconds. */
+  private final Map<String, Map<Stage, Long>> blockTimes = new HashMap<>();
+
   /** Reads the stage times of the messages that the monitored nodes list in their REST APIs. */
   public static StageTimes read(LocalNetwork network, NodeMonitor monitor) {
     StageTimes result = new StageTimes();
@@ -30,11 +33,14 @@ public final class StageTimes {
   void onMessage(JsonNode message) {
     Map<Stage, Long> stages =
         times.computeIfAbsent(message.path("id").asString(""), id -> new EnumMap<>(Stage.class));
+    Map<Stage, Long> fallback = blockTimes.computeIfAbsent(message.path("id").asString(""), id -> new EnumMap<>(Stage.class));
     for (JsonNode reached : message.path("stages")) {
       String name = reached.path("stage").asString("").toUpperCase(Locale.ROOT);
       for (Stage stage : Stage.values()) {
         if (stage.name().equals(name)) {
-          stages.merge(stage, reached.path("millis").asLong(0), Math::min);
+          long millis = reached.path("observedMillis").asLong(reached.path("millis").asLong(0));
+          boolean isBlockTime = reached.path("clock").asString("").equals("block") && !reached.has("observedMillis");
+          (isBlockTime ? fallback : stages).merge(stage, millis, Math::min);
         }
       }
     }
@@ -57,6 +63,7 @@ public final class StageTimes {
   /** Returns the stage times of one transfer. The sending time is the demo's own measurement. */
   public Map<Stage, Long> of(DemoTransfer transfer) {
     Map<Stage, Long> stages = new EnumMap<>(Stage.class);
+    stages.putAll(blockTimes.getOrDefault(transfer.id(), Map.of()));
     stages.putAll(times.getOrDefault(transfer.id(), Map.of()));
     stages.put(Stage.SENT, transfer.sentMillis());
     return stages;
