@@ -4,17 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.chain.OutboxEntry;
-import dev.mallard.store.index.TransferAccounts;
-import dev.mallard.store.index.MessageRecord;
-import dev.mallard.store.index.MessageOutcome;
-import dev.mallard.status.IndexStatus;
-import java.util.Map;
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.IndexStatus;
+import dev.mallard.store.index.MessageOutcome;
+import dev.mallard.store.index.MessageRecord;
 import dev.mallard.store.index.MessageStage;
+import dev.mallard.store.index.TransferAccounts;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -22,6 +21,7 @@ import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -222,9 +222,35 @@ final class MessageRoutesTest {
   @Test
   void aHandledResponseProvesTheRefundDespiteAGap() throws Exception {
     Map<MessageStage, Long> times = Map.of(MessageStage.RECEIPT, 2_000L);
-    MessageOutcome handled = new MessageOutcome(Optional.empty(), Optional.empty(), Optional.of(Outcome.FAILED), Optional.empty(), Optional.empty(), Optional.empty(),
-        times, times.keySet(), Map.of(MessageStage.RECEIPT, 2_700L), /* isResponseHandled= */ true);
-    rest.view().index().insert(new MessageRecord(FakeNodeView.OUT, 1, 1, 1, FakeMessageIndex.SENDER, FakeMessageIndex.SENDER, OutboxEntry.RECEIPT, 0, 100, Optional.of(FakeMessageIndex.TRANSFER), Optional.empty(), handled, TransferAccounts.NONE));
+    MessageOutcome handled =
+        new MessageOutcome(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(Outcome.FAILED),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            times,
+            times.keySet(),
+            Map.of(MessageStage.RECEIPT, 2_700L),
+            /* isResponseHandled= */ true);
+    rest.view()
+        .index()
+        .insert(
+            new MessageRecord(
+                FakeNodeView.OUT,
+                1,
+                1,
+                1,
+                FakeMessageIndex.SENDER,
+                FakeMessageIndex.SENDER,
+                OutboxEntry.RECEIPT,
+                0,
+                100,
+                Optional.of(FakeMessageIndex.TRANSFER),
+                Optional.empty(),
+                handled,
+                TransferAccounts.NONE));
     rest.view().setGaps(IndexStatus.StreamIndex.unread(FakeNodeView.OUT));
     JsonObject message = rest.json("/v1/messages/1-2-1");
     assertEquals("refunded", message.getString("status"));

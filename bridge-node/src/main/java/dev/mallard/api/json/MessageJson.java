@@ -163,7 +163,9 @@ public record MessageJson(
                     Json.word(stage),
                     Json.timeOfMillis(at),
                     at,
-                    progress.isBlockTime(stage) ? "block" : "node", Optional.ofNullable(progress.observed().get(stage)).filter(seen -> !seen.equals(at)))));
+                    progress.isBlockTime(stage) ? "block" : "node",
+                    Optional.ofNullable(progress.observed().get(stage))
+                        .filter(seen -> !seen.equals(at)))));
     return rows;
   }
 }

@@ -33,13 +33,16 @@ public final class StageTimes {
   void onMessage(JsonNode message) {
     Map<Stage, Long> stages =
         times.computeIfAbsent(message.path("id").asString(""), id -> new EnumMap<>(Stage.class));
-    Map<Stage, Long> fallback = blockTimes.computeIfAbsent(message.path("id").asString(""), id -> new EnumMap<>(Stage.class));
+    Map<Stage, Long> fallback =
+        blockTimes.computeIfAbsent(
+            message.path("id").asString(""), id -> new EnumMap<>(Stage.class));
     for (JsonNode reached : message.path("stages")) {
       String name = reached.path("stage").asString("").toUpperCase(Locale.ROOT);
       for (Stage stage : Stage.values()) {
         if (stage.name().equals(name)) {
           long millis = reached.path("observedMillis").asLong(reached.path("millis").asLong(0));
-          boolean isBlockTime = reached.path("clock").asString("").equals("block") && !reached.has("observedMillis");
+          boolean isBlockTime =
+              reached.path("clock").asString("").equals("block") && !reached.has("observedMillis");
           (isBlockTime ? fallback : stages).merge(stage, millis, Math::min);
         }
       }
