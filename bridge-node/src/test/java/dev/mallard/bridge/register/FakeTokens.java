@@ -96,6 +96,10 @@ public final class FakeTokens {
     return Optional.ofNullable(registered.get(token));
   }
 
+  public BigInteger escrowed(BridgeAddress token, RsmId remote) {
+    return BigInteger.ZERO;
+  }
+
   public boolean acceptsDeposits(BridgeAddress token, RsmId remote) {
     return find(new TokenId(id, token)).isPresent();
   }
