@@ -65,11 +65,6 @@ public interface TokenBridgePort {
   /** Returns the amount of an original token that is booked as escrow for a remote chain. */
   BigInteger escrowed(BridgeAddress token, RsmId remote) throws IOException;
 
-  /** Returns the {@link #escrowed} amount, or empty unless the bridge {@link #acceptsDeposits}. */
-  default Optional<BigInteger> escrow(BridgeAddress token, RsmId remote) throws IOException {
-    return acceptsDeposits(token, remote) ? Optional.of(escrowed(token, remote)) : Optional.empty();
-  }
-
   /** Returns the rate limit on a token's payouts for transfers from a chain, if there is one. */
   Optional<RateLimit> limit(BridgeAddress token, RsmId from) throws IOException;
 

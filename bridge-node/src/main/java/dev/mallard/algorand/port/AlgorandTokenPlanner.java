@@ -31,6 +31,7 @@ import dev.mallard.family.model.transfer.SentTransfer;
 import dev.mallard.family.model.transfer.TransferPlan;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.text.Plural;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -88,7 +89,7 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
     return byAdmin(
         step(
                 description + ", towards " + chainLabel(remote),
-                () -> deployment.tokenBridge().escrow(token, remote).isPresent(),
+                () -> deployment.tokenBridge().acceptsDeposits(token, remote),
                 client().registerHome(wallet.signer(), assetOf(token).orElseThrow(), remote))
             .permanent(PermanentEffects.DEPOSITS));
   }
@@ -176,7 +177,7 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
   private static String describeSlots(long slots) {
     return "permanently pay "
         + AlgorandChain.ALGO.exact(BigInteger.valueOf(slots * TokenClient.RECORD_DEPOSIT))
-        + (" for " + slots + (slots == 1 ? " slot" : " slots") + " for delayed transfers");
+        + (" for " + Plural.of(slots, "slot") + " for delayed transfers");
   }
 
   private List<Transaction> limitCalls(TokenId token, RsmId from, Rate rate) throws IOException {

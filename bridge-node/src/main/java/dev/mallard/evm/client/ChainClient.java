@@ -590,7 +590,7 @@ public final class ChainClient implements AutoCloseable {
 
   private <T extends Response<?>> T requireSuccess(T response) throws IOException {
     if (response.hasError()) {
-      throw new IOException(chainLabel(chainId) + " refused: " + response.getError().getMessage());
+      throw new RpcErrorException(chainId, String.valueOf(response.getError().getMessage()));
     }
     return response;
   }

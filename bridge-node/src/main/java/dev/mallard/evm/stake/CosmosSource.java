@@ -4,6 +4,7 @@ import dev.mallard.contracts.CosmosStaking;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.Creation;
+import dev.mallard.evm.client.RpcErrorException;
 import dev.mallard.family.model.guide.StakeSource;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -40,13 +41,12 @@ public record CosmosSource(ChainClient chain) implements Source {
    * A failed query has another gRPC code, which may wrap this one, or names a timeout.
    */
   private static final Pattern PRECOMPILE_ERROR =
-      Pattern.compile(
-          "(?i)^(chain \\d+|.+ \\(chain \\d+\\)) refused: rpc error: code = Internal desc = "
-              + "(?!.*(timed? ?out|deadline))");
+      Pattern.compile("(?i)^rpc error: code = Internal desc = (?!.*(timed? ?out|deadline))");
 
   /** Returns whether a read failed in a precompile, rather than in the RPC. */
   public static boolean isPrecompileError(IOException failure) {
-    return PRECOMPILE_ERROR.matcher(String.valueOf(failure.getMessage())).find();
+    return failure instanceof RpcErrorException refused
+        && PRECOMPILE_ERROR.matcher(refused.error()).find();
   }
 
   /** Returns the source if the chain's staking precompile lists a bonded validator. */
