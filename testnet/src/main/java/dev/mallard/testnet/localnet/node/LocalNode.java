@@ -3,6 +3,7 @@ package dev.mallard.testnet.localnet.node;
 import dev.mallard.app.cli.ExitHook;
 import dev.mallard.app.cli.node.NodeCommand;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.family.chain.ChainNames;
 import dev.mallard.node.MallardNode;
 import dev.mallard.node.NodeEnvironment;
 import io.netty.channel.Channel;
@@ -21,7 +22,8 @@ final class LocalNode {
   /** Runs a node with the given command line. The working directory must be the node's folder. */
   public static void main(String[] arguments) {
     NodeCommand node = new NodeCommand(LocalNode::start, ExitHook.ofProcess());
-    System.exit(new CommandLine(CommandSpec.create()).addSubcommand(node).execute(arguments));
+    CommandLine line = new CommandLine(CommandSpec.create()).addSubcommand(node);
+    System.exit(ChainNames.newScope().call(() -> line.execute(arguments)));
   }
 
   private static AutoCloseable start(NodeConfig config) throws IOException {
