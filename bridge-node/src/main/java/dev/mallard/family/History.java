@@ -9,6 +9,7 @@ import dev.mallard.family.model.message.ClaimState;
 import dev.mallard.family.model.message.Lookup;
 import dev.mallard.family.model.price.DeliveryCosts;
 import dev.mallard.family.model.price.DeliveryTotals;
+import dev.mallard.family.model.stream.DeliveryLog;
 import dev.mallard.family.model.transfer.PayoutStatus;
 import dev.mallard.family.model.transfer.SentTransfer;
 import dev.mallard.stake.Hash32;
@@ -84,6 +85,13 @@ public interface History {
    * not serve the latter.
    */
   EntryLog entries(StreamId stream);
+
+  /**
+   * Returns the deliveries from a chain, without a request; empty unless they hold their entries.
+   */
+  default Optional<DeliveryLog> deliveries(RsmId source) {
+    return Optional.empty();
+  }
 
   /**
    * Polls the totals of the most recent deliveries of messages from a chain, reading only new

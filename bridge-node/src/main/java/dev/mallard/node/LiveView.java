@@ -3,6 +3,7 @@ package dev.mallard.node;
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.EndpointStatus;
+import dev.mallard.chain.MessageId;
 import dev.mallard.chain.spi.IncomingStream;
 import dev.mallard.family.model.traits.BridgeTraits;
 import dev.mallard.net.connection.PeerStatus;
@@ -22,6 +23,7 @@ import dev.mallard.status.Overdue;
 import dev.mallard.status.PeerSide;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.index.MessageIndex;
+import dev.mallard.store.index.MessageRecord;
 import dev.mallard.store.kv.StoreException;
 import java.util.ArrayList;
 import java.util.List;
@@ -246,6 +248,19 @@ final class LiveView implements NodeView {
                 ? replica.source().status().waiting()
                 : replica.destination().status().waiting())
         .orElse(Wait.of(Wait.Kind.NODE, "its chain is not served yet"));
+  }
+
+  @Override
+  public PeerReports peerReports(MessageRecord message) {
+    MessageId id = new MessageId(message.stream(), message.index());
+    return link(message.stream())
+        .map(served -> served.replica().remoteStatus())
+        .map(query ->
+            new PeerReports(
+                query.isUnanswered(id),
+                query.isConfirmedBySiblings(message),
+                query.isAwaited(message)))
+        .orElse(PeerReports.AWAITED);
   }
 
   private Optional<ChainLink> link(StreamId stream) {

@@ -26,6 +26,8 @@ public final class BridgeReplica implements AutoCloseable {
   private final DestinationStream destination;
   private final RemoteStatusQuery remoteStatus;
   private final CheckpointExchange checkpoints;
+  private final PastBundles pastOutgoing;
+  private final PastBundles pastIncoming;
 
   /**
    * Creates a replica from its stored state. Blocks on disk reads.
@@ -54,9 +56,30 @@ public final class BridgeReplica implements AutoCloseable {
     StreamLoop loop = source.loop();
     this.remoteStatus =
         new RemoteStatusQuery(
-            topology, ports.index(), ports.peers(), ports.workers(), loop::nowMillis);
+            topology,
+            ports.index(),
+            ports.peers(),
+            ports.workers(),
+            () -> source.status().quacked(),
+            loop::nowMillis);
     this.checkpoints =
         new CheckpointExchange(values, ports, loop, machines.localVerifier(values, ports.scheme()));
+    this.pastOutgoing =
+        new PastBundles(
+            values.outgoing(),
+            topology,
+            values.c3b(),
+            ports.peers(),
+            ports.journal(),
+            machines.localVerifier(values, ports.scheme()));
+    this.pastIncoming =
+        new PastBundles(
+            values.incoming(),
+            topology,
+            values.c3b(),
+            ports.peers(),
+            ports.journal(),
+            machines.verifier(values, ports.scheme()));
   }
 
   private static void loadStakes(StreamId stream, EpochTables tables, ReplicaPorts ports)
@@ -80,6 +103,11 @@ public final class BridgeReplica implements AutoCloseable {
 
   CheckpointExchange checkpoints() {
     return checkpoints;
+  }
+
+  /** Returns the reader of the old bundles of one of this replica's two streams. */
+  public PastBundles pastBundles(StreamId stream) {
+    return stream.equals(source.stream()) ? pastOutgoing : pastIncoming;
   }
 
   /** Returns the outgoing stream. */

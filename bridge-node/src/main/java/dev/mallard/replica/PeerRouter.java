@@ -1,6 +1,7 @@
 package dev.mallard.replica;
 
 import dev.mallard.c3b.base.PeerFault;
+import dev.mallard.c3b.stream.OfferedBundle;
 import dev.mallard.chain.PeerChannel;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.net.connection.PeerListener;
@@ -135,24 +136,38 @@ public final class PeerRouter implements PeerListener {
       case PeerMessage.AckMessage m when !isFromLocal && isOutgoing -> source.onAck(from, m, done);
       case PeerMessage.QuackMessage m when isFromLocal && isOutgoing ->
           source.onQuack(from, m, done);
-      case PeerMessage.BundleMessage m when !isOutgoing -> destination.onBundle(from, m, done);
+      case PeerMessage.BundleMessage m when !isOutgoing ->
+          !replica.pastBundles(destination.stream()).onResponse(from, m.bundle())
+              && destination.onBundle(from, m, done);
       case PeerMessage.AnnounceMessage m when !isFromLocal && !isOutgoing ->
           destination.onAnnounce(from, m.top(), m.quacked(), done);
       case PeerMessage.FetchMessage m when isFromLocal && !isOutgoing ->
           destination.onFetch(from, m.from(), m.count(), done);
       case PeerMessage.FetchMessage m when !isFromLocal && isOutgoing ->
           source.onFetch(from, m.from(), m.count(), done);
-      case PeerMessage.BundleMessage m
-          when !isFromLocal && replica.checkpoints().isResponse(m.bundle()) ->
-          replica.checkpoints().onResponse(from, m.bundle(), done);
+      case PeerMessage.BundleMessage m when !isFromLocal ->
+          onOwnBundle(replica, from, m.bundle(), done);
       case PeerMessage.AskMessage m
           when !isFromLocal && !isOutgoing && CheckpointExchange.isRequest(m) ->
           replica.checkpoints().onRequest(from, m);
       case PeerMessage.AskMessage m when !isFromLocal -> replica.remoteStatus().onRequest(from, m);
       case PeerMessage.FactMessage m when !isFromLocal ->
           replica.remoteStatus().onResponse(from, m);
+      case PeerMessage.StatusRequest m -> replica.remoteStatus().onRequest(from, m);
+      case PeerMessage.StatusResponse m -> replica.remoteStatus().onResponse(from, m);
       default -> refuse(from);
     };
+  }
+
+  /** Routes an outgoing bundle, which the destination returns only on request. */
+  private boolean onOwnBundle(
+      BridgeReplica replica, ReplicaId from, OfferedBundle bundle, Runnable done) {
+    PastBundles past = replica.pastBundles(replica.source().stream());
+    boolean _ = past.onResponse(from, bundle);
+    if (replica.checkpoints().isResponse(bundle)) {
+      return replica.checkpoints().onResponse(from, bundle, done);
+    }
+    return !past.mayBeResponse(bundle) && refuse(from);
   }
 
   private boolean toConnector(ReplicaId from, Bytes content, Runnable done) {

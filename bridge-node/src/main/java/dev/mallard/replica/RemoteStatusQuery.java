@@ -2,71 +2,42 @@ package dev.mallard.replica;
 
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.MessageId;
-import dev.mallard.limit.BoundedMap;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.replica.port.Workers;
 import dev.mallard.replica.stream.Topology;
-import dev.mallard.stake.Quorum;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
-import dev.mallard.stake.StakeTable;
-import dev.mallard.stake.StakeTally;
-import dev.mallard.stake.internal.Backoff;
+import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageOutcome;
 import dev.mallard.store.index.MessageRecord;
 import dev.mallard.store.index.MessageStage;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.wire.PeerMessage;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
+import dev.mallard.wire.PeerMessage.StatusRequest;
+import dev.mallard.wire.PeerMessage.StatusResponse;
+import dev.mallard.wire.WireFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Asks the remote chain's nodes for the part of a message's status that only they know, when a
- * client reads the message, and serves their requests in turn. A response is accepted once replicas
- * with at least r + 1 stake agree on it. One of them must be correct, so Byzantine replicas cannot
- * forge a status. The result is for display only. Thread-safe.
+ * Asks other nodes for the part of a message's status that this node cannot read, when a client
+ * reads the message, and serves their requests in turn. The remote chain's nodes report that
+ * chain's facts. Siblings, the other nodes of the local chain, report the facts of pruned local
+ * blocks. {@link StatusRequests} decides which responses to accept. The result is for display only.
+ * Thread-safe.
  */
 public final class RemoteStatusQuery {
-  /** The maximum number of pending requests; the newest are kept ([G-4]). */
-  static final int PENDING_MAX = 32;
-
-  /**
-   * The maximum number of message status requests that this replica sends per second, regardless of
-   * the load from API clients. Each request goes to all remote replicas.
-   */
-  static final int REQUESTS_PER_SECOND_MAX = 8;
-
   /**
    * The maximum number of requests served per second for each replica. It exceeds the sending rate
    * because delayed requests may arrive together.
    */
-  static final int RESPONSES_PER_SECOND_MAX = 2 * REQUESTS_PER_SECOND_MAX;
-
-  /** The initial timeout before an unanswered request is repeated. It doubles with each attempt. */
-  static final int TIMEOUT_MILLIS = 2_000;
-
-  static final int TIMEOUT_MILLIS_MAX = 30_000;
-
-  /**
-   * The maximum number of answered requests that are remembered so that they are not repeated too
-   * soon. The oldest are evicted first ([G-4]).
-   */
-  private static final int COMPLETED_MAX = 1_024;
-
-  /**
-   * How long an unanswered request for a message's status is retried, counted from the last call of
-   * {@link #request(MessageId)} for that message. This is long enough for chains that take 15
-   * minutes to finalize.
-   */
-  static final int EXPIRY_MILLIS = 30 * 60_000;
-
-  private static final int SECOND_MILLIS = 1_000;
+  static final int RESPONSES_PER_SECOND_MAX = 2 * StatusRequests.REQUESTS_PER_SECOND_MAX;
 
   /** The end of the year 9999, in Unix seconds. */
   private static final long SECONDS_MAX = 253_402_300_799L;
@@ -84,70 +55,127 @@ public final class RemoteStatusQuery {
   private final MessageIndex index;
   private final PeerTransport peers;
   private final Workers workers;
+  private final LongSupplier quacked;
   private final LongSupplier clockMillis;
 
-  private final Map<MessageId, Request> pending = BoundedMap.fifo(PENDING_MAX);
+  private final StatusRequests remote;
+  private final StatusRequests siblings;
+  private final StatusQuota served = new StatusQuota();
+  private final Map<StreamId, Long> countsAtStart = new ConcurrentHashMap<>();
 
-  /**
-   * The status requests that have been answered, with their back-off state. A request may be
-   * repeated later, because a delayed payout or an outstanding receipt can still change the
-   * message's status.
-   */
-  private final Map<MessageId, Request> completed = BoundedMap.fifo(COMPLETED_MAX);
-
-  /**
-   * The number of status requests that each replica has made in the current second, for rate
-   * limiting. This replica's own entry counts its outgoing requests.
-   */
-  private final Map<ReplicaId, Integer> counts = new HashMap<>();
-
+  private volatile LocalFacts local;
   private volatile long executedTo;
 
-  private long secondEndsAtMillis = Long.MIN_VALUE;
-
   /**
-   * A request for a message's status, with each remote replica's latest response. A newer response
-   * replaces the replica's earlier one, so that a replica that lags behind its chain can agree with
-   * the others once it has caught up.
+   * Creates the query service.
+   *
+   * @param quacked the highest quacked bundle of the outgoing stream
+   * @param clockMillis a monotonic clock
    */
-  private static final class Request {
-    private final Map<ReplicaId, List<EntryFact>> responses = new HashMap<>();
-    private long readAtMillis;
-    private long retryAtMillis = Long.MIN_VALUE;
-    private int timeoutMillis = TIMEOUT_MILLIS;
-  }
-
-  /** Creates the query service; {@code clockMillis} must be monotonic. */
   RemoteStatusQuery(
       Topology topology,
       MessageIndex index,
       PeerTransport peers,
       Workers workers,
+      LongSupplier quacked,
       LongSupplier clockMillis) {
+    this.quacked = quacked;
     this.topology = topology;
     this.index = index;
     this.peers = peers;
     this.workers = workers;
     this.clockMillis = clockMillis;
+    this.remote = new StatusRequests(topology.self(), topology::remoteTable, clockMillis);
+    this.siblings = new StatusRequests(topology.self(), topology::localTable, clockMillis);
+    this.local = new LocalFacts(topology.self().rsm(), index, LocalHistory.COMPLETE);
+  }
+
+  /** Sets the source of the index's gaps. Call it before any peer's message arrives. */
+  public void useHistory(LocalHistory history) {
+    local = new LocalFacts(topology.self().rsm(), index, history);
   }
 
   // --- Outgoing requests ---
 
   /**
-   * Requests the remote status of a message that a client has read, if the remote chain may know
-   * more about it. The message must belong to this pair of chains.
+   * Requests the status of a message that a client has read, if other nodes may know more about it.
+   * The message must belong to this pair of chains.
    */
   public void onRead(MessageRecord message) {
-    if (isIncomplete(message)) {
-      request(new MessageId(message.stream(), message.index()));
+    MessageId id = new MessageId(message.stream(), message.index());
+    boolean isKnownRemotely =
+        message.stream().destination().equals(local.chain())
+            || message.status().outcome().isPresent();
+    if (isIncomplete(message) && remote.add(id, isKnownRemotely)) {
+      send(id, topology.remoteTable().replicas());
+    }
+    if (local.mayBeLost(message) && siblings.add(id, /* isKnownToExist= */ false)) {
+      send(id, topology.localPeers());
     }
   }
 
   /**
-   * Requests a message's status from the remote chain's nodes, unless it was requested recently.
+   * Requests a message's status from the remote chain's nodes, as soon as the rate limit and the
+   * back-off allow.
    */
   public void request(MessageId message) {
-    request(register(message));
+    if (remote.add(message, /* isKnownToExist= */ false)) {
+      send(message, topology.remoteTable().replicas());
+    }
+  }
+
+  /**
+   * Returns whether the remote chain's nodes were asked repeatedly, and have neither reported a
+   * message's current status nor confirmed that it is pending.
+   */
+  public boolean isUnanswered(MessageId message) {
+    return remote.isUnanswered(message, olderPeers()::contains);
+  }
+
+  /**
+   * Returns whether a message predates this node's start, and the remote chain's nodes have yet to
+   * say what became of it.
+   */
+  public boolean isAwaited(MessageRecord message) {
+    if (!predatesStart(message) || !isIncomplete(message)) {
+      return false;
+    }
+    boolean isOutgoing = message.stream().source().equals(local.chain());
+    MessageId id = new MessageId(message.stream(), message.index());
+    // The record may have been read before the response was written.
+    long knownFacts =
+        (isOutgoing ? AT_DESTINATION : AT_SOURCE).stream().filter(message.status()::has).count();
+    return !remote.wasAnswered(id, knownFacts) && !remote.hasTimedOut(id);
+  }
+
+  private boolean predatesStart(MessageRecord message) {
+    return message.index() <= countAtStart(message.stream());
+  }
+
+  /** Returns the first entry count that the local chain has reported; unlimited until then. */
+  private long countAtStart(StreamId stream) {
+    if (!countsAtStart.containsKey(stream)) {
+      local.history().count(stream).ifPresent(count -> countsAtStart.putIfAbsent(stream, count));
+    }
+    return countsAtStart.getOrDefault(stream, Long.MAX_VALUE);
+  }
+
+  private List<ReplicaId> olderPeers() {
+    return topology.remoteTable().replicas().stream()
+        .filter(peer -> peers.isConnected(peer) && !hasStatusMessages(peer))
+        .toList();
+  }
+
+  /**
+   * Returns whether siblings without gaps have recently reported the local facts that a record
+   * shows, so that this node's gaps hide nothing about the message.
+   */
+  public boolean isConfirmedBySiblings(MessageRecord message) {
+    // The record may have been read before the siblings' facts were written.
+    return siblings
+        .current(new MessageId(message.stream(), message.index()))
+        .filter(agreed -> local.isShownBy(message, agreed))
+        .isPresent();
   }
 
   /**
@@ -159,11 +187,11 @@ public final class RemoteStatusQuery {
   }
 
   private boolean isIncomplete(MessageRecord message) {
-    RsmId remote = topology.remoteTable().rsm();
+    RsmId chain = topology.remoteTable().rsm();
     MessageOutcome outcome = message.status();
-    boolean isChanging = message.delayedOn().equals(Optional.of(remote));
-    return message.stream().destination().equals(remote)
-        ? (outcome.has(MessageStage.QUACKED) || outcome.has(MessageStage.RECEIPT))
+    boolean isChanging = message.delayedOn().equals(Optional.of(chain));
+    return message.stream().destination().equals(chain)
+        ? mayHaveArrived(message)
             && (outcome.deliveryTransaction().isEmpty() || message.isRetryable() || isChanging)
         : message.sourceTransaction().isEmpty()
             || isChanging
@@ -172,96 +200,97 @@ public final class RemoteStatusQuery {
                 && !outcome.has(MessageStage.RECEIPT));
   }
 
+  private boolean mayHaveArrived(MessageRecord outgoing) {
+    // A backfilled message lacks the stages that this node did not witness.
+    return outgoing.status().has(MessageStage.QUACKED)
+        || outgoing.status().has(MessageStage.RECEIPT)
+        || outgoing.sequence() <= quacked.getAsLong()
+        || predatesStart(outgoing);
+  }
+
   /**
-   * Repeats the unanswered requests that are due, because a client may be watching their messages.
-   * Call periodically.
+   * Sends the queued requests that are due, because a client may be watching their messages. Call
+   * periodically.
    */
   public void retryDue() {
-    request(due());
+    // Fix the counts as early as possible, so that new messages do not count as old.
+    StreamId outgoing = new StreamId(local.chain(), topology.remoteTable().rsm());
+    long _ = countAtStart(outgoing);
+    long _ = countAtStart(outgoing.reverse());
+    remote.takeDue().forEach(message -> send(message, topology.remoteTable().replicas()));
+    siblings.takeDue().forEach(message -> send(message, topology.localPeers()));
+  }
+
+  private void send(MessageId message, List<ReplicaId> replicas) {
+    for (ReplicaId peer : replicas) {
+      if (hasStatusMessages(peer)) {
+        peers.send(peer, new StatusRequest(message.stream(), message.index()));
+      } else if (!isSibling(peer)) {
+        peers.send(peer, new PeerMessage.AskMessage(message.stream(), message.index()));
+      }
+    }
+  }
+
+  private boolean hasStatusMessages(ReplicaId peer) {
+    return peers.wireVersion(peer) >= WireFormat.VERSION_STATUS;
+  }
+
+  private boolean isSibling(ReplicaId peer) {
+    return peer.rsm().equals(local.chain());
+  }
+
+  /** Records the response of an older node, which does not know its gaps. */
+  boolean onResponse(ReplicaId from, PeerMessage.FactMessage response) {
+    return onResponse(
+        from,
+        new StatusResponse(
+            response.stream(), response.index(), response.facts(), 0, !response.facts().isEmpty()));
   }
 
   /**
-   * Sends the requests. Must be called without holding this object's lock, because the transport
-   * takes its own lock and nesting the two could deadlock.
+   * Records a replica's report of a message's status, and writes the status to the message index
+   * once enough stake agrees on it. Ignores a malformed or unrequested response. Always returns
+   * false, which tells the transport not to wait for a completion callback.
    */
-  private void request(Map<MessageId, List<ReplicaId>> requests) {
-    requests.forEach((message, replicas) -> {
-      PeerMessage request = new PeerMessage.AskMessage(message.stream(), message.index());
-      replicas.forEach(replica -> peers.send(replica, request));
-    });
-  }
-
-  private synchronized Map<MessageId, List<ReplicaId>> register(MessageId message) {
-    long now = clockMillis.getAsLong();
-    Request before = completed.get(message);
-    Request request = before == null ? pending.getOrDefault(message, new Request()) : before;
-    request.readAtMillis = now;
-    if (before == null) {
-      request.timeoutMillis = TIMEOUT_MILLIS;
-    }
-    List<ReplicaId> replicas = recipientsIfDue(request, now);
-    if (!replicas.isEmpty()) {
-      completed.remove(message);
-      pending.put(message, request);
-    }
-    return Map.of(message, replicas);
-  }
-
-  private synchronized Map<MessageId, List<ReplicaId>> due() {
-    long now = clockMillis.getAsLong();
-    pending.values().removeIf(request -> now - request.readAtMillis > EXPIRY_MILLIS);
-    Map<MessageId, List<ReplicaId>> requests = new LinkedHashMap<>();
-    pending.forEach((message, requested) -> requests.put(message, recipientsIfDue(requested, now)));
-    return requests;
-  }
-
-  /**
-   * Returns the replicas to which the request should be sent now. If it is due and the rate limit
-   * allows it, these are all remote replicas, and the next attempt is scheduled with a longer
-   * timeout. Otherwise the list is empty.
-   */
-  private List<ReplicaId> recipientsIfDue(Request request, long now) {
-    if (now < request.retryAtMillis || !tryAcquire(topology.self(), REQUESTS_PER_SECOND_MAX, now)) {
-      return List.of();
-    }
-    request.retryAtMillis = now + request.timeoutMillis;
-    request.timeoutMillis = Backoff.next(request.timeoutMillis, TIMEOUT_MILLIS_MAX);
-    return topology.remoteTable().replicas();
-  }
-
-  /**
-   * Records a remote replica's report of a message's status, and writes the status to the message
-   * index once enough stake agrees on it. Ignores a malformed or unrequested response. Always
-   * returns false, which tells the transport not to wait for a completion callback.
-   */
-  synchronized boolean onResponse(ReplicaId from, PeerMessage.FactMessage response) {
-    MessageId message = new MessageId(response.stream(), response.index());
+  boolean onResponse(ReplicaId from, StatusResponse response) {
     List<MessageStage> stages =
         response.stream().destination().equals(from.rsm()) ? AT_DESTINATION : AT_SOURCE;
-    Request request = pending.get(message);
-    if (request != null && isWellFormed(response.facts(), stages)) {
-      request.responses.put(from, response.facts());
-      if (isCorroborated(response.facts(), request)) {
-        request.responses.clear();
-        pending.remove(message);
-        completed.put(message, request);
-        if (stages.equals(AT_DESTINATION)) {
-          executedTo = Math.max(executedTo, response.index());
-        }
-        for (int i = 0; i < response.facts().size(); i++) {
-          index.onFact(response.stream(), response.index(), stages.get(i), response.facts().get(i));
-        }
-      }
+    if (!isWellFormed(response.facts(), stages, isSibling(from))) {
+      return false;
+    }
+    if (isSibling(from)) {
+      siblings.onResponse(from, response, local::store);
+    } else {
+      remote.onResponse(from, response, agreed -> storeRemote(agreed, stages));
     }
     return false;
   }
 
-  private static boolean isWellFormed(List<EntryFact> facts, List<MessageStage> stages) {
-    boolean isDestination = stages.equals(AT_DESTINATION);
-    return !facts.isEmpty()
-        && facts.size() <= stages.size()
-        && facts.stream()
-            .allMatch(fact -> fact.outcome().isPresent() == isDestination && hasValidTimes(fact));
+  private boolean storeRemote(StatusResponse agreed, List<MessageStage> stages) {
+    if (stages.equals(AT_DESTINATION)) {
+      executedTo = Math.max(executedTo, agreed.index());
+    }
+    return index.offer(writer -> {
+      for (int i = 0; i < agreed.facts().size(); i++) {
+        writer.onFact(agreed.stream(), agreed.index(), stages.get(i), agreed.facts().get(i));
+      }
+    });
+  }
+
+  private static boolean isWellFormed(
+      List<EntryFact> facts, List<MessageStage> stages, boolean isFromSibling) {
+    if (facts.size() > stages.size()) {
+      return false;
+    }
+    for (int i = 0; i < facts.size(); i++) {
+      boolean hasOutcome =
+          stages.get(i) == MessageStage.EXECUTED
+              || (isFromSibling && stages.get(i) == MessageStage.RECEIPT);
+      if (facts.get(i).outcome().isPresent() != hasOutcome || !hasValidTimes(facts.get(i))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /**
@@ -274,48 +303,45 @@ public final class RemoteStatusQuery {
     return Math.max(fact.seconds(), seconds) <= SECONDS_MAX;
   }
 
-  private boolean isCorroborated(List<EntryFact> facts, Request request) {
-    StakeTable table = topology.remoteTable();
-    StakeTally tally = new StakeTally(table);
-    request.responses.forEach((replica, reported) -> {
-      if (reported.equals(facts)) {
-        table.indexOf(replica).ifPresent(tally::add);
-      }
-    });
-    return new Quorum(table).isFact(tally.stake());
-  }
-
   // --- Incoming requests ---
 
-  /**
-   * Sends a peer the finalized status of the message that it asks about, unless the message index
-   * has none or the peer exceeds the rate limit. Always returns false, which tells the transport
-   * not to wait for a completion callback.
-   */
-  synchronized boolean onRequest(ReplicaId from, PeerMessage.AskMessage request) {
-    if (tryAcquire(from, RESPONSES_PER_SECOND_MAX, clockMillis.getAsLong())) {
-      boolean _ = workers.offer(() -> respond(from, request));
-    }
+  /** Serves an older node, which expects a response only if there are facts. */
+  boolean onRequest(ReplicaId from, PeerMessage.AskMessage request) {
+    serve(
+        from,
+        new MessageId(request.stream(), request.index()),
+        status -> {
+          if (!status.facts().isEmpty()) {
+            peers.send(
+                from, new PeerMessage.FactMessage(status.stream(), status.index(), status.facts()));
+          }
+        });
     return false;
   }
 
-  private void respond(ReplicaId from, PeerMessage.AskMessage request) {
-    try {
-      List<EntryFact> facts = index.facts(request.stream(), request.index());
-      if (!facts.isEmpty()) {
-        peers.send(from, new PeerMessage.FactMessage(request.stream(), request.index(), facts));
-      }
-    } catch (StoreException unreadable) {
-      // Safe to ignore: other replicas will respond to the peer, and the REST API reports disk
-      // errors when it reads the index.
-    }
+  /**
+   * Sends a peer the finalized status of a message, unless the peer exceeds the rate limit. Always
+   * returns false, which tells the transport not to wait for a completion callback.
+   */
+  boolean onRequest(ReplicaId from, StatusRequest request) {
+    serve(
+        from, new MessageId(request.stream(), request.index()), status -> peers.send(from, status));
+    return false;
   }
 
-  private boolean tryAcquire(ReplicaId replica, int perSecondMax, long now) {
-    if (now >= secondEndsAtMillis) {
-      counts.clear();
-      secondEndsAtMillis = now + SECOND_MILLIS;
+  private synchronized void serve(
+      ReplicaId from, MessageId message, Consumer<StatusResponse> respond) {
+    if (!served.tryAcquire(from, RESPONSES_PER_SECOND_MAX, clockMillis.getAsLong())) {
+      return;
     }
-    return counts.merge(replica, 1, Integer::sum) <= perSecondMax;
+    boolean _ =
+        workers.offer(() -> {
+          try {
+            respond.accept(local.read(message, isSibling(from)));
+          } catch (StoreException unreadable) {
+            // Safe to ignore: other replicas will respond to the peer, and the REST API reports
+            // disk errors when it reads the index.
+          }
+        });
   }
 }

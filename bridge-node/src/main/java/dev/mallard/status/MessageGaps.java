@@ -16,7 +16,9 @@ public record MessageGaps(Optional<Unknown> source, Optional<Unknown> destinatio
     MessageOutcome progress = message.status();
     Optional<Unknown> local = missingEvents(progress, MessageStage.SENT, index, peers);
     Optional<Unknown> remote =
-        Optional.of(Unknown.REMOTE_SILENT).filter(_ -> peers.isRemoteSilent());
+        peers.isRemoteSilent()
+            ? Optional.of(Unknown.REMOTE_SILENT)
+            : Optional.of(Unknown.REMOTE_ASKED).filter(_ -> peers.isRemoteAwaited());
     if (progress.outcome().isPresent()) {
       return new MessageGaps(local, remote);
     }
@@ -27,7 +29,7 @@ public record MessageGaps(Optional<Unknown> source, Optional<Unknown> destinatio
     }
     if (local.isPresent()) {
       // The gap may hide the receipt, but the destination's nodes can still supply the outcome.
-      boolean canRemoteTell = remote.isEmpty() && !local.get().resolvesItself();
+      boolean canRemoteTell = !peers.isRemoteSilent() && !local.get().resolvesItself();
       return new MessageGaps(local, canRemoteTell ? Optional.of(Unknown.REMOTE_ASKED) : local);
     }
     // A receipt will bring the outcome, whether or not the destination's nodes respond.
@@ -51,7 +53,8 @@ public record MessageGaps(Optional<Unknown> source, Optional<Unknown> destinatio
     Optional<Unknown> remote =
         peers.isRemoteSilent()
             ? Optional.of(Unknown.REMOTE_SILENT)
-            : Optional.of(Unknown.REMOTE_ASKED).filter(_ -> !progress.has(MessageStage.SENT));
+            : Optional.of(Unknown.REMOTE_ASKED)
+                .filter(_ -> peers.isRemoteAwaited() || !progress.has(MessageStage.SENT));
     return new MessageGaps(remote, local);
   }
 

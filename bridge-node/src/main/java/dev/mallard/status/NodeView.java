@@ -102,9 +102,14 @@ public interface NodeView {
    * @param isRemoteSilent whether the other chain's nodes were asked repeatedly without a result
    * @param isConfirmedLocally whether other nodes of this chain have confirmed the stored facts, so
    *     that this node's gaps hide nothing about the message
+   * @param isRemoteAwaited whether the message predates this node's start, and the other chain's
+   *     nodes have yet to respond
    */
-  record PeerReports(boolean isRemoteSilent, boolean isConfirmedLocally) {
-    public static final PeerReports NONE = new PeerReports(false, false);
+  record PeerReports(boolean isRemoteSilent, boolean isConfirmedLocally, boolean isRemoteAwaited) {
+    public static final PeerReports NONE = new PeerReports(false, false, false);
+
+    /** The state of a node that cannot ask its peers yet. */
+    public static final PeerReports AWAITED = new PeerReports(false, false, true);
   }
 
   /**

@@ -72,7 +72,17 @@ final class MessageDecoder {
       case WireFormat.RENEW ->
           new PeerMessage.RenewMessage(in.stream(), in.epoch(), in.atLeast("bundle", 1));
       case WireFormat.ASK -> new PeerMessage.AskMessage(in.stream(), in.atLeast("entry", 1));
-      case WireFormat.FACT -> readFacts(in);
+      case WireFormat.FACT ->
+          new PeerMessage.FactMessage(in.stream(), in.atLeast("entry", 1), readFacts(in));
+      case WireFormat.STATUS_REQUEST ->
+          new PeerMessage.StatusRequest(in.stream(), in.atLeast("entry", 1));
+      case WireFormat.STATUS_RESPONSE ->
+          new PeerMessage.StatusResponse(
+              in.stream(),
+              in.atLeast("entry", 1),
+              readFacts(in),
+              in.atLeast("unhandled entry", 0),
+              readFlag(in));
       case WireFormat.CONTACTS -> readContacts(in);
       case WireFormat.CONNECTOR -> readConnector(in);
       case WireFormat.PING -> new PeerMessage.Ping();
@@ -150,9 +160,15 @@ final class MessageDecoder {
     return offer.isPresent() ? offer.get() : message;
   }
 
-  private static PeerMessage readFacts(WireReader in) throws MalformedException {
-    StreamId stream = in.stream();
-    long index = in.atLeast("entry", 1);
+  private static boolean readFlag(WireReader in) throws MalformedException {
+    int flag = in.u8();
+    if (flag > 1) {
+      throw new MalformedException("a flag of " + flag);
+    }
+    return flag == 1;
+  }
+
+  private static List<EntryFact> readFacts(WireReader in) throws MalformedException {
     int count = in.u8();
     if (count > PeerMessage.FactMessage.FACTS_MAX) {
       throw new MalformedException(count + " facts of an entry");
@@ -161,7 +177,7 @@ final class MessageDecoder {
     for (int i = 0; i < count; i++) {
       facts.add(readFact(in));
     }
-    return new PeerMessage.FactMessage(stream, index, facts);
+    return facts;
   }
 
   private static EntryFact readFact(WireReader in) throws MalformedException {

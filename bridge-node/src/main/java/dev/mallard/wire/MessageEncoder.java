@@ -8,6 +8,7 @@ import dev.mallard.chain.Outcome;
 import dev.mallard.wire.identity.Contact;
 import dev.mallard.wire.identity.Introduction;
 import dev.mallard.wire.identity.SignedContact;
+import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
 /** Encodes messages, each prefixed with its type and length. {@link MessageDecoder} reads them. */
@@ -41,10 +42,12 @@ final class MessageEncoder {
           out.begin(WireFormat.RENEW, length).stream(stream).epoch(epoch).i64(sequence);
       case PeerMessage.AskMessage(var stream, long index) ->
           out.begin(WireFormat.ASK, length).stream(stream).i64(index);
-      case PeerMessage.FactMessage(var stream, long index, var facts) -> {
-        out.begin(WireFormat.FACT, length).stream(stream).i64(index).u8(facts.size());
-        facts.forEach(fact -> writeFact(fact, out));
-      }
+      case PeerMessage.FactMessage(var stream, long index, var facts) ->
+          writeFacts(facts, out.begin(WireFormat.FACT, length).stream(stream).i64(index));
+      case PeerMessage.StatusRequest(var stream, long index) ->
+          out.begin(WireFormat.STATUS_REQUEST, length).stream(stream).i64(index);
+      case PeerMessage.StatusResponse status ->
+          writeStatus(status, out.begin(WireFormat.STATUS_RESPONSE, length));
       case PeerMessage.ContactsMessage contacts ->
           writeContacts(contacts, out.begin(WireFormat.CONTACTS, length));
       case PeerMessage.VersionOffer offer -> write(VersionOfferLayout.asContacts(offer), out);
@@ -79,6 +82,16 @@ final class MessageEncoder {
       out.u16(endpoint.size()).bytes(endpoint);
       out.i64(contact.writtenMillis()).bytes(signed.signature().compact());
     }
+  }
+
+  private static void writeStatus(PeerMessage.StatusResponse status, WireWriter out) {
+    writeFacts(status.facts(), out.stream(status.stream()).i64(status.index()));
+    out.i64(status.unhandledEntry()).u8(status.isComplete() ? 1 : 0);
+  }
+
+  private static void writeFacts(List<EntryFact> facts, WireWriter out) {
+    out.u8(facts.size());
+    facts.forEach(fact -> writeFact(fact, out));
   }
 
   private static void writeFact(EntryFact fact, WireWriter out) {

@@ -5,6 +5,7 @@ import dev.mallard.chain.EntryFact;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.wire.identity.Introduction;
+import java.util.List;
 
 /**
  * Computes a message's size in a frame, including its type and length prefix, without encoding it.
@@ -77,12 +78,10 @@ public final class MessageSize {
       case PeerMessage.FetchMessage fetch ->
           WireFormat.MESSAGE_PREFIX_BYTES + 3 * Long.BYTES + Integer.BYTES;
       case PeerMessage.RenewMessage renew -> WireFormat.MESSAGE_PREFIX_BYTES + 4 * Long.BYTES;
-      case PeerMessage.AskMessage ask -> WireFormat.MESSAGE_PREFIX_BYTES + 3 * Long.BYTES;
-      case PeerMessage.FactMessage response ->
-          WireFormat.MESSAGE_PREFIX_BYTES
-              + 3 * Long.BYTES
-              + 1
-              + response.facts().stream().mapToInt(MessageSize::bytes).sum();
+      case PeerMessage.AskMessage _, PeerMessage.StatusRequest _ ->
+          WireFormat.MESSAGE_PREFIX_BYTES + 3 * Long.BYTES;
+      case PeerMessage.FactMessage response -> factMessageBytes(response.facts());
+      case PeerMessage.StatusResponse status -> factMessageBytes(status.facts()) + Long.BYTES + 1;
       case PeerMessage.ContactsMessage(var contacts) ->
           WireFormat.MESSAGE_PREFIX_BYTES
               + 2
@@ -97,7 +96,14 @@ public final class MessageSize {
     };
   }
 
-  private static int bytes(EntryFact fact) {
+  private static int factMessageBytes(List<EntryFact> facts) {
+    return WireFormat.MESSAGE_PREFIX_BYTES
+        + 3 * Long.BYTES
+        + 1
+        + facts.stream().mapToInt(MessageSize::factBytes).sum();
+  }
+
+  private static int factBytes(EntryFact fact) {
     return FACT_FIXED_BYTES
         + fact.reason().size()
         + (fact.delay().isPresent() ? 2 * Long.BYTES : 0);

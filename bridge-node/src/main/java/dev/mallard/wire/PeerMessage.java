@@ -259,6 +259,45 @@ public sealed interface PeerMessage {
     }
   }
 
+  /**
+   * Asks a node of either chain what its chain has finalized about an entry. It replaces the {@link
+   * AskMessage} for that purpose.
+   */
+  record StatusRequest(StreamId stream, long index) implements StreamMessage {
+    @Override
+    public int wireVersion() {
+      return WireFormat.VERSION_STATUS;
+    }
+  }
+
+  /**
+   * Responds to a {@link StatusRequest}.
+   *
+   * @param facts as in a {@link FactMessage}, but possibly none. For a node of the same chain, a
+   *     receipt includes its outcome
+   * @param unhandledEntry for a node of the same chain, the reverse stream's entry with a response
+   *     that the message's sender has failed to handle; otherwise 0
+   * @param isComplete whether the responding node knows that its chain has finalized nothing else
+   *     about the entry
+   */
+  record StatusResponse(
+      StreamId stream, long index, List<EntryFact> facts, long unhandledEntry, boolean isComplete)
+      implements StreamMessage {
+    public StatusResponse {
+      facts = List.copyOf(facts);
+    }
+
+    /** Returns whether both responses report the same events, complete or not. */
+    public boolean agreesWith(StatusResponse other) {
+      return facts.equals(other.facts) && unhandledEntry == other.unhandledEntry;
+    }
+
+    @Override
+    public int wireVersion() {
+      return WireFormat.VERSION_STATUS;
+    }
+  }
+
   /** Gossips the signed node addresses of the validators that the sender knows ([EPOCH-6]). */
   record ContactsMessage(List<SignedContact> contacts) implements PeerMessage {
     /**

@@ -30,8 +30,11 @@ public final class WireFormat {
    */
   static final int VERSION_CONNECTORS = 12;
 
+  /** The first version whose status responses say whether they are complete. */
+  public static final int VERSION_STATUS = 13;
+
   /** The highest version that this program supports. */
-  public static final int VERSION_MAX = VERSION_CONNECTORS;
+  public static final int VERSION_MAX = VERSION_STATUS;
 
   /** The size of the {@code u32 length} before each frame. */
   public static final int FRAME_PREFIX_BYTES = Integer.BYTES;
@@ -60,6 +63,8 @@ public final class WireFormat {
   static final int CONFLICT = 13;
   static final int QUACK = 15;
   static final int CONNECTOR = 16;
+  static final int STATUS_REQUEST = 17;
+  static final int STATUS_RESPONSE = 18;
 
   private WireFormat() {}
 }

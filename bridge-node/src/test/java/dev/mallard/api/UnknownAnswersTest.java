@@ -85,7 +85,7 @@ final class UnknownAnswersTest {
     assertEquals("refund-pending", answer("messages/1-2-1"), "the gap precedes the message");
     setGaps(OUT, List.of(), PRUNED);
     assertEquals("unknown pruned", answer("messages/1-2-1"));
-    rest.view().setPeerReports(new PeerReports(false, true));
+    rest.view().setPeerReports(new PeerReports(false, true, false));
     assertEquals("refund-pending", answer("messages/1-2-1"));
   }
 
@@ -101,7 +101,7 @@ final class UnknownAnswersTest {
   void silentRemoteNodesMatterOnlyIfTheLocalChainWillNotTell() throws Exception {
     rest.view().index().add(OUT, 1, MessageStage.QUACKED, Optional.empty());
     rest.view().index().add(IN, 1, MessageStage.EXECUTED, Optional.of(Outcome.FAILED));
-    rest.view().setPeerReports(new PeerReports(true, false));
+    rest.view().setPeerReports(new PeerReports(true, false, false));
     assertEquals("pending", answer("messages/1-2-1"));
     assertEquals("unknown remote", answer("messages/2-1-1"));
     assertFalse(rest.json("/v1/messages/2-1-1").getBoolean("isFinal"), "although it is years old");

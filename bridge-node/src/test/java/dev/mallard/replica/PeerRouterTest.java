@@ -237,6 +237,16 @@ class PeerRouterTest {
   }
 
   @Test
+  void bothChainsMayRequestAStatus() {
+    receive(localPeer, new PeerMessage.StatusRequest(OUT, 1));
+    receive(remotePeer, new PeerMessage.StatusRequest(OUT, 1));
+    settle();
+
+    assertEquals(2, sent.stream().filter(PeerMessage.StatusResponse.class::isInstance).count());
+    assertEquals(List.of(), faults);
+  }
+
+  @Test
   @Tag("G-4")
   void aSecondBundleIsDroppedWhileAnotherStreamHoldsTheSharedMemory() {
     SharedBytes.Account other = incoming.open();

@@ -1,11 +1,13 @@
 package dev.mallard.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bundle.Blocks;
 import dev.mallard.certify.Validators;
 import dev.mallard.chain.EntryFact;
+import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TransferDelay;
@@ -27,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,9 +47,11 @@ class RemoteStatusQueryTest {
   private final List<PeerMessage> responses = new ArrayList<>();
   private final Index index = new Index();
   private final ManualWorkers workers = new ManualWorkers();
+  private long quacked;
   private long now = 5_000;
   private final RemoteStatusQuery query =
-      new RemoteStatusQuery(Topology.of(local, remote, 0), index, new Peers(), workers, () -> now);
+      new RemoteStatusQuery(
+          Topology.of(local, remote, 0), index, new Peers(), workers, () -> quacked, () -> now);
 
   private final class Peers implements PeerTransport {
     @Override
@@ -234,7 +239,7 @@ class RemoteStatusQueryTest {
     respond(1, 7, paidLate(TransferDelay.State.RELEASED));
     assertEquals(Map.of(), index.learned);
     requests.clear();
-    now += RemoteStatusQuery.TIMEOUT_MILLIS;
+    now += StatusRequests.TIMEOUT_MILLIS;
     query.retryDue();
     assertEquals(List.of("0:7", "1:7", "2:7", "3:7"), requests);
     respond(0, 7, paidLate(TransferDelay.State.RELEASED));
@@ -275,11 +280,17 @@ class RemoteStatusQueryTest {
     query.onRead(waiting);
     query.retryDue();
     assertEquals(4, requests.size(), "not at once");
-    now += RemoteStatusQuery.TIMEOUT_MILLIS;
+    now += StatusRequests.TIMEOUT_MILLIS;
     query.retryDue();
-    assertEquals(4, requests.size(), "no client has read the message again");
+    assertEquals(8, requests.size(), "the early read was queued");
+    respond(0, 7, paidLate(TransferDelay.State.PAUSE));
+    respond(1, 7, paidLate(TransferDelay.State.PAUSE));
+    index.learned.clear();
+    now += StatusRequests.TIMEOUT_MILLIS_MAX;
+    query.retryDue();
+    assertEquals(8, requests.size(), "no client has read the message again");
     query.onRead(waiting);
-    assertEquals(8, requests.size());
+    assertEquals(12, requests.size());
     respond(2, 7, paidLate(TransferDelay.State.RELEASED));
     respond(3, 7, paidLate(TransferDelay.State.RELEASED));
     assertEquals(Map.of("7 EXECUTED", paidLate(TransferDelay.State.RELEASED)), index.learned);
@@ -307,10 +318,10 @@ class RemoteStatusQueryTest {
     respond(1, IN, 2, atSource(4), receipt);
     respond(2, IN, 2, atSource(4), receipt);
     assertEquals(Map.of("2 SENT", atSource(4), "2 RECEIPT", receipt), index.learned);
-    now += RemoteStatusQuery.TIMEOUT_MILLIS;
+    now += StatusRequests.TIMEOUT_MILLIS;
     query.onRead(failedMessage(OutboxEntry.REFUND, receipt.delay(), true));
     assertEquals(8, requests.size(), "the refund is delayed on the source chain");
-    now += RemoteStatusQuery.TIMEOUT_MILLIS_MAX;
+    now += StatusRequests.TIMEOUT_MILLIS_MAX;
     query.onRead(failedMessage(OutboxEntry.REFUND, Optional.empty(), true));
     assertEquals(8, requests.size(), "the status is complete");
   }
@@ -323,7 +334,7 @@ class RemoteStatusQueryTest {
     read(7);
     query.retryDue();
     assertEquals(List.of(), requests);
-    now += RemoteStatusQuery.TIMEOUT_MILLIS;
+    now += StatusRequests.TIMEOUT_MILLIS;
     query.retryDue();
     assertEquals(List.of("0:7", "1:7", "2:7", "3:7"), requests);
     requests.clear();
@@ -332,7 +343,7 @@ class RemoteStatusQueryTest {
       query.retryDue();
     }
     assertTrue(requests.size() < 4 * 25, () -> requests.size() + " requests in ten minutes");
-    now += RemoteStatusQuery.EXPIRY_MILLIS;
+    now += StatusRequests.EXPIRY_MILLIS;
     requests.clear();
     query.retryDue();
     assertEquals(List.of(), requests, "the request has expired without a client read");
@@ -373,14 +384,14 @@ class RemoteStatusQueryTest {
     for (int message = 1; message <= 10_000; message++) {
       read(message);
     }
-    assertEquals(4 * RemoteStatusQuery.REQUESTS_PER_SECOND_MAX, requests.size());
+    assertEquals(4 * StatusRequests.REQUESTS_PER_SECOND_MAX, requests.size());
     for (int second = 0; second < 100; second++) {
       now += 1_000;
       for (int i = 0; i < 50; i++) {
         read(20_000 + 50 * second + i);
       }
     }
-    assertEquals(4 * 101 * RemoteStatusQuery.REQUESTS_PER_SECOND_MAX, requests.size());
+    assertEquals(4 * 101 * StatusRequests.REQUESTS_PER_SECOND_MAX, requests.size());
     respond(0, 1, EXECUTED);
     respond(1, 1, EXECUTED);
     assertEquals(Map.of(), index.learned, "old requests are evicted");
@@ -401,6 +412,35 @@ class RemoteStatusQueryTest {
     receiveRequest(3, 1);
     workers.runPending();
     assertEquals(RemoteStatusQuery.RESPONSES_PER_SECOND_MAX + 2, responses.size());
+  }
+
+  @Test
+  void everyMessageOfAPageIsRequestedThoughNoneIsAnswered() {
+    LongStream.rangeClosed(1, 100).forEach(this::read);
+    for (int second = 0; second < 16; second++) {
+      now += 1_000;
+      query.retryDue();
+    }
+    assertEquals(4 * 100, requests.stream().distinct().count());
+  }
+
+  @Test
+  void aBackfilledMessageIsRequestedOnceItsBundleIsQuacked() {
+    quacked = 1;
+    query.onRead(message(OUT, 1, MessageStage.SENT));
+    assertEquals(4, requests.size());
+  }
+
+  @Test
+  void theSilenceOfOlderNodesMeansPendingUnlessTheFactMustExist() {
+    read(7);
+    query.onRead(message(IN, 2, MessageStage.HELD));
+    for (int second = 0; second < 20; second++) {
+      now += 1_000;
+      query.retryDue();
+    }
+    assertFalse(query.isUnanswered(new MessageId(OUT, 7)));
+    assertTrue(query.isUnanswered(new MessageId(IN, 2)));
   }
 
   @Test

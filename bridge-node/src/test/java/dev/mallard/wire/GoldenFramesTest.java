@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -37,6 +39,20 @@ class GoldenFramesTest {
 
     assertEquals("00000008" + "10" + "00000003" + "c0ffee", hex(message));
     assertEquals(12, message.wireVersion());
+  }
+
+  @Test
+  void statusMessagesKeepTheirLayout() {
+    StreamId stream = new StreamId(new RsmId(1), new RsmId(2));
+    String id = "0000000000000001" + "0000000000000002" + "0000000000000007";
+    PeerMessage request = new PeerMessage.StatusRequest(stream, 7);
+    PeerMessage response = new PeerMessage.StatusResponse(stream, 7, List.of(), 9, true);
+
+    assertEquals("0000001d" + "11" + "00000018" + id, hex(request));
+    assertEquals(
+        "00000027" + "12" + "00000022" + id + "00" + "0000000000000009" + "01", hex(response));
+    assertEquals(13, request.wireVersion());
+    assertEquals(13, response.wireVersion());
   }
 
   private void assertGolden(int fileVersion, IntPredicate isIncluded) throws IOException {

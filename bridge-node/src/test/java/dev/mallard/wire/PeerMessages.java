@@ -37,7 +37,7 @@ import org.apache.tuweni.bytes.Bytes;
 
 /** Generates random, well-formed peer messages. The same seed gives the same messages. */
 public final class PeerMessages {
-  private static final int KINDS = 14;
+  private static final int KINDS = 16;
 
   private final Random random;
   private final int signersMax;
@@ -135,6 +135,14 @@ public final class PeerMessages {
       case 13 ->
           new PeerMessage.ConnectorMessage(
               bytes(random.nextInt(random.nextBoolean() ? 200 : 6000)));
+      case 14 -> new PeerMessage.StatusRequest(stream(), number(1));
+      case 15 ->
+          new PeerMessage.StatusResponse(
+              stream(),
+              number(1),
+              List.of(fact(), fact()).subList(0, random.nextInt(3)),
+              number(0),
+              random.nextBoolean());
       default ->
           new PeerMessage.FactMessage(
               stream(),

@@ -4,8 +4,6 @@ import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.EventQuery;
-import dev.mallard.evm.recovery.DeliveryCalldata;
 import dev.mallard.family.model.claim.LoggedEntry;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -17,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.web3j.protocol.core.methods.response.Log;
-import org.web3j.utils.Numeric;
 
 /**
  * One backward search through the entries that an Inbox has accepted. Only an externally owned
@@ -27,6 +24,7 @@ public final class DeliverySearch {
   private static final int ENTRIES_MAX = 100_000;
 
   private final DeployedChain destination;
+  private final EvmDeliveryLog deliveries;
   private final StreamId stream;
   private final Predicate<LoggedEntry> match;
   private final long last;
@@ -40,6 +38,7 @@ public final class DeliverySearch {
   public DeliverySearch(
       DeployedChain destination, RsmId source, long last, Predicate<LoggedEntry> match) {
     this.destination = destination;
+    this.deliveries = new EvmDeliveryLog(destination, source);
     this.stream = new StreamId(source, destination.id());
     this.last = last;
     this.match = match;
@@ -47,10 +46,8 @@ public final class DeliverySearch {
 
   /** Returns the newest entry that matches. */
   public Optional<LoggedEntry> run() throws IOException {
-    BigInteger source = BigInteger.valueOf(stream.source().value());
-    EventQuery deliveries = destination.events(destination.inbox(), Inbox.DELIVERED_EVENT, source);
-    if (deliveries.readBackUntil(this::endsAt).isEmpty()) {
-      throw lacks("the logs of earlier deliveries");
+    if (deliveries.query().readBackUntil(this::endsAt).isEmpty()) {
+      throw deliveries.lacks("the logs of earlier deliveries");
     }
     return found;
   }
@@ -85,39 +82,17 @@ public final class DeliverySearch {
     }
     List<LoggedEntry> entries = new ArrayList<>();
     Hash32 acc = accBefore;
-    for (OutboxEntry entry :
-        calldata(delivery.log)
-            .contents(delivery.firstIndex.longValue(), delivery.outcomes.length)) {
+    for (OutboxEntry entry : deliveries.contents(EvmDeliveryLog.decode(delivery.log)).entries()) {
       acc = new KeccakAccumulator().extend(stream, acc, entry);
       entries.add(new LoggedEntry(stream, entry, acc));
     }
     if (!acc.equals(Hash32.of(delivery.acc))) {
-      throw lacks("the entries of transaction " + delivery.log.getTransactionHash());
+      throw deliveries.lacks("the entries of transaction " + delivery.log.getTransactionHash());
     }
     found =
         entries.reversed().stream()
             .filter(entry -> entry.index() <= last)
             .filter(match)
             .findFirst();
-  }
-
-  /** Reads by position, because nodes drop old transactions from their index of hashes. */
-  private DeliveryCalldata calldata(Log log) throws IOException {
-    var transaction =
-        destination
-            .chain()
-            .web3j()
-            .ethGetTransactionByBlockHashAndIndex(log.getBlockHash(), log.getTransactionIndex())
-            .send()
-            .getResult();
-    if (transaction == null) {
-      throw lacks("transaction " + log.getTransactionHash());
-    }
-    return new DeliveryCalldata(Numeric.hexStringToByteArray(transaction.getInput()));
-  }
-
-  private IOException lacks(String what) {
-    return new IOException(
-        "the RPC of " + destination.file().label() + " lacks " + what + ": use an archive RPC");
   }
 }

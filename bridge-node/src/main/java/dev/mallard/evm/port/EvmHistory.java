@@ -4,6 +4,7 @@ import static dev.mallard.evm.port.EvmDeployment.number;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.evm.claim.DeliverySearch;
+import dev.mallard.evm.claim.EvmDeliveryLog;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.client.SentSearch;
@@ -28,6 +29,7 @@ import dev.mallard.family.model.message.ClaimState;
 import dev.mallard.family.model.message.Lookup;
 import dev.mallard.family.model.price.DeliveryCosts;
 import dev.mallard.family.model.price.DeliveryTotals;
+import dev.mallard.family.model.stream.DeliveryLog;
 import dev.mallard.family.model.transfer.PayoutStatus;
 import dev.mallard.family.model.transfer.SentTransfer;
 import dev.mallard.stake.Hash32;
@@ -139,6 +141,11 @@ record EvmHistory(DeployedChain chain, PolledChain polled) implements History {
     public LoggedEntry at(long index) throws IOException {
       return search.require(index).logged();
     }
+  }
+
+  @Override
+  public Optional<DeliveryLog> deliveries(RsmId source) {
+    return Optional.of(new EvmDeliveryLog(chain, source));
   }
 
   @Override

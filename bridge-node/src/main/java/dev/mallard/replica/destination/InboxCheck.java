@@ -25,7 +25,7 @@ public final class InboxCheck {
    */
   private final NavigableMap<Long, BundleHeader> headers = new TreeMap<>();
 
-  private @Nullable InboxState inbox;
+  private volatile @Nullable InboxState inbox;
   private volatile String divergence = "";
   private volatile boolean isRewound;
 
@@ -62,7 +62,7 @@ public final class InboxCheck {
 
   /**
    * Compares a validly certified bundle with the Inbox's finalized state, and records any
-   * contradiction for {@link #divergence} to report.
+   * contradiction for {@link #finalized}, {@link #divergence} to report.
    */
   void onCertified(BundleHeader header) {
     InboxState state = inbox;
@@ -99,6 +99,11 @@ public final class InboxCheck {
    */
   public String divergence() {
     return divergence;
+  }
+
+  /** Returns the Inbox's newest finalized state, once it has been read. */
+  public Optional<InboxState> finalized() {
+    return Optional.ofNullable(inbox);
   }
 
   /** Returns whether the Inbox's finalized entry count has been seen to decrease. */

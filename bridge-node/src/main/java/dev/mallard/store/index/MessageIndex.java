@@ -12,6 +12,7 @@ import dev.mallard.store.kv.StoreException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.apache.tuweni.bytes.Bytes;
 
@@ -76,6 +77,19 @@ public interface MessageIndex extends IndexWriter {
    */
   default List<EntryFact> facts(StreamId stream, long index) throws StoreException {
     return List.of();
+  }
+
+  /**
+   * A receipt in a finalized local block.
+   *
+   * @param fact includes the reported outcome, the revert data and the refund's delay
+   * @param response the entry that {@link #onAnswer} has recorded, if any
+   */
+  record FinalReceipt(EntryFact fact, OptionalLong response) {}
+
+  /** Returns an outgoing entry's finalized receipt, even if {@link #facts} withholds it. */
+  default Optional<FinalReceipt> finalReceipt(StreamId stream, long index) throws StoreException {
+    return Optional.empty();
   }
 
   /**

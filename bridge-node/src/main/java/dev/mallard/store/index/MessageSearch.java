@@ -18,6 +18,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -349,7 +350,9 @@ final class MessageSearch {
     }
     Optional<StageRange> sent = stages.stage(stream, MessageStage.SENT, index);
     Optional<Hash32> transaction =
-        runs.find(stream, index).flatMap(MessageRecord::sourceTransaction);
+        runs.find(stream, index)
+            .flatMap(MessageRecord::sourceTransaction)
+            .or(() -> sent.flatMap(StageRange::transaction));
     if (sent.isEmpty() || transaction.isEmpty()) {
       return List.of();
     }
@@ -359,6 +362,29 @@ final class MessageSearch {
                 .flatMap(block ->
                     fact(block, block.transaction(), Optional.empty(), Optional.empty(), delay)))
         .toList();
+  }
+
+  /** Implements {@link MessageIndex#finalReceipt}. */
+  Optional<MessageIndex.FinalReceipt> finalReceipt(StreamId stream, long index)
+      throws StoreException {
+    StageTable stages = new StageTable(database);
+    StageRange receipt = stages.find(stream, StageTable.FINAL_RECEIPT, index).orElse(null);
+    if (receipt == null) {
+      return Optional.empty();
+    }
+    OptionalLong response =
+        isResponseHandled(stream, index, stages)
+            ? OptionalLong.of(0)
+            : unhandledResponse(stream, index, stages).stream()
+                .mapToLong(MessageId::index)
+                .findAny();
+    Optional<TransferDelay> delay =
+        stages.find(stream, StageTable.FINAL_DELAY, index).flatMap(StageRange::delay);
+    // Without a response, the revert data is from remote nodes, which not every sibling has asked.
+    Optional<Bytes> reason = stages.reason(stream, index).filter(_ -> response.isPresent());
+    return fact(receipt, receipt.transaction(), receipt.outcome(index), reason, delay)
+        .findAny()
+        .map(fact -> new MessageIndex.FinalReceipt(fact, response));
   }
 
   private static Stream<EntryFact> fact(

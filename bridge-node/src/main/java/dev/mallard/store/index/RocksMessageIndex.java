@@ -3,6 +3,7 @@ package dev.mallard.store.index;
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.chain.UnfinalEntries;
+import dev.mallard.family.model.Change;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -179,6 +180,11 @@ public final class RocksMessageIndex extends UpdateWriter implements MessageInde
   @Override
   public void setReadListener(Consumer<MessageRecord> listener) {
     readListener = listener;
+  }
+
+  @Override
+  public Optional<FinalReceipt> finalReceipt(StreamId stream, long index) throws StoreException {
+    return database.atSnapshot(snapshot -> search.apply(snapshot).finalReceipt(stream, index));
   }
 
   @Override

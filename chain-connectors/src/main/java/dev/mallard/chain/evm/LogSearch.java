@@ -1,5 +1,7 @@
 package dev.mallard.chain.evm;
 
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.LogReader;
@@ -65,6 +67,27 @@ public final class LogSearch {
       next = page.from() - 1;
     }
     return Optional.empty();
+  }
+
+  /** The matching logs from block {@code from} to the end of a search, in order. */
+  public record Tail(long from, List<Log> logs) {}
+
+  /**
+   * Reads as many of the newest blocks of {@code from..to} as the endpoint serves in one query,
+   * without retries.
+   *
+   * @throws IOException of kind {@link FailureKind#HISTORY_LOST} if block {@code to} is pruned
+   */
+  public Tail tail(long from, long to) throws IOException {
+    try {
+      LogReader.Page<Log> page = endpoint.logs().newest(from, to, queryUpTo(to));
+      return new Tail(page.from(), page.logs());
+    } catch (EndpointFaultException.Pruned pruned) {
+      throw new ChainUnavailableException(
+          FailureKind.HISTORY_LOST,
+          endpoint.name() + " has pruned the logs of block " + to,
+          pruned);
+    }
   }
 
   private LogReader.Query<Log> queryUpTo(long end) {

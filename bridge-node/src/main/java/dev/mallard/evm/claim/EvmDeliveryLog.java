@@ -1,0 +1,77 @@
+package dev.mallard.evm.claim;
+
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.FailureKind;
+import dev.mallard.chain.evm.LogSearch;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.EventQuery;
+import dev.mallard.evm.recovery.DeliveryCalldata;
+import dev.mallard.family.model.stream.DeliveryLog;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import org.web3j.protocol.core.methods.response.Log;
+import org.web3j.utils.Numeric;
+
+/** Reads the Inbox's {@code Delivered} logs, and the call data of their transactions. */
+public record EvmDeliveryLog(DeployedChain destination, RsmId source) implements DeliveryLog {
+  @Override
+  public Page endingAt(long block) throws IOException {
+    EventQuery query = query();
+    if (block < query.fromBlock()) {
+      return new Page(List.of(), -1);
+    }
+    LogSearch.Tail tail = query.search().tail(query.fromBlock(), block);
+    return new Page(
+        tail.logs().stream().map(EvmDeliveryLog::decode).toList(),
+        tail.from() > query.fromBlock() ? tail.from() - 1 : -1);
+  }
+
+  EventQuery query() throws IOException {
+    return destination.events(
+        destination.inbox(), Inbox.DELIVERED_EVENT, BigInteger.valueOf(source.value()));
+  }
+
+  static Logged decode(Log log) {
+    Inbox.DeliveredEventResponse event = Inbox.getDeliveredEventFromLog(log);
+    long first = event.firstIndex.longValue();
+    return new Logged(
+        first,
+        first + event.outcomes.length - 1,
+        event.sequence.longValue(),
+        Hash32.of(event.acc),
+        Hash32.fromHex(log.getBlockHash()),
+        log.getTransactionIndex().longValue());
+  }
+
+  /** Reads by position, because nodes drop old transactions from their index of hashes. */
+  @Override
+  public Contents contents(Logged delivery) throws IOException {
+    var transaction =
+        destination
+            .chain()
+            .web3j()
+            .ethGetTransactionByBlockHashAndIndex(
+                Numeric.toHexString(delivery.block().toBytes()),
+                BigInteger.valueOf(delivery.position()))
+            .send()
+            .getResult();
+    if (transaction == null) {
+      throw lacks("transaction " + delivery.position() + " of block " + delivery.block());
+    }
+    DeliveryCalldata call =
+        new DeliveryCalldata(Numeric.hexStringToByteArray(transaction.getInput()));
+    return new Contents(
+        call.epoch().longValue(),
+        call.contents(delivery.first(), (int) (delivery.last() - delivery.first() + 1)));
+  }
+
+  IOException lacks(String what) {
+    return new ChainUnavailableException(
+        FailureKind.HISTORY_LOST,
+        "the RPC of " + destination.file().label() + " lacks " + what + ": use an archive RPC");
+  }
+}

@@ -1,0 +1,37 @@
+package dev.mallard.family.model.stream;
+
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * The past deliveries of one incoming stream, on a chain whose transactions hold their entries. A
+ * read of pruned history fails with {@code FailureKind.HISTORY_LOST}.
+ */
+public interface DeliveryLog {
+  /**
+   * A delivery as the Inbox logged it.
+   *
+   * @param sequence the number of its last bundle
+   * @param acc the Inbox's accumulator after entry {@code last}
+   * @param position the transaction's index in its block
+   */
+  record Logged(long first, long last, long sequence, Hash32 acc, Hash32 block, long position) {}
+
+  /**
+   * The deliveries of a range of blocks, oldest first.
+   *
+   * @param previousBlock the block before the range; negative if the Inbox did not exist then
+   */
+  record Page(List<Logged> deliveries, long previousBlock) {}
+
+  /** A delivery's unverified entries, and the epoch of its certificate. */
+  record Contents(long epoch, List<OutboxEntry> entries) {}
+
+  /** Reads a range that ends at a block, in about one request. */
+  Page endingAt(long block) throws IOException;
+
+  /** Reads a delivery's transaction. */
+  Contents contents(Logged delivery) throws IOException;
+}

@@ -1,0 +1,134 @@
+package dev.mallard.replica;
+
+import dev.mallard.chain.EntryFact;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.Outcome;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.index.IndexWriter;
+import dev.mallard.store.index.MessageIndex;
+import dev.mallard.store.index.MessageOutcome;
+import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.index.MessageStage;
+import dev.mallard.store.kv.StoreException;
+import dev.mallard.wire.PeerMessage.StatusResponse;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Converts between the index's finalized facts of the local chain and status responses. */
+record LocalFacts(RsmId chain, MessageIndex index, LocalHistory history) {
+  /** Reads the response to a peer's request. Blocks on disk reads. */
+  StatusResponse read(MessageId id, boolean isForSibling) throws StoreException {
+    List<EntryFact> facts = index.facts(id.stream(), id.index());
+    boolean isIncoming = id.stream().destination().equals(chain);
+    if (facts.isEmpty()) {
+      return response(id, facts, 0, isIncoming && history.isPending(id));
+    }
+    boolean hasNoGap =
+        history.eventsSince(id.stream(), millis(facts.getFirst())) == LocalHistory.Events.INDEXED;
+    // The facts are read again, because a gap may have been filled since the first read.
+    return isIncoming
+        ? response(id, index.facts(id.stream(), id.index()), 0, hasNoGap)
+        : readOutgoing(id, facts.getFirst(), hasNoGap, isForSibling);
+  }
+
+  private StatusResponse readOutgoing(
+      MessageId id, EntryFact sent, boolean hasNoGap, boolean isForSibling) throws StoreException {
+    // A peer takes a receipt as proof that the sender has handled the response, and so of a refund.
+    // A gap may hide that this has failed, or that the refund is delayed.
+    MessageIndex.FinalReceipt receipt =
+        index
+            .finalReceipt(id.stream(), id.index())
+            .filter(known ->
+                hasNoGap
+                    || known.response().isPresent()
+                    || (!isForSibling
+                        && known.fact().outcome().equals(Optional.of(Outcome.EXECUTED))))
+            .orElse(null);
+    if (receipt == null) {
+      return response(id, List.of(sent), 0, hasNoGap);
+    }
+    return isForSibling
+        ? response(id, List.of(sent, receipt.fact()), receipt.response().orElse(0), hasNoGap)
+        : response(id, index.facts(id.stream(), id.index()), 0, hasNoGap);
+  }
+
+  private static StatusResponse response(
+      MessageId id, List<EntryFact> facts, long unhandledEntry, boolean isComplete) {
+    return new StatusResponse(id.stream(), id.index(), facts, unhandledEntry, isComplete);
+  }
+
+  /** Returns whether blocks that this node cannot read may hold a fact about a message. */
+  boolean mayBeLost(MessageRecord message) {
+    MessageOutcome status = message.status();
+    boolean isOutgoing = message.stream().source().equals(chain);
+    if (isOutgoing && message.sourceTransaction().isEmpty()) {
+      return true;
+    }
+    MessageStage first = isOutgoing ? MessageStage.SENT : MessageStage.EXECUTED;
+    boolean isOpen =
+        isOutgoing
+            ? !status.isBlockTime(MessageStage.RECEIPT)
+                || (message.isAnswered() && !status.isResponseHandled())
+            : !status.isBlockTime(MessageStage.EXECUTED) || message.isRetryable();
+    long since = status.isBlockTime(first) ? status.times().getOrDefault(first, 0L) : 0;
+    return (isOpen || message.delayedOn().equals(Optional.of(chain)))
+        && history.eventsSince(message.stream(), since) == LocalHistory.Events.LOST;
+  }
+
+  /** Returns whether a record includes the facts that {@link #store} writes for a response. */
+  boolean isShownBy(MessageRecord message, StatusResponse agreed) {
+    MessageOutcome status = message.status();
+    EntryFact last = agreed.facts().getLast();
+    if (message.stream().destination().equals(chain)) {
+      return status.outcome().equals(last.outcome())
+          && (!status.isExecuted() || status.delay().equals(last.delay()));
+    }
+    if (last.outcome().isEmpty()) {
+      return !status.has(MessageStage.RECEIPT);
+    }
+    return status.has(MessageStage.RECEIPT)
+        && status.untakenAnswer().map(MessageId::index).orElse(0L) == agreed.unhandledEntry()
+        && (status.isExecuted() || status.delay().equals(last.delay()));
+  }
+
+  /** Queues the facts on which siblings agree, and returns whether the index accepted them. */
+  boolean store(StatusResponse agreed) {
+    return index.offer(writer -> write(agreed, writer));
+  }
+
+  private void write(StatusResponse agreed, IndexWriter writer) {
+    StreamId stream = agreed.stream();
+    long entry = agreed.index();
+    boolean isOutgoing = stream.source().equals(chain);
+    if (isOutgoing) {
+      writer.onFact(stream, entry, MessageStage.SENT, agreed.facts().getFirst());
+    }
+    EntryFact last = agreed.facts().getLast();
+    if (last.outcome().isEmpty()) {
+      return;
+    }
+    last.delay().ifPresent(delay -> writer.onDelay(stream, entry, delay, /* isFinal= */ true));
+    if (!last.reason().isEmpty()) {
+      writer.onFailure(stream, entry, last.reason());
+    }
+    if (isOutgoing) {
+      writer.onAnswer(stream, entry, agreed.unhandledEntry());
+    } else if (last.outcome().get() == Outcome.EXECUTED) {
+      // The index keeps an entry's first outcome, so only a retry can supersede a stored failure.
+      writer.onRetried(stream, entry, last.transaction(), millis(last), /* isFinal= */ true);
+    }
+    writer.onFinal(
+        stream,
+        entry,
+        List.of(last.outcome().get()),
+        isOutgoing ? MessageStage.RECEIPT : MessageStage.EXECUTED,
+        last.transaction(),
+        millis(last));
+  }
+
+  private static long millis(EntryFact fact) {
+    return TimeUnit.SECONDS.toMillis(fact.seconds());
+  }
+}
