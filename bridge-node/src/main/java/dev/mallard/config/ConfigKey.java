@@ -69,6 +69,7 @@ final class ConfigKey {
   static final String DELIVERY_TRUST_HOURS_MIN = key("delivery.trust-hours-min");
   static final String DELIVERY_STALL_SECONDS_MAX = key("delivery.stall-seconds-max");
   static final String INDEX_HISTORY = key("index.history");
+  static final String INDEX_READS_PER_SECOND = key("index.reads-per-second");
 
   /**
    * The key for the URL of the local ledger. The ledger connector reads its value, but the common

@@ -37,6 +37,7 @@ final class ConfigReader {
 
   private static final int HISTORY_MIN = 1_000;
   private static final int HISTORY_MAX = 1_000_000_000;
+  private static final int READS_PER_SECOND_MAX = 1_000;
   private static final int PORT_MAX = 65_535;
   private static final int ORIGINS_MAX = 32;
   private static final int CHAINS_MAX = NodeConfig.REMOTES_MAX + 1;
@@ -69,7 +70,14 @@ final class ConfigReader {
     Optional<C3bParameters> c3b = new C3bReader(fields).read();
     NodeConfig.Delivery delivery = delivery();
     HttpSettings http = HttpSettings.read(fields, environment);
-    NodeConfig.Index index = new NodeConfig.Index(history());
+    NodeConfig.Index index =
+        new NodeConfig.Index(
+            history(),
+            fields.integer(
+                ConfigKey.INDEX_READS_PER_SECOND,
+                1,
+                READS_PER_SECOND_MAX,
+                NodeConfig.Index.DEFAULT.readsPerSecond()));
     checkRelations();
     if (!errors.isEmpty()) {
       return Optional.empty();

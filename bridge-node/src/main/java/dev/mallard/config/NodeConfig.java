@@ -69,9 +69,10 @@ public record NodeConfig(
    * The {@code [index]} table.
    *
    * @param history the number of messages to keep; {@code Integer.MAX_VALUE} keeps all
+   * @param readsPerSecond the budget for filling gaps
    */
-  public record Index(int history) {
-    public static final Index DEFAULT = new Index(100_000);
+  public record Index(int history, int readsPerSecond) {
+    public static final Index DEFAULT = new Index(100_000, 10);
   }
 
   /**

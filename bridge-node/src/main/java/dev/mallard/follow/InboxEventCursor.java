@@ -6,7 +6,6 @@ import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.stake.StreamId;
 import java.util.List;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +40,12 @@ final class InboxEventCursor {
 
   /** The number of blocks without a delivery that a sweep collects for one query. */
   private static final int SWEEP_BLOCKS = 64;
+
+  /** Receives all events of an inclusive range of blocks. */
+  @FunctionalInterface
+  interface Sink {
+    void accept(long first, long last, List<InboxEvent> events);
+  }
 
   private final ChainConnector chain;
   private final StreamId incoming;
@@ -101,7 +106,7 @@ final class InboxEventCursor {
    * @param isAnyAwaited whether to query even so, because an event without a delivery is expected,
    *     such as a retry or the release of a payout
    */
-  boolean read(InboxState inbox, long head, boolean isAnyAwaited, Consumer<List<InboxEvent>> sink)
+  boolean read(InboxState inbox, long head, boolean isAnyAwaited, Sink sink)
       throws ChainUnavailableException {
     long to = inbox.at().number();
     boolean mayHaveEvents = isAnyAwaited || count != inbox.count();
@@ -113,7 +118,7 @@ final class InboxEventCursor {
       long end = Math.min(to, from + pageBlocks - 1);
       try {
         List<InboxEvent> events = chain.inboxEvents(incoming, from, end);
-        sink.accept(events);
+        sink.accept(from, end, events);
         failures = 0;
         pageBlocks =
             end < to && events.size() < FEW_EVENTS
@@ -127,8 +132,8 @@ final class InboxEventCursor {
         }
         end = lastPruned(from, recent);
         LOG.info(
-            "stream {}: the Inbox's events in blocks {}..{} are pruned; their messages are shown"
-                + " without an outcome",
+            "stream {}: the Inbox's events in blocks {}..{} are pruned, which leaves a gap in"
+                + " the message index",
             incoming,
             from,
             end);
@@ -137,6 +142,8 @@ final class InboxEventCursor {
       if (end < to) {
         return false;
       }
+    } else if (from <= to) {
+      sink.accept(lastReadBlock + 1, to, List.of());
     }
     lastReadBlock = Math.max(lastReadBlock, to);
     count = inbox.count();

@@ -2,10 +2,8 @@ package dev.mallard.follow;
 
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainUnavailableException;
-import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.stake.StreamId;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -37,6 +35,9 @@ final class InboxEventReader {
   private volatile @Nullable Target target;
   private volatile @Nullable Target reached;
   private boolean isClosed;
+
+  /** Whether finalized blocks without a delivery wait for a sweep. */
+  private volatile boolean hasUnswept;
 
   /** The first finalized block whose events the listener has not received. */
   private long unreportedBlock;
@@ -90,7 +91,7 @@ final class InboxEventReader {
   void proceed() {
     Target wanted = target;
     if (wanted != null
-        && !wanted.equals(reached)
+        && (!wanted.equals(reached) || (hasUnswept && listener.isSweepDue()))
         && pollsToSkip.getAndUpdate(polls -> Math.max(0, polls - 1)) == 0
         && isQueued.compareAndSet(false, true)) {
       worker.accept(this::run);
@@ -143,7 +144,7 @@ final class InboxEventReader {
   private boolean read(Target to) throws ChainUnavailableException {
     // A pending entry gets its outcome without a change of the Inbox's count.
     boolean isAnyAwaited = listener.isAwaitingEvents() || werePending;
-    Consumer<List<InboxEvent>> sink = events -> report(() -> listener.onInboxEvents(events));
+    InboxEventCursor.Sink sink = (_, _, events) -> report(() -> listener.onInboxEvents(events));
     if (reportBacklog(to, isAnyAwaited) > 0) {
       long head = to.latest().at().number();
       if (newestEvents == null || newestEvents.backlog(to.latest(), isAnyAwaited) > 0) {
@@ -165,18 +166,23 @@ final class InboxEventReader {
   /**
    * Reads a page towards the finalized and the latest block, and returns whether both are reached.
    */
-  private boolean readInOrder(Target to, boolean isAnyAwaited, Consumer<List<InboxEvent>> sink)
+  private boolean readInOrder(Target to, boolean isAnyAwaited, InboxEventCursor.Sink sink)
       throws ChainUnavailableException {
     long head = to.latest().at().number();
     if (to.finalized().isEmpty()) {
+      hasUnswept = false;
       return latestEvents.read(to.latest(), head, isAnyAwaited, sink);
     }
     InboxState finalized = to.finalized().get();
     boolean isSweeping = listener.isSweepWanted();
     boolean isFinalRead = true;
-    if (isAnyAwaited || !isSweeping || finalizedEvents.isSweepDue(finalized)) {
+    if (isAnyAwaited
+        || !isSweeping
+        || listener.isSweepDue()
+        || finalizedEvents.isSweepDue(finalized)) {
       isFinalRead = readFinalized(finalized, head, isAnyAwaited || isSweeping);
     }
+    hasUnswept = finalizedEvents.nextBlock() <= finalized.at().number();
     if (!isFinalRead && finalizedEvents.isAt(latestEvents)) {
       return false; // The next page also serves both cursors.
     }
@@ -189,19 +195,24 @@ final class InboxEventReader {
   }
 
   /**
-   * Reads a page of finalized events. If both cursors are at the same block, the events are queried
-   * once and reported as both kinds.
+   * Reads a page of finalized events. If the other cursor has yet to read the end of that page, the
+   * events are queried once and reported as both kinds.
    */
   private boolean readFinalized(InboxState finalized, long head, boolean isAnyAwaited)
       throws ChainUnavailableException {
-    boolean isShared = finalizedEvents.isAt(latestEvents);
-    Consumer<List<InboxEvent>> first =
-        isShared ? listener::onInboxEvents : listener::onRereadEvents;
-    Consumer<List<InboxEvent>> both = first.andThen(listener::onFinalEvents);
-    boolean isReached =
-        finalizedEvents.read(
-            finalized, head, isAnyAwaited, events -> report(() -> both.accept(events)));
-    if (isShared) {
+    long latestNext = latestEvents.nextBlock();
+    boolean isShared = finalizedEvents.nextBlock() <= latestNext;
+    InboxEventCursor.Sink sink =
+        (first, last, events) ->
+            report(() -> {
+              listener.onFinalEvents(first, last, events);
+              if (isShared && last >= latestNext) {
+                listener.onInboxEvents(events);
+              }
+            });
+    boolean wasAtLatest = finalizedEvents.isAt(latestEvents);
+    boolean isReached = finalizedEvents.read(finalized, head, isAnyAwaited, sink);
+    if (wasAtLatest || (isShared && finalizedEvents.nextBlock() > latestNext)) {
       latestEvents.moveTo(finalizedEvents);
     }
     return isReached;

@@ -43,8 +43,8 @@ public final class LinkFollower {
   private static final int PRUNED_LAG_BLOCKS_MIN = 32;
 
   /**
-   * The maximum number of past blocks whose Inbox events are read. A node that was offline for
-   * longer shows older messages without their outcome.
+   * The maximum number of past blocks whose Inbox events the follower reads. Earlier blocks are
+   * left to the message index's backfill.
    */
   public static final int EVENT_CATCHUP_BLOCKS_MAX = 50_000;
 

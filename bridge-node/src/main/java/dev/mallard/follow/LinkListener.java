@@ -125,6 +125,11 @@ public interface LinkListener {
     return false;
   }
 
+  /** Returns whether a sweep must read its blocks now, however few. Called on both threads. */
+  default boolean isSweepDue() {
+    return false;
+  }
+
   /** Called once the finalized events of the first {@code count} entries have all been reported. */
   default void onSettled(long count) {}
 
@@ -136,14 +141,9 @@ public interface LinkListener {
   default void onInboxEvents(List<InboxEvent> events) {}
 
   /**
-   * Called with the Inbox's events once their blocks are final. {@link #onInboxEvents} reports the
-   * same events without waiting for finality.
+   * Called with all events of an inclusive range of finalized blocks. Blocks that are pruned, or
+   * too far back, are left out of the ranges. {@link #onInboxEvents} also reports the events, but
+   * can miss some because of a reorg or an RPC that lags.
    */
-  default void onFinalEvents(List<InboxEvent> events) {}
-
-  /**
-   * Called before {@link #onFinalEvents} if the blocks are read separately for {@link
-   * #onInboxEvents}. That read can miss events, because of a reorg or an RPC that lags.
-   */
-  default void onRereadEvents(List<InboxEvent> events) {}
+  default void onFinalEvents(long firstBlock, long lastBlock, List<InboxEvent> events) {}
 }

@@ -8,6 +8,7 @@ import dev.mallard.family.model.guide.Governance;
 import dev.mallard.net.connection.PeerStatus;
 import dev.mallard.status.CoverageStatus;
 import dev.mallard.status.GovernanceStatus;
+import dev.mallard.status.IndexStatus;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.status.NodeView;
 import dev.mallard.status.PeerSide;
@@ -35,6 +36,7 @@ public record NodeMetrics(NodeView view, List<MetricSource> sources, LongSupplie
     status.sources().forEach(source -> StreamMetrics.write(samples, source));
     status.destinations().forEach(destination -> StreamMetrics.write(samples, destination));
     view.waits().forEach(wait -> StreamMetrics.write(samples, wait));
+    view.indexStatus().streams().forEach(index -> writeIndex(samples, index));
     for (PeerSide side : PeerSide.of(status.identity(), view.peers())) {
       samples.gauge(
           "mallard_peers_connected_stake_ratio",
@@ -49,6 +51,22 @@ public record NodeMetrics(NodeView view, List<MetricSource> sources, LongSupplie
     ProcessMetrics.write(samples);
     sources.forEach(source -> source.writeTo(samples));
     return samples.toString();
+  }
+
+  private static void writeIndex(Samples samples, IndexStatus.StreamIndex index) {
+    for (IndexStatus.Reason reason : IndexStatus.Reason.values()) {
+      String[] labels = {"stream", index.stream().toString(), "reason", reason.label()};
+      samples.gauge(
+          "mallard_index_missing_entries",
+          "Finalized entries that the message index lacks.",
+          index.missingEntries(reason),
+          labels);
+      samples.gauge(
+          "mallard_index_missing_blocks",
+          "Finalized local blocks whose events the message index lacks.",
+          index.missingBlocks(reason),
+          labels);
+    }
   }
 
   private void writeNode(Samples samples, NodeStatus status) {

@@ -17,6 +17,7 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.CoverageStatus;
 import dev.mallard.status.GovernanceStatus;
+import dev.mallard.status.IndexStatus;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.status.NodeView;
 import dev.mallard.status.Overdue;
@@ -45,6 +46,7 @@ final class LiveView implements NodeView {
   private final GovernanceWatch governance;
   private final CoverageWatch coverage;
   private final BridgeStore store;
+  private final IndexStatus unreadIndex;
   private final String version;
   private final long startedMillis;
   private volatile @Nullable RunningNode running;
@@ -62,6 +64,7 @@ final class LiveView implements NodeView {
       GovernanceWatch governance,
       CoverageWatch coverage,
       BridgeStore store,
+      IndexStatus unreadIndex,
       String version,
       long startedMillis) {
     this.rsm = rsm;
@@ -72,6 +75,7 @@ final class LiveView implements NodeView {
     this.governance = governance;
     this.coverage = coverage;
     this.store = store;
+    this.unreadIndex = unreadIndex;
     this.version = version;
     this.startedMillis = startedMillis;
   }
@@ -216,6 +220,12 @@ final class LiveView implements NodeView {
   @Override
   public MessageIndex messages() {
     return store.messages();
+  }
+
+  @Override
+  public IndexStatus indexStatus() {
+    RunningNode node = running;
+    return node == null ? unreadIndex : node.indexStatus();
   }
 
   @Override

@@ -85,7 +85,7 @@ public final class MallardNode implements AutoCloseable {
         BridgeStore.open(
             config.dataFolder(),
             new StoreIdentity(config.chain().id(), key.address(), streams(config)),
-            MemoryBudget.ofThisJvm().store(),
+            MemoryBudget.ofThisJvm().store().withHistory(config.index().history()),
             environment::journalDisk,
             config.tokenBridges(),
             config.remoteInboxes());
@@ -121,6 +121,7 @@ public final class MallardNode implements AutoCloseable {
             governance,
             coverage,
             store,
+            NodeIndexer.unread(config),
             Release.version(),
             System.currentTimeMillis());
     this.upkeep =

@@ -37,6 +37,7 @@ import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.stake.registry.Registry;
+import dev.mallard.status.IndexStatus;
 import dev.mallard.status.NodeStatus.Health;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.index.MessageRecord;
@@ -123,7 +124,7 @@ final class RunningNode implements AutoCloseable {
   /** The worker that reads the Inbox's events. Each remote chain queues at most one task. */
   private final ThreadWorkers eventWorker = new ThreadWorkers("events", 1, 1);
 
-  private final List<StoredEventPosition> eventPositions = new CopyOnWriteArrayList<>();
+  private final NodeIndexer indexer;
   private final UnfinalFollower unfinal;
   private final PeerNetwork network;
   private final PeerTransport transport;
@@ -184,16 +185,12 @@ final class RunningNode implements AutoCloseable {
     router.bind(network);
     network.addRegistryEndpoints(local);
 
+    this.indexer = new NodeIndexer(config, chain, store);
     store.messages().setReadListener(this::onRead);
     this.unfinal = new UnfinalFollower(followed, store.messages());
     this.monitor =
         new ChainMonitor(
-            followed,
-            chainStatus,
-            settings(config, key),
-            store.messages(),
-            NodeClock.SYSTEM,
-            this::showUnfinal);
+            followed, chainStatus, settings(config, key), NodeClock.SYSTEM, this::showUnfinal);
     this.followerThread = new FollowerThread(chain, monitor.follower(), monitor);
   }
 
@@ -220,6 +217,7 @@ final class RunningNode implements AutoCloseable {
     for (ChainLink link : links) {
       if (link.carries(message.stream())) {
         link.replica().remoteStatus().onRead(message);
+        indexer.onRead(link.remoteChain(), message);
       }
     }
   }
@@ -247,6 +245,7 @@ final class RunningNode implements AutoCloseable {
     Blocking.await(network.start());
     watchdog.watchFollower(monitor);
     followerThread.start();
+    indexer.start();
   }
 
   /**
@@ -281,8 +280,6 @@ final class RunningNode implements AutoCloseable {
             origin.limits(),
             origin.outboxes(),
             Routing.ALL_TO_ALL_MAX);
-    StoredEventPosition events =
-        new StoredEventPosition(store.finalizedState(), remote.id(), NodeClock.SYSTEM);
     LoopLimits loopLimits = loopLimits(config.c3b());
     // Even departed validators of the stream's first epoch may still need this node's messages.
     network.addPeers(first);
@@ -319,11 +316,10 @@ final class RunningNode implements AutoCloseable {
           new ChainMonitor.Link(
               replica,
               checkpoints,
-              events,
+              indexer.add(replica, origin),
               task -> eventWorker.post(task, () -> {}),
               isBetweenLedgers,
               this::saveTrusted));
-      eventPositions.add(events);
       watchLedger(remote, replica, isBetweenLedgers);
     } catch (StoreException | RuntimeException e) {
       delivery.close();
@@ -383,6 +379,10 @@ final class RunningNode implements AutoCloseable {
     return new LoopLimits(OFFERED_MAX, c3b.tickMillis(), Math.max(c3b.tickMillis(), idle));
   }
 
+  IndexStatus indexStatus() {
+    return indexer.status();
+  }
+
   ChainMonitor monitor() {
     return monitor;
   }
@@ -434,7 +434,7 @@ final class RunningNode implements AutoCloseable {
     followerThread.close();
     monitor.follower().close();
     eventWorker.close();
-    eventPositions.forEach(StoredEventPosition::save);
+    indexer.close();
     ledgerWatches.forEach(LedgerLinkWatch::checkWithdrawal);
     unfinalWorker.close();
     network.close();

@@ -12,6 +12,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.index.coverage.Ranges;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -159,6 +160,11 @@ final class TransferWatch implements AutoCloseable {
   }
 
   private void checkDelays(StreamId stream) throws IOException {
+    Ranges read =
+        index.coverage(stream.source().equals(chain) ? stream.reverse() : stream).blocks();
+    if (read.missing(0, read.highest()).isEmpty()) {
+      return; // The events show every end.
+    }
     for (Map.Entry<Long, TransferDelay> open :
         index.delayed(stream, /* isFinal= */ true).entrySet()) {
       long number = open.getKey();

@@ -1156,6 +1156,10 @@ components:
         ready: { type: boolean, description: Whether every check in `health` is ok. }
         chain: { $ref: "#/components/schemas/Chain" }
         coverage: { $ref: "#/components/schemas/Coverage" }
+        index:
+          type: array
+          description: The gaps of the message index, for each stream. They do not affect `ready`. Absent on nodes up to version 0.3.0.
+          items: { $ref: "#/components/schemas/StreamIndex" }
         streams:
           type: array
           items: { $ref: "#/components/schemas/Stream" }
@@ -1166,6 +1170,32 @@ components:
         health:
           type: array
           items: { $ref: "#/components/schemas/Health" }
+    StreamIndex:
+      type: object
+      required: [stream, filling, indexed, entryGaps, blockGaps]
+      properties:
+        stream: { type: string }
+        filling: { type: boolean, description: Whether the node still has history to read. }
+        count: { type: integer, description: The finalized entries of the local Outbox or Inbox. Absent until the node has read its chain. }
+        indexed: { type: integer, description: How many of them are in no gap. }
+        entryGaps:
+          type: array
+          description: The newest 100 ranges of missing entries, in ascending order.
+          items: { $ref: "#/components/schemas/IndexGap" }
+        blockGaps:
+          type: array
+          description: The same for finalized local blocks whose events are missing.
+          items: { $ref: "#/components/schemas/IndexGap" }
+    IndexGap:
+      type: object
+      required: [first, last, reason]
+      properties:
+        first: { type: integer }
+        last: { type: integer, description: Inclusive. }
+        reason:
+          type: string
+          description: The node is still reading the range, no source has it, or it is beyond the history setting.
+          enum: [not-read, pruned, not-kept]
     Coverage:
       type: object
       description: The share of the local chain's stake that runs a bridge node. It does not affect `ready`. Absent on nodes up to version 0.2.0.

@@ -10,8 +10,10 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.family.model.guide.Quote;
 import dev.mallard.family.model.guide.StakeCoverage;
 import dev.mallard.family.model.guide.StakeSource;
+import dev.mallard.metrics.NodeMetrics;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.CoverageStatus;
+import dev.mallard.status.IndexStatus;
 import dev.mallard.store.index.MessageStage;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -20,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,6 +65,30 @@ final class WarningRoutesTest {
     return quote.getJsonArray("warnings").stream()
         .map(warning -> ((JsonObject) warning).getString("code"))
         .toList();
+  }
+
+  @Test
+  void theStatusAndTheMetricsGiveTheGapsOfTheIndex() throws Exception {
+    List<IndexStatus.Gap> entries = List.of(new IndexStatus.Gap(1, 3, IndexStatus.Reason.PRUNED));
+    List<IndexStatus.Gap> blocks = List.of(new IndexStatus.Gap(5, 9, IndexStatus.Reason.NOT_READ));
+    rest.view()
+        .setGaps(
+            new IndexStatus.StreamIndex(FakeNodeView.OUT, OptionalLong.of(10), 0, entries, blocks));
+    JsonObject expected =
+        new JsonObject(
+            """
+            {"filling": true, "count": 10, "indexed": 7,
+             "entryGaps": [{"first": 1, "last": 3, "reason": "pruned"}],
+             "blockGaps": [{"first": 5, "last": 9, "reason": "not-read"}]}
+            """);
+
+    JsonObject status = new JsonObject(rest.get("/v1/status", "Authorization", BEARER).body());
+    assertEquals(
+        expected.put("stream", FakeNodeView.OUT.toString()),
+        status.getJsonArray("index").getJsonObject(0));
+    String metrics = new NodeMetrics(rest.view(), List.of(), () -> 0).scrape();
+    String labels = "{reason=\"not-read\",stream=\"" + FakeNodeView.OUT + "\"}";
+    assertTrue(metrics.contains("mallard_index_missing_blocks" + labels + " 5"), metrics);
   }
 
   @Test

@@ -167,7 +167,7 @@ final class InboxEventReaderTest implements ChainListener, LinkListener {
   public void onInboxEpoch(BelievedTable trustedSet) {}
 
   @Override
-  public void onFinalEvents(List<InboxEvent> events) {
+  public void onFinalEvents(long firstBlock, long lastBlock, List<InboxEvent> events) {
     pages++;
   }
 

@@ -30,6 +30,7 @@ import dev.mallard.stake.Validator;
 import dev.mallard.stake.registry.Registry;
 import dev.mallard.stake.registry.RegistryEntry;
 import dev.mallard.status.HealthCode;
+import dev.mallard.status.IndexStatus;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.journal.StoreIdentity;
@@ -83,6 +84,7 @@ class LiveViewTest {
             governance,
             new CoverageWatch(Optional.empty(), InstantSource.system()),
             store,
+            IndexStatus.UNTRACKED,
             "test",
             7);
   }

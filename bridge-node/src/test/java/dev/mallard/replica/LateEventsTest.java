@@ -9,8 +9,8 @@ import dev.mallard.c3b.ack.PhiList;
 import dev.mallard.c3b.ack.SignedAck;
 import dev.mallard.certify.AckDigest;
 import dev.mallard.certify.Validators;
-import dev.mallard.chain.OutboxCursor;
-import dev.mallard.follow.EventPosition;
+import dev.mallard.family.model.traits.Capabilities;
+import dev.mallard.index.LinkIndex;
 import dev.mallard.node.health.ChainMonitor;
 import dev.mallard.node.health.NodeClock;
 import dev.mallard.stake.BridgeAddress;
@@ -21,7 +21,6 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.status.NodeStatus.Health;
 import dev.mallard.status.Overdue;
 import dev.mallard.store.BridgeStore;
-import dev.mallard.store.index.NoOpIndex;
 import dev.mallard.store.journal.StoreIdentity;
 import dev.mallard.store.kv.StoreLimits;
 import dev.mallard.wire.PeerMessage;
@@ -56,16 +55,11 @@ final class LateEventsTest implements NodeClock {
     chain.blocks.add(Blocks.block(100, List.of(Blocks.entry(1, 8, 50_000))));
     chain.finalized = 40_000;
     node = new ManualReplica(locals, remotes, store);
-    monitor =
-        new ChainMonitor(
-            chain, new ChainMonitor.Settings(key, 1_000, 600, 60, 0), new NoOpIndex(), this);
-    EventPosition farBehind =
-        new EventPosition() {
-          @Override
-          public long resume(Optional<OutboxCursor> cursor) {
-            return 1;
-          }
-        };
+    monitor = new ChainMonitor(chain, new ChainMonitor.Settings(key, 1_000, 600, 60, 0), this);
+    assertTrue(store.messages().write(facts -> facts.onBlocksRead(OUT.reverse(), 0, 1)));
+    LinkIndex farBehind =
+        LinkIndex.withoutBackfill(
+            store.messages(), OUT.reverse(), Capabilities.DEFAULT, this::nowMillis);
     monitor.add(
         new ChainMonitor.Link(
             node.replica, Optional.empty(), farBehind, Runnable::run, false, _ -> {}));

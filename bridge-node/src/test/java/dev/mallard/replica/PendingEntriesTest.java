@@ -16,7 +16,8 @@ import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.Outcome;
-import dev.mallard.follow.EventPosition;
+import dev.mallard.family.model.traits.Capabilities;
+import dev.mallard.index.LinkIndex;
 import dev.mallard.node.health.ChainMonitor;
 import dev.mallard.node.health.NodeClock;
 import dev.mallard.replica.destination.DestinationStatus;
@@ -100,11 +101,15 @@ class PendingEntriesTest {
             return now;
           }
         };
-    monitor =
-        new ChainMonitor(chain, new ChainMonitor.Settings(key, 1_000, 60, 60, 0), index, clock);
+    monitor = new ChainMonitor(chain, new ChainMonitor.Settings(key, 1_000, 60, 60, 0), clock);
     monitor.add(
         new ChainMonitor.Link(
-            node.replica, Optional.empty(), EventPosition.NONE, Runnable::run, false, _ -> {}));
+            node.replica,
+            Optional.empty(),
+            LinkIndex.withoutBackfill(index, INCOMING, Capabilities.DEFAULT, clock::nowMillis),
+            Runnable::run,
+            false,
+            _ -> {}));
     nextBlock();
   }
 

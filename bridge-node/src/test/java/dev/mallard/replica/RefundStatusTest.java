@@ -13,7 +13,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.family.model.traits.ChainTraits;
-import dev.mallard.follow.EventPosition;
+import dev.mallard.index.LinkIndex;
 import dev.mallard.node.health.ChainMonitor;
 import dev.mallard.node.health.NodeClock;
 import dev.mallard.stake.BridgeAddress;
@@ -28,6 +28,7 @@ import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
@@ -51,7 +52,7 @@ class RefundStatusTest {
       new NodeClock() {
         @Override
         public long nowMillis() {
-          return 0;
+          return elapsed.toMillis();
         }
 
         @Override
@@ -87,11 +88,16 @@ class RefundStatusTest {
         new ChainMonitor(
             chain,
             new ChainMonitor.Settings(Validators.key(1).address(), 1_000, 60, 60, 0, traits),
-            recordingIndex(),
             clock);
     monitor.add(
         new ChainMonitor.Link(
-            node.replica, Optional.empty(), EventPosition.NONE, Runnable::run, false, _ -> {}));
+            node.replica,
+            Optional.empty(),
+            LinkIndex.withoutBackfill(
+                recordingIndex(), IN, traits.capabilities(), clock::nowMillis),
+            Runnable::run,
+            false,
+            _ -> {}));
   }
 
   @AfterEach
@@ -143,12 +149,24 @@ class RefundStatusTest {
       pollAfter(8);
     }
     assertNeedsRetry(false);
-    pollAfter(80);
-    assertEquals(1, chain.eventQueries);
+    assertEquals(2, chain.eventQueries, "one sweep after its interval, and one after 64 blocks");
   }
 
   @Test
-  void aSweepRecordsADelayBeforeTheOutcome() throws Exception {
+  void aRetryInTheLastBlockOfAnIdleChainIsFound() throws Exception {
+    failAndWaitTwoDays();
+    pollAfter(1);
+    mineResponse(/* isHandled= */ true);
+    pollAfter(FINALITY_BLOCKS);
+    assertNeedsRetry(true);
+
+    elapsed = elapsed.plusMinutes(2);
+    pollAfter(0);
+    waitFor("the retry is indexed", () -> index.facts(OUT, 1).size() == 2);
+  }
+
+  @Test
+  void aSweepRecordsADelayTogetherWithTheOutcome() throws Exception {
     failAndWaitTwoDays();
     chain.finalityLag = 0;
     pollAfter(1);
@@ -160,20 +178,17 @@ class RefundStatusTest {
     indexCalls.clear();
     pollAfter(0);
 
-    List<String> expected = List.of("onDelay", "onOutcomes");
-    assertEquals(expected, indexCalls.stream().filter(expected::contains).distinct().toList());
+    assertEquals(1, Collections.frequency(indexCalls, "offer"));
+    assertEquals(Optional.of(delay), index.facts(OUT, 1).getLast().delay());
   }
 
   @Test
-  void withoutRangeQueriesALateRetryIsFoundOnlyWithADelivery() throws Exception {
+  void withoutRangeQueriesALateRetryIsFoundAtOnce() throws Exception {
     monitor(new AlgorandFamily().traits().forNode());
     pollAfter(0);
     failAndWaitTwoDays();
     pollAfter(80);
-    assertEquals(0, chain.eventQueries);
-
     mineResponse(/* isHandled= */ true);
-    chain.accepted = 2;
     pollAfter(FINALITY_BLOCKS);
     assertNeedsRetry(false);
   }

@@ -154,6 +154,14 @@ public interface ChainConnector extends AutoCloseable {
       throws ChainUnavailableException;
 
   /**
+   * Returns the reader with which the node fills the gaps of its message index. Without one, the
+   * node reports the blocks that it has missed as pruned. Never blocks.
+   */
+  default Optional<ChainHistory> history() {
+    return Optional.empty();
+  }
+
+  /**
    * Returns the entries that this chain has sent in the unfinalized blocks from {@code fromBlock}
    * to the latest. They are unverified and a reorg may remove them, so use them only for display
    * and never sign them. If the range is too large, only the newest blocks are covered. The list is

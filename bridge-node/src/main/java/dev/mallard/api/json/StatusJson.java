@@ -22,6 +22,7 @@ public record StatusJson(
     @JsonProperty(required = true) Chain chain,
     Optional<CoverageJson> coverage,
     List<StreamJson> streams,
+    List<IndexJson> index,
     List<OverdueJson> overdue,
     List<NodeStatus.Health> health) {
 
@@ -95,6 +96,7 @@ public record StatusJson(
         chain(self.rsm(), status.chain(), view, nowMillis),
         Optional.of(CoverageJson.of(view.coverage())),
         StreamJson.all(status, view.waits()),
+        view.indexStatus().streams().stream().map(IndexJson::of).toList(),
         view.overdue().stream().map(OverdueJson::of).toList(),
         status.health());
   }

@@ -11,9 +11,9 @@ import dev.mallard.chain.ValidatorList;
 import dev.mallard.family.model.traits.ChainTraits;
 import dev.mallard.follow.ChainFollower;
 import dev.mallard.follow.ChainListener;
-import dev.mallard.follow.EventPosition;
 import dev.mallard.follow.LinkFollower;
 import dev.mallard.follow.OutboxRecovery;
+import dev.mallard.index.LinkIndex;
 import dev.mallard.replica.BridgeReplica;
 import dev.mallard.replica.CheckpointSync;
 import dev.mallard.replica.destination.DestinationStatus;
@@ -24,7 +24,6 @@ import dev.mallard.status.HealthCode;
 import dev.mallard.status.NodeStatus.Health;
 import dev.mallard.status.NodeView;
 import dev.mallard.status.Overdue;
-import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.journal.Journal;
 import dev.mallard.store.kv.StoreException;
 import java.util.ArrayList;
@@ -59,7 +58,6 @@ public final class ChainMonitor implements ChainListener {
   private final ChainConnector chain;
   private final ChainStatus status;
   private final Settings settings;
-  private final MessageIndex index;
   private final NodeClock clock;
   private final Consumer<ChainHeads> onHeads;
   private final AccountWatch accounts;
@@ -102,7 +100,7 @@ public final class ChainMonitor implements ChainListener {
    *
    * @param checkpoints the registry against which checkpoints are verified; empty if the local
    *     chain does not use checkpoints
-   * @param events the position from which the Inbox's events are read
+   * @param index receives the chain's events and counters
    * @param eventWorker reads the Inbox's events, one task at a time
    * @param isBetweenLedgers whether both chains are crash-fault ledgers
    * @param onTrusted stores the remote validator set that the Inbox trusts
@@ -110,19 +108,17 @@ public final class ChainMonitor implements ChainListener {
   public record Link(
       BridgeReplica replica,
       Optional<ValidatorList> checkpoints,
-      EventPosition events,
+      LinkIndex index,
       Consumer<Runnable> eventWorker,
       boolean isBetweenLedgers,
       Consumer<BelievedTable> onTrusted) {}
 
   /** Creates a monitor for a chain that is not a ledger. */
-  public ChainMonitor(
-      ChainConnector chain, Settings settings, MessageIndex index, NodeClock clock) {
+  public ChainMonitor(ChainConnector chain, Settings settings, NodeClock clock) {
     this(
         chain,
         new ChainStatus(settings, chain::hasEmptyBlocks, chain::endpoints, RestoreDiagnosis.NONE),
         settings,
-        index,
         clock,
         heads -> {});
   }
@@ -131,13 +127,11 @@ public final class ChainMonitor implements ChainListener {
       ChainConnector chain,
       ChainStatus status,
       Settings settings,
-      MessageIndex index,
       NodeClock clock,
       Consumer<ChainHeads> onHeads) {
     this.chain = chain;
     this.status = status;
     this.settings = settings;
-    this.index = index;
     this.clock = clock;
     this.onHeads = onHeads;
     this.accounts = new AccountWatch(chain, settings.account(), status);
@@ -165,12 +159,8 @@ public final class ChainMonitor implements ChainListener {
     return follower;
   }
 
-  /**
-   * Starts the replica for one remote chain, and follows its streams from the next poll on.
-   *
-   * @throws StoreException if the message index cannot be read
-   */
-  public void add(Link link) throws StoreException {
+  /** Starts the replica for one remote chain, and follows its streams from the next poll on. */
+  public void add(Link link) {
     BridgeReplica replica = link.replica();
     StreamId outgoing = replica.source().stream();
     Optional<CheckpointSync> checkpoints =
@@ -183,14 +173,13 @@ public final class ChainMonitor implements ChainListener {
             settings.waitSecondsMax(),
             link.isBetweenLedgers());
     LinkEvents events =
-        new LinkEvents(
-            monitor, index, link.onTrusted(), link.events(), status, settings.traits(), clock);
+        new LinkEvents(monitor, link.index(), link.onTrusted(), status, settings.traits(), clock);
     replica.start();
     links.add(monitor);
     accounts.add(replica.source());
 
     Optional<OutboxCursor> cursor = replica.recovered().cursor();
-    long eventsFrom = link.events().resume(cursor);
+    long eventsFrom = link.index().resume(cursor);
     OutboxRecovery recovery = checkpoints.isPresent() ? checkpoints.get() : OutboxRecovery.NONE;
     follower.add(
         new LinkFollower(

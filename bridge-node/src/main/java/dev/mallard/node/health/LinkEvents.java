@@ -3,22 +3,16 @@ package dev.mallard.node.health;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
-import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxRead;
-import dev.mallard.chain.Outcome;
 import dev.mallard.family.model.traits.ChainTraits;
-import dev.mallard.follow.EventPosition;
 import dev.mallard.follow.LinkListener;
+import dev.mallard.index.LinkIndex;
 import dev.mallard.replica.destination.DestinationStream;
 import dev.mallard.replica.source.SourceStream;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.index.MessageIndex;
-import dev.mallard.store.index.MessageStage;
-import dev.mallard.store.kv.StoreException;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,44 +27,23 @@ final class LinkEvents implements LinkListener {
 
   private final StreamId outgoing;
   private final StreamId incoming;
-  private final MessageIndex index;
+  private final LinkIndex index;
   private final ChainStatus chainStatus;
   private final Consumer<BelievedTable> onTrusted;
-  private final EventPosition position;
   private final NodeClock clock;
   private final LinkMonitor monitor;
   private final PruningHealth pruning;
   private final SourceStream source;
   private final DestinationStream destination;
-  private final DelayedTransfers delays;
-  private final DelayedTransfers finalDelays;
-  private final RetryableMessages retryable;
   private final ChainTraits traits;
-  private final EarlyReceipts earlyReceipts = new EarlyReceipts(this::recordReceipt);
 
-  /** The Inbox's entry count at the finalized block. */
-  private volatile long acceptedCount;
-
-  /**
-   * The block of the newest finalized response. A node that catches up reads such blocks again as
-   * latest blocks, and must not record a failure again after its retry.
-   */
-  private long finalAnswerBlock = -1;
-
-  /**
-   * Loads the delayed transfers and retryable messages from the message index, with blocking I/O.
-   *
-   * @throws StoreException if the index cannot be read
-   */
   LinkEvents(
       LinkMonitor monitor,
-      MessageIndex index,
+      LinkIndex index,
       Consumer<BelievedTable> onTrusted,
-      EventPosition position,
       ChainStatus chainStatus,
       ChainTraits traits,
-      NodeClock clock)
-      throws StoreException {
+      NodeClock clock) {
     this.monitor = monitor;
     this.source = monitor.replica().source();
     this.destination = monitor.replica().destination();
@@ -78,16 +51,10 @@ final class LinkEvents implements LinkListener {
     this.incoming = destination.stream();
     this.index = index;
     this.onTrusted = onTrusted;
-    this.position = position;
     this.traits = traits;
     this.clock = clock;
     this.pruning = monitor.pruning();
-
     this.chainStatus = chainStatus;
-    List<StreamId> both = List.of(outgoing, incoming);
-    this.delays = new DelayedTransfers(index, both, /* isFinal= */ false);
-    this.finalDelays = new DelayedTransfers(index, both, /* isFinal= */ true);
-    this.retryable = new RetryableMessages(index, incoming, clock.wallMillis());
   }
 
   @Override
@@ -100,6 +67,7 @@ final class LinkEvents implements LinkListener {
     chainStatus.onProgress(outgoing);
     monitor.onRead(progress.blocks());
     source.onOutbox(progress);
+    index.counts().onOutbox(progress.next());
   }
 
   @Override
@@ -110,6 +78,7 @@ final class LinkEvents implements LinkListener {
   @Override
   public void onSent(long count) {
     monitor.onSent(count);
+    index.counts().onSent(count);
   }
 
   @Override
@@ -144,15 +113,21 @@ final class LinkEvents implements LinkListener {
   @Override
   public void onInbox(InboxState latest, InboxState finalized) {
     pruning.onFinalizedState();
-    acceptedCount = finalized.count();
+    recordCounts(finalized, finalized);
     destination.onInbox(latest, finalized);
   }
 
   @Override
   public void onPendingInbox(InboxState latest, InboxState finalized, InboxState settled) {
     pruning.onFinalizedState();
-    acceptedCount = finalized.count();
+    recordCounts(finalized, settled);
     destination.onInbox(latest, finalized, settled);
+  }
+
+  private void recordCounts(InboxState finalized, InboxState settled) {
+    index
+        .counts()
+        .onInbox(finalized, settled.count(), chainStatus.heads().orElseThrow().finalized());
   }
 
   @Override
@@ -170,14 +145,9 @@ final class LinkEvents implements LinkListener {
     onTrusted.accept(trusted);
   }
 
-  /**
-   * Returns whether events must be read even from blocks without a delivery. That is the case while
-   * a token transfer is delayed or a failed message can be retried, because the release or retry
-   * can occur in any block.
-   */
   @Override
   public boolean isAwaitingEvents() {
-    return delays.isAnyOpen() || finalDelays.isAnyOpen() || retryable.isAnyOpen(clock.wallMillis());
+    return index.watch().isAwaitingEvents();
   }
 
   @Override
@@ -188,176 +158,59 @@ final class LinkEvents implements LinkListener {
   @Override
   public void onEventsRead(long nextBlock) {
     chainStatus.events(outgoing).onRead();
-    position.onRead(nextBlock);
   }
 
   @Override
   public void onEventsUnavailable(String reason) {
     chainStatus.events(outgoing).onUnavailable(reason, clock.nowMillis());
+    index.events().onLate();
   }
 
   @Override
   public void onEventBacklog(long blocks) {
     chainStatus.events(outgoing).onBacklog(blocks, clock.nowMillis());
+    if (blocks > 0) {
+      index.events().onLate();
+    }
   }
 
   @Override
   public boolean isSweepWanted() {
-    return traits.capabilities().hasRangeQueries() && retryable.isAnyUnhandled();
+    return index.watch().isSweepWanted();
+  }
+
+  @Override
+  public boolean isSweepDue() {
+    return index.watch().isSweepDue();
   }
 
   @Override
   public void onSettled(long count) {
-    earlyReceipts.onSettled(count);
+    index.events().onSettled(count, clock.wallMillis());
   }
 
   @Override
   public void onInboxEvents(List<InboxEvent> events) {
-    long wall = clock.wallMillis();
     for (InboxEvent event : events) {
       switch (event) {
-        case InboxEvent.Delivered delivered -> {
-          if (delivered.sequence() > 0) {
+        case InboxEvent.Delivered delivered when delivered.sequence() > 0 ->
             destination.onDelivered(delivered.sequence(), delivered.submitter());
-          }
-        }
-        case InboxEvent.EntryFailed failed -> {
-          index.onFailure(incoming, failed.index(), failed.reason());
-          retryable.onFailed(failed.index(), wall);
-        }
-        case InboxEvent.Retried retry -> onRetried(retry, /* isFinal= */ false);
         case InboxEvent.ReceiptReceived receipt ->
             chainStatus.onReceipt(outgoing, receipt.firstIndex() + receipt.outcomes().size() - 1);
-        case InboxEvent.AnswerReceived answer -> {
-          LOG.info(
-              "stream {}: the sender of message {} received its outcome: {}",
-              outgoing,
-              answer.index(),
-              answer.outcome());
-          if (answer.outcome() == Outcome.FAILED) {
-            index.onFailure(outgoing, answer.index(), answer.answer());
-          }
-        }
-        case InboxEvent.TransferDelayed delayed ->
-            delays.onDelayed(messageOf(delayed), delayed.delay());
-        case InboxEvent.DelayEnded ended -> delays.onEnded(ended.id(), ended.end());
+        case InboxEvent.AnswerReceived answer ->
+            LOG.info(
+                "stream {}: the sender of message {} received its outcome: {}",
+                outgoing,
+                answer.index(),
+                answer.outcome());
+        default -> {}
       }
-      recordOutcomes(event, wall);
     }
-  }
-
-  /**
-   * Returns the message of a delayed transfer. A refund belongs to an outgoing message, and a
-   * payout to an incoming message.
-   */
-  private MessageId messageOf(InboxEvent.TransferDelayed delayed) {
-    return new MessageId(delayed.isRefund() ? outgoing : incoming, delayed.index());
-  }
-
-  /** Records the outcomes again. The index keeps those that it already has. */
-  @Override
-  public void onRereadEvents(List<InboxEvent> events) {
-    for (InboxEvent event : events) {
-      // A reader must never see an outcome without the delay that precedes it.
-      if (event instanceof InboxEvent.TransferDelayed delayed) {
-        finalDelays.onDelayed(messageOf(delayed), delayed.delay());
-      }
-      recordOutcomes(event, clock.wallMillis());
-    }
-  }
-
-  private void recordOutcomes(InboxEvent event, long wall) {
-    switch (event) {
-      case InboxEvent.Delivered delivered when !delivered.outcomes().isEmpty() ->
-          index.onOutcomes(
-              incoming,
-              delivered.firstIndex(),
-              delivered.outcomes(),
-              MessageStage.EXECUTED,
-              event.transaction(),
-              wall);
-      case InboxEvent.ReceiptReceived receipt when !traits.capabilities().executesInAnyOrder() ->
-          index.onOutcomes(
-              outgoing,
-              receipt.firstIndex(),
-              receipt.outcomes(),
-              MessageStage.RECEIPT,
-              event.transaction(),
-              wall);
-      case InboxEvent.AnswerReceived answer -> {
-        if (!answer.handled() && answer.block().ref().number() > finalAnswerBlock) {
-          retryable.onReceiptUnhandled(answer.index(), answer.entry(), wall);
-        }
-        index.onOutcomes(
-            outgoing,
-            answer.index(),
-            List.of(answer.outcome()),
-            MessageStage.RECEIPT,
-            event.transaction(),
-            wall);
-      }
-      default -> {}
-    }
+    index.events().onLatest(events, clock.wallMillis());
   }
 
   @Override
-  public void onFinalEvents(List<InboxEvent> events) {
-    for (InboxEvent event : events) {
-      switch (event) {
-        case InboxEvent.Delivered delivered ->
-            onFinal(
-                incoming,
-                delivered.firstIndex(),
-                delivered.outcomes(),
-                MessageStage.EXECUTED,
-                delivered);
-        case InboxEvent.EntryFailed failed ->
-            index.onFailure(incoming, failed.index(), failed.reason());
-        case InboxEvent.Retried retry -> {
-          onRetried(retry, /* isFinal= */ true);
-          retryable.onRetryFinalized(retry.index());
-        }
-        case InboxEvent.ReceiptReceived receipt when traits.capabilities().executesInAnyOrder() ->
-            earlyReceipts.add(receipt, acceptedCount);
-        case InboxEvent.ReceiptReceived receipt ->
-            onFinal(
-                outgoing, receipt.firstIndex(), receipt.outcomes(), MessageStage.RECEIPT, receipt);
-        case InboxEvent.AnswerReceived answer -> {
-          onFinal(
-              outgoing, answer.index(), List.of(answer.outcome()), MessageStage.RECEIPT, answer);
-          finalAnswerBlock = answer.block().ref().number();
-          // Only a finalized retry counts: the destination's nodes never drop a reported receipt.
-          if (answer.handled()) {
-            retryable.onReceiptHandled(answer.index(), answer.entry());
-            retryable.onRetryFinalized(answer.entry());
-          }
-        }
-        case InboxEvent.TransferDelayed delayed ->
-            finalDelays.onDelayed(messageOf(delayed), delayed.delay());
-        case InboxEvent.DelayEnded ended -> finalDelays.onEnded(ended.id(), ended.end());
-      }
-    }
-  }
-
-  private void recordReceipt(InboxEvent.ReceiptReceived run) {
-    MessageStage stage = MessageStage.RECEIPT;
-    index.onOutcomes(
-        outgoing, run.firstIndex(), run.outcomes(), stage, run.transaction(), clock.wallMillis());
-    onFinal(outgoing, run.firstIndex(), run.outcomes(), stage, run);
-  }
-
-  private void onFinal(
-      StreamId stream, long first, List<Outcome> outcomes, MessageStage stage, InboxEvent event) {
-    if (!outcomes.isEmpty()) {
-      index.onFinal(stream, first, outcomes, stage, event.transaction(), chainMillis(event));
-    }
-  }
-
-  private static long chainMillis(InboxEvent event) {
-    return TimeUnit.SECONDS.toMillis(event.block().timestampSeconds());
-  }
-
-  private void onRetried(InboxEvent.Retried retry, boolean isFinal) {
-    index.onRetried(incoming, retry.index(), retry.transaction(), chainMillis(retry), isFinal);
+  public void onFinalEvents(long firstBlock, long lastBlock, List<InboxEvent> events) {
+    index.events().onFinalized(firstBlock, lastBlock, events, clock.wallMillis());
   }
 }

@@ -6,6 +6,7 @@ import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainHealth;
+import dev.mallard.chain.ChainHistory;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.Continuity;
 import dev.mallard.chain.DeliverySubmitter;
@@ -253,6 +254,11 @@ final class WatchedConnector implements ChainConnector {
   @Override
   public boolean hasPrivatePayloads() {
     return chain.hasPrivatePayloads();
+  }
+
+  @Override
+  public Optional<ChainHistory> history() {
+    return chain.history();
   }
 
   @Override

@@ -155,20 +155,6 @@ public final class FinalizedState {
         .orElse(new Replaced(InboxRecovery.NONE, 0));
   }
 
-  /** Stores the first finalized block whose Inbox events about {@code remote} are unread. */
-  public void saveUnreadEventsFrom(RsmId remote, long block) throws StoreException {
-    write(eventsKey(remote), begin().u64(block));
-  }
-
-  /** Returns the block that {@link #saveUnreadEventsFrom} has stored, or 0. */
-  public long unreadEventsFrom(RsmId remote) throws StoreException {
-    return read(eventsKey(remote), RecordReader::u64).orElse(0L);
-  }
-
-  private static String eventsKey(RsmId remote) {
-    return "finalized-events-" + remote.value();
-  }
-
   private static String replacedKey(RsmId remote) {
     return "finalized-replaced-" + remote.value();
   }

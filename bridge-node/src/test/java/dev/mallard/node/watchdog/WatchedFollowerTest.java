@@ -22,7 +22,6 @@ import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.status.NodeStatus.Health;
-import dev.mallard.store.index.NoOpIndex;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,10 +44,8 @@ final class WatchedFollowerTest implements LinkListener {
   private final ChainConnector watched = watchdog.followerChain(chain);
   private final ChainMonitor monitor =
       new ChainMonitor(
-          watched,
-          new ChainMonitor.Settings(BridgeAddress.ZERO, 1_000, 60, 60, 0),
-          new NoOpIndex(),
-          rig);
+          watched, new ChainMonitor.Settings(BridgeAddress.ZERO, 1_000, 60, 60, 0), rig);
+
   private final List<String> events = new CopyOnWriteArrayList<>();
   private final List<Runnable> eventTasks = new CopyOnWriteArrayList<>();
   private final List<Long> eventPositions = new ArrayList<>();

@@ -6,6 +6,7 @@ import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainHealth;
+import dev.mallard.chain.ChainHistory;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.EndpointStatus;
@@ -35,6 +36,7 @@ import dev.mallard.chain.algorand.internal.read.BridgeState;
 import dev.mallard.chain.algorand.internal.read.HeadWatcher;
 import dev.mallard.chain.algorand.internal.read.InboxEvents;
 import dev.mallard.chain.algorand.internal.read.OutboxReader;
+import dev.mallard.chain.algorand.internal.read.PastBlocks;
 import dev.mallard.chain.algorand.internal.read.RoundStates;
 import dev.mallard.chain.algorand.internal.read.SentHistory;
 import dev.mallard.chain.algorand.internal.registry.RegistryDuties;
@@ -229,6 +231,13 @@ public final class AlgorandConnector implements ChainConnector {
   public List<InboxEvent> inboxEvents(StreamId incoming, long fromBlock, long toBlock)
       throws ChainUnavailableException {
     return new InboxEvents(blocks, registry::keyOf).read(incoming.source(), fromBlock, toBlock);
+  }
+
+  @Override
+  public Optional<ChainHistory> history() {
+    AlgodPool own = new AlgodPool(rsm(), options.genesisHash(), options.algods(), clock);
+    return Optional.of(
+        new PastBlocks(new BlockReader(own, state.apps()), options.deploymentRound()));
   }
 
   @Override

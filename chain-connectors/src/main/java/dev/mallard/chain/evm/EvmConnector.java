@@ -11,6 +11,7 @@ import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainHealth;
+import dev.mallard.chain.ChainHistory;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.Continuity;
 import dev.mallard.chain.DeliverySubmitter;
@@ -44,6 +45,7 @@ import dev.mallard.chain.evm.internal.read.OutboxLogs;
 import dev.mallard.chain.evm.internal.read.OutboxReader;
 import dev.mallard.chain.evm.internal.read.OutboxStart;
 import dev.mallard.chain.evm.internal.read.OutboxStateVerifier;
+import dev.mallard.chain.evm.internal.read.PastLogs;
 import dev.mallard.chain.evm.internal.read.UnfinalReader;
 import dev.mallard.chain.evm.internal.registry.AccumulatorHistory;
 import dev.mallard.chain.evm.internal.registry.RegistryCalls;
@@ -77,7 +79,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class EvmConnector implements ChainConnector {
 
   private final EvmOptions options;
-  private final long transactionBytesMax;
+  private final ChainProfile profile;
   private final RpcEnvironment environment;
   private final RpcPool pool;
   private final HeadStateCache stateCache;
@@ -148,15 +150,12 @@ public final class EvmConnector implements ChainConnector {
       int quorum,
       RpcEnvironment environment) {
     this.options = options;
-    this.transactionBytesMax = profile.transactionBytesMax();
+    this.profile = profile;
     this.environment = environment;
     RsmId chain = options.chain();
     RpcLimits limits = options.limits();
     InstantSource clock = environment.steadyClock();
-    List<RpcEndpoint> endpoints =
-        options.rpcUrls().stream()
-            .map(url -> RpcEndpoint.ofNode(url, chain, environment, limits, profile))
-            .toList();
+    List<RpcEndpoint> endpoints = newEndpoints();
     this.pool =
         new RpcPool(
             chain, endpoints, limits, clock, quorum, environment.timer(), environment::execute);
@@ -295,6 +294,13 @@ public final class EvmConnector implements ChainConnector {
   }
 
   @Override
+  public Optional<ChainHistory> history() {
+    RpcPool own = new RpcPool(rsm(), newEndpoints(), options.limits(), environment.steadyClock());
+    return Optional.of(
+        new PastLogs(pool, own, inboxReader, options.outbox(), options.deploymentBlock()));
+  }
+
+  @Override
   public List<UnfinalEntries> unfinal(long fromBlock, BlockHead latest)
       throws ChainUnavailableException {
     if (fromBlock == latest.ref().number() && stateCache.showsNoEntriesIn(latest)) {
@@ -411,7 +417,7 @@ public final class EvmConnector implements ChainConnector {
         payer,
         nonceQueue,
         options.fees().gasMax(),
-        transactionBytesMax,
+        profile.transactionBytesMax(),
         this::hasEmptyBlocks);
   }
 
@@ -438,6 +444,12 @@ public final class EvmConnector implements ChainConnector {
   @Override
   public List<EndpointStatus> endpoints() {
     return pool.statuses();
+  }
+
+  private List<RpcEndpoint> newEndpoints() {
+    return options.rpcUrls().stream()
+        .map(url -> RpcEndpoint.ofNode(url, rsm(), environment, options.limits(), profile))
+        .toList();
   }
 
   private void onNewHead(Optional<Hash32> block) {

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
+import dev.mallard.chain.ChainHealth;
+import dev.mallard.chain.ChainHistory;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
@@ -24,6 +26,7 @@ import dev.mallard.stake.StreamId;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -166,6 +169,53 @@ public abstract class ConnectorKit {
       assertEquals(3, delivered.outcomes().size());
     }
     assertEquals(state, connector.settled(incoming(), state));
+  }
+
+  @Test
+  final void aHistoryReturnsWhatTheFollowerRead() throws Exception {
+    Optional<ChainHistory> history = connector.history();
+    if (history.isEmpty()) {
+      return;
+    }
+    long first = connector.heads().latest().ref().number();
+    chain.send(2);
+    chain.send(3);
+    new Submissions(connector.submitter(incoming())).mined(chain.delivery(1, 3));
+    chain.makeFinal();
+    long last = connector.heads().finalized().ref().number();
+
+    List<InboxEvent> events = new ArrayList<>();
+    for (long to = last; to >= first; ) {
+      ChainHistory.Page<InboxEvent> page = history.get().events(incoming(), first, to);
+      events.addAll(0, page.items());
+      to = page.first().ref().number() - 1;
+    }
+    List<ChainHistory.Sent> sent = new ArrayList<>();
+    for (long to = last; to >= first; ) {
+      ChainHistory.Page<ChainHistory.Sent> page = history.get().sent(chain.outgoing(), 2, 4, to);
+      sent.addAll(0, page.items());
+      to = page.first().ref().number() - 1;
+    }
+
+    assertFalse(events.isEmpty());
+    assertEquals(
+        connector.inboxEvents(incoming(), first, last).stream()
+            .map(InboxEvent::transaction)
+            .toList(),
+        events.stream().map(InboxEvent::transaction).toList());
+    List<OutboxEntry> entries =
+        read(connector, connector.start(chain.outgoing()), MANY_BLOCKS).entries();
+    assertEquals(entries.subList(1, 4), sent.stream().map(ChainHistory.Sent::entry).toList());
+    assertEquals(
+        chain.accumulator().chain(chain.outgoing(), Hash32.ZERO, entries).get(4),
+        sent.getLast().acc());
+
+    ChainHealth before = connector.health();
+    chain.disconnect();
+    assertThrows(
+        ChainUnavailableException.class, () -> history.get().events(incoming(), first, last));
+    assertEquals(before, connector.health());
+    chain.reconnect();
   }
 
   private static List<Long> indexesWithOutcome(List<InboxEvent> events) {

@@ -129,13 +129,7 @@ final class IdleCallsTest implements RpcEnvironment, RpcEnvironment.Timer, NodeC
         new ChainStatus(settings, chain::hasEmptyBlocks, chain::endpoints, RestoreDiagnosis.NONE);
     UnfinalFollower unfinal = new UnfinalFollower(chain, new NoOpIndex());
     ChainFollower follower =
-        new ChainMonitor(
-                chain,
-                status,
-                settings,
-                new NoOpIndex(),
-                this,
-                heads -> execute(() -> unfinal.read(heads)))
+        new ChainMonitor(chain, status, settings, this, heads -> execute(() -> unfinal.read(heads)))
             .follower();
     follower.add(
         new LinkFollower(chain, model.outgoing(), Optional.empty(), 0, this, OutboxRecovery.NONE));

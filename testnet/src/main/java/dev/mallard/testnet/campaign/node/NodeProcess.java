@@ -16,7 +16,8 @@ import dev.mallard.chain.evm.ProfileKey;
 import dev.mallard.chain.evm.RpcLimits;
 import dev.mallard.chain.evm.TransactionSigner;
 import dev.mallard.deliver.DeliveryLimits;
-import dev.mallard.follow.EventPosition;
+import dev.mallard.family.model.traits.Capabilities;
+import dev.mallard.index.LinkIndex;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.keys.SignerUnavailableException;
 import dev.mallard.node.Connectors;
@@ -124,8 +125,7 @@ public final class NodeProcess {
     ChainMonitor.Settings settings =
         new ChainMonitor.Settings(
             key, POLL_MILLIS, Schedule.HEAD_AGE_SECONDS, WAIT_SECONDS_MAX, TRUST_HOURS_MIN);
-    this.monitor =
-        new ChainMonitor(watchdog.followerChain(chain), settings, node.index(), environment);
+    this.monitor = new ChainMonitor(watchdog.followerChain(chain), settings, environment);
     StreamId outgoing = node.chain().outgoing();
     StoreIdentity identity =
         new StoreIdentity(outgoing.source(), key, List.of(outgoing, outgoing.reverse()));
@@ -277,7 +277,11 @@ public final class NodeProcess {
         new ChainMonitor.Link(
             created,
             Optional.of(watchdog.followerValidators(registry)),
-            EventPosition.NONE,
+            LinkIndex.withoutBackfill(
+                node.index(),
+                created.destination().stream(),
+                Capabilities.DEFAULT,
+                environment::nowMillis),
             task -> events.post(task, () -> {}),
             false,
             set -> {}));

@@ -5,6 +5,7 @@ import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainHealth;
+import dev.mallard.chain.ChainHistory;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.Continuity;
 import dev.mallard.chain.DeliverySubmitter;
@@ -112,6 +113,11 @@ public class ForwardingConnector implements ChainConnector {
   @Override
   public boolean hasPrivatePayloads() {
     return delegate.hasPrivatePayloads();
+  }
+
+  @Override
+  public Optional<ChainHistory> history() {
+    return delegate.history();
   }
 
   @Override

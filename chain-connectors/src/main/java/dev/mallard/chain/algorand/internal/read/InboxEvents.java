@@ -43,13 +43,18 @@ public final class InboxEvents {
   public List<InboxEvent> read(RsmId remote, long from, long to) throws ChainUnavailableException {
     List<InboxEvent> events = new ArrayList<>();
     for (long round = from; round <= to; round++) {
-      BridgeBlock block = blocks.get(round);
-      // Delays come first, so that a delayed transfer never shows as paid.
-      for (PayoutLog log : block.payouts()) {
-        log.translate(blocks.tokenBridge(), remote, block).ifPresent(events::add);
-      }
-      block.events().forEach(logged -> events.addAll(translate(remote, block.head(), logged)));
+      events.addAll(in(blocks.get(round), remote));
     }
+    return events;
+  }
+
+  List<InboxEvent> in(BridgeBlock block, RsmId remote) throws ChainUnavailableException {
+    List<InboxEvent> events = new ArrayList<>();
+    // Delays come first, so that a delayed transfer never shows as paid.
+    for (PayoutLog log : block.payouts()) {
+      log.translate(blocks.tokenBridge(), remote, block).ifPresent(events::add);
+    }
+    block.events().forEach(logged -> events.addAll(translate(remote, block.head(), logged)));
     return events;
   }
 

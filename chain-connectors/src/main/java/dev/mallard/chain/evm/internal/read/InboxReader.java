@@ -221,7 +221,7 @@ public final class InboxReader {
         });
   }
 
-  private List<LogRecord> logs(RpcEndpoint endpoint, Hash32 other, long from, long to)
+  List<LogRecord> logs(RpcEndpoint endpoint, Hash32 other, long from, long to)
       throws EndpointFaultException {
     List<Object> topics =
         List.of(InboxEventDecoder.EVENTS.stream().map(Hash32::toHex).toList(), other.toHex());
@@ -238,8 +238,7 @@ public final class InboxReader {
     return logs;
   }
 
-  private static List<InboxEvent> events(
-      RpcEndpoint endpoint, List<LogRecord> logs, long from, long to)
+  static List<InboxEvent> events(RpcEndpoint endpoint, List<LogRecord> logs, long from, long to)
       throws EndpointFaultException {
     Set<BlockRef> blocks = new LinkedHashSet<>();
     for (LogRecord log : logs) {

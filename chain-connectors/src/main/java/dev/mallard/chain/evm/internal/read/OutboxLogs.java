@@ -133,7 +133,7 @@ public record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId st
   /** A block that holds requested entries, and the index of the last such entry in it. */
   record EntryBlock(long block, long lastIndex) {}
 
-  private LogReader.Query<LogRecord> query(IndexRange range) {
+  LogReader.Query<LogRecord> query(IndexRange range) {
     return (from, to) -> read(endpoint.send(RpcCall.logs(outbox, topics(range), from, to)));
   }
 

@@ -1,0 +1,168 @@
+package dev.mallard.node;
+
+import dev.mallard.bridge.node.NodeChain;
+import dev.mallard.bridge.node.WatchedChain;
+import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.family.ConfiguredChains;
+import dev.mallard.index.Backfill;
+import dev.mallard.index.EntrySource;
+import dev.mallard.index.LinkIndex;
+import dev.mallard.index.OutboxPosition;
+import dev.mallard.index.OutgoingStream;
+import dev.mallard.index.entries.IndexedHistory;
+import dev.mallard.index.entries.MissingEntries;
+import dev.mallard.node.health.NodeClock;
+import dev.mallard.replica.BridgeReplica;
+import dev.mallard.replica.source.SourceStream;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import dev.mallard.status.IndexStatus;
+import dev.mallard.store.BridgeStore;
+import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.journal.FinalizedState;
+import dev.mallard.store.journal.Journal;
+import dev.mallard.store.journal.RecoveredSource;
+import dev.mallard.store.kv.StoreException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/** Creates the index of each link, and fills their gaps on one background thread. */
+final class NodeIndexer implements AutoCloseable {
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+
+  private final NodeConfig config;
+  private final ChainConnector chain;
+  private final BridgeStore store;
+  private final Backfill backfill;
+  private final Optional<WatchedChain> contracts;
+  private final Map<RsmId, LinkIndex> links = new ConcurrentHashMap<>();
+  private final Semaphore stop = new Semaphore(0);
+  private final Thread thread = Thread.ofPlatform().daemon().name("backfill").unstarted(this::run);
+
+  NodeIndexer(NodeConfig config, ChainConnector chain, BridgeStore store) {
+    this.config = config;
+    this.chain = chain;
+    this.store = store;
+    this.contracts =
+        NodeChain.local(config.chain(), ConfiguredChains.valid(config)).map(WatchedChain::of);
+    this.backfill = new Backfill(config.index().readsPerSecond());
+  }
+
+  /** Returns the status of a node that has not read its chain yet. */
+  static IndexStatus unread(NodeConfig config) {
+    return status(config, Map.of());
+  }
+
+  IndexStatus status() {
+    return status(config, links);
+  }
+
+  private static IndexStatus status(NodeConfig config, Map<RsmId, LinkIndex> links) {
+    List<IndexStatus.StreamIndex> streams = new ArrayList<>();
+    for (NodeConfig.Remote remote : config.remotes()) {
+      LinkIndex link = links.get(remote.id());
+      if (link == null) {
+        StreamId outgoing = new StreamId(config.chain().id(), remote.id());
+        streams.add(IndexStatus.StreamIndex.unread(outgoing));
+        streams.add(IndexStatus.StreamIndex.unread(outgoing.reverse()));
+      } else {
+        streams.addAll(link.status());
+      }
+    }
+    return new IndexStatus(streams);
+  }
+
+  /** Starts indexing a replica's streams. The caller connects the result to the follower. */
+  LinkIndex add(BridgeReplica replica, FinalizedState.Origin origin) throws StoreException {
+    StreamId incoming = replica.destination().stream();
+    LinkIndex.Setup setup =
+        new LinkIndex.Setup(
+            store.messages(),
+            incoming,
+            ContractServices.traits(config).of(config.chain().id()).capabilities(),
+            store.finalizedState().replaced(incoming.source()).eventsFrom(),
+            NodeClock.SYSTEM::nowMillis);
+    OutgoingStream outgoing =
+        new StoredStream(
+            store, replica.source(), origin.limits(), origin.validators().epoch().number());
+    EntrySource others =
+        chain.hasPrivatePayloads()
+            ? EntrySource.NONE
+            : new MissingEntries(replica, store.messages(), contracts);
+    LinkIndex link =
+        new LinkIndex(
+            setup, chain.history().map(past -> new LinkIndex.PastChain(past, outgoing)), others);
+    links.put(incoming.source(), link);
+    replica.remoteStatus().useHistory(new IndexedHistory(() -> new IndexStatus(link.status())));
+    backfill.add(link);
+    return link;
+  }
+
+  /** Notes that a client has read a message of the link with a remote chain. */
+  void onRead(RsmId remote, MessageRecord message) {
+    Objects.requireNonNull(links.get(remote)).watch().onRead(message);
+  }
+
+  void start() {
+    thread.start();
+  }
+
+  private void run() {
+    try {
+      long pause = 0;
+      while (!stop.tryAcquire(pause, TimeUnit.MILLISECONDS)) {
+        pause = backfill.step(NodeClock.SYSTEM.nowMillis());
+      }
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Interrupts a read in progress, and waits for it, so that it writes nothing after a rewind. */
+  @Override
+  public void close() {
+    stop.release();
+    thread.interrupt();
+    contracts.ifPresent(WatchedChain::close);
+    try {
+      thread.join(STOP_TIMEOUT.toMillis());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private record StoredStream(
+      Journal journal, SourceStream source, BundleLimits limits, long firstEpoch)
+      implements OutgoingStream {
+    @Override
+    public Optional<OutboxPosition> end() throws StoreException {
+      RecoveredSource stored = journal.loadSource(source.stream());
+      long epoch =
+          journal.loadStakes(source.stream()).stream()
+              .filter(start -> start.bundle() <= stored.lastSequence() + 1)
+              .mapToLong(start -> start.table().epoch().number())
+              .max()
+              .orElse(firstEpoch);
+      // A cursor can include entries of the block after its own.
+      return stored
+          .cursor()
+          .map(at ->
+              new OutboxPosition(
+                  at.count(), at.acc(), stored.lastSequence(), epoch, at.block().number() + 1));
+    }
+
+    @Override
+    public long quacked() {
+      return source.status().quacked();
+    }
+  }
+}
