@@ -33,7 +33,7 @@ final class StatusText {
         "\n",
         head(status),
         chain(status.chain()) + endpoints(status.chain()),
-        streams(status),
+        streams(status) + IndexText.of(status.index()),
         sides(peers) + status.coverage().map(StatusText::coverage).orElse(""),
         health(status));
   }
