@@ -35,6 +35,7 @@ import dev.mallard.app.cli.ledger.LedgerCommand;
 import dev.mallard.app.cli.ledger.MirrorCommand;
 import dev.mallard.app.cli.ledger.ReconcileCommand;
 import dev.mallard.app.cli.node.DoctorCommand;
+import dev.mallard.app.cli.node.IndexCommand;
 import dev.mallard.app.cli.node.InitCommand;
 import dev.mallard.app.cli.node.NodeCommand;
 import dev.mallard.app.cli.node.StatusCommand;
@@ -215,6 +216,7 @@ public final class Mallard extends CommandGroup {
         new NodeCommand(MallardNode::start, ExitHook.ofProcess()),
         new StatusCommand(),
         new DoctorCommand(),
+        new IndexCommand(),
         new TransferCommand(),
         new MessageCommand(),
         new AuditCommand(),

@@ -2,6 +2,7 @@ package dev.mallard.store;
 
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.IndexColumns;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.RocksMessageIndex;
@@ -20,6 +21,7 @@ import dev.mallard.store.kv.StoreDatabase;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.store.kv.StoreLimits;
 import dev.mallard.store.kv.StoreMetrics;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -126,6 +128,21 @@ public final class BridgeStore extends StoredJournal implements AutoCloseable {
   }
 
   /**
+   * Deletes the message index of a stopped node, and changes no record of the journal. It needs no
+   * bridge key.
+   *
+   * @param outgoing any stream from the node's chain
+   */
+  public static void clearIndex(Path folder, StreamId outgoing) throws IOException {
+    StoreIdentity anyKey =
+        new StoreIdentity(
+            outgoing.source(),
+            BridgeAddress.of(new byte[BridgeAddress.ADDRESS_BYTES]),
+            List.of(outgoing));
+    new StoreFolder(folder, anyKey, StoreLimits.defaults()).clearIndex();
+  }
+
+  /**
    * {@inheritDoc}
    *
    * <p>The following commits are refused without marking the store as failed:
@@ -213,6 +230,11 @@ public final class BridgeStore extends StoredJournal implements AutoCloseable {
   /** Returns the stored copy of the finalized contract state that was last read. */
   public FinalizedState finalizedState() {
     return new FinalizedState(database);
+  }
+
+  /** Returns whether a compaction is due or running, so that a benchmark can wait for it. */
+  public boolean isCompacting() throws StoreException {
+    return database.isCompacting();
   }
 
   /** Returns the store's counters, for metrics. */

@@ -3,6 +3,7 @@ package dev.mallard.store;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.store.index.IndexColumns;
 import dev.mallard.store.journal.JournalColumns;
 import dev.mallard.store.journal.StoreIdentity;
 import dev.mallard.store.kv.Family;
@@ -104,7 +105,7 @@ final class StoreFolder {
       migration.run(old -> new JournalOne(old, checkOwner(old, JournalOne.VERSION), inboxes));
     } else {
       checkFamilies(families);
-      checkReadOnly();
+      checkReadOnly(meta -> checkOwner(meta, JournalColumns.VERSION));
     }
     StoreDatabase database =
         StoreDatabase.open(
@@ -242,7 +243,8 @@ final class StoreFolder {
    * Checks the store's version and owner in read-only mode, because opening for writing would
    * rewrite the files of a store that is then refused. Checks nothing if the read-only open fails.
    */
-  private void checkReadOnly() throws StoreException {
+  private void checkReadOnly(StoreDatabase.Read<StoreDatabase, StoreIdentity> check)
+      throws StoreException {
     StoreDatabase meta;
     try {
       meta =
@@ -259,7 +261,7 @@ final class StoreFolder {
       return;
     }
     try (meta) {
-      checkOwner(meta, JournalColumns.VERSION);
+      check.apply(meta);
     }
   }
 
@@ -274,6 +276,15 @@ final class StoreFolder {
    * belongs to this replica.
    */
   private StoreIdentity checkOwner(StoreDatabase database, int journal) throws StoreException {
+    StoreIdentity owner = checkChain(database, journal);
+    if (!owner.key().equals(identity.key())) {
+      throw wrongOwner(
+          "the replica with key " + owner.key(), "the replica with key " + identity.key());
+    }
+    return owner;
+  }
+
+  private StoreIdentity checkChain(StoreDatabase database, int journal) throws StoreException {
     byte[] format =
         database.get(JournalColumns.META, FORMAT_KEY).orElseThrow(() -> missing("format version"));
     int found = format.length == 1 ? format[0] & 0xff : -1;
@@ -291,10 +302,6 @@ final class StoreFolder {
     StoreIdentity owner = decode(record, database, journal);
     if (!owner.rsm().equals(identity.rsm())) {
       throw wrongOwner("RSM " + owner.rsm(), "RSM " + identity.rsm());
-    }
-    if (!owner.key().equals(identity.key())) {
-      throw wrongOwner(
-          "the replica with key " + owner.key(), "the replica with key " + identity.key());
     }
     return owner;
   }
@@ -340,5 +347,23 @@ final class StoreFolder {
               }
               return new StoreIdentity(rsm, key, streams);
             });
+  }
+
+  /**
+   * Deletes the message index of an existing store. It checks the owner's chain, but not its key.
+   */
+  void clearIndex() throws IOException {
+    if (!Files.exists(folder.resolve(DATABASE))) {
+      throw refused("has no database", "Check data-folder in the node's configuration");
+    }
+    loadLibrary();
+    checkFamilies(families());
+    checkReadOnly(meta -> checkChain(meta, JournalColumns.VERSION));
+    try (StoreDatabase database =
+        StoreDatabase.open(
+            folder, folder.resolve(DATABASE), limits, BridgeStore.FAMILIES, Mode.WRITE)) {
+      checkChain(database, JournalColumns.VERSION);
+      IndexColumns.clear(database);
+    }
   }
 }

@@ -49,6 +49,7 @@ public final class HttpOptions {
           "ledger unshare",
           "mirror",
           "reconcile",
+          "index",
           "help",
           "completion");
 

@@ -124,8 +124,9 @@ final class StageTable {
   Optional<StageRange> find(StreamKind kind, long index) throws StoreException {
     Chunk chunk = cache.get(kind);
     if (chunk == null || index < chunk.from() || index > chunk.to()) {
-      // Most reads concern one message, so only a second read of a kind loads a whole chunk.
-      chunk = readDown(kind, index, chunk == null ? 1 : CHUNK);
+      // A whole chunk pays off only when a search descends through adjacent messages.
+      boolean isNear = chunk != null && index < chunk.from() && chunk.from() - index <= CHUNK;
+      chunk = readDown(kind, index, isNear ? CHUNK : 1);
       cache.put(kind, chunk);
     }
     return Optional.ofNullable(chunk.ranges().floorEntry(index))

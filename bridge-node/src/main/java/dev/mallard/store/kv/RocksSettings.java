@@ -7,6 +7,7 @@ import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
+import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.WALRecoveryMode;
@@ -59,10 +60,13 @@ final class RocksSettings implements AutoCloseable {
 
   ColumnFamilyOptions family(Family family) {
     boolean large = family.size() == Family.Size.LARGE;
+    boolean hasLongHistory = limits.messagesMax() > StoreLimits.defaults().messagesMax();
     return own(new ColumnFamilyOptions())
         .setWriteBufferSize(limits.writeBuffersBytes() / (large ? 2 : 8))
         .setArenaBlockSize(large ? LARGE_ARENA_BYTES : SMALL_ARENA_BYTES)
         .setMaxWriteBufferNumber(2)
+        // Each read seeks in every file of level 0, and a long history is mostly not cached.
+        .setLevel0FileNumCompactionTrigger((hasLongHistory && !large) ? 2 : 4)
         .setTargetFileSizeBase(8 * MIB)
         .setMaxBytesForLevelBase(32 * MIB)
         // Most records are deleted soon, so only those that survive a compaction are compressed.
@@ -71,6 +75,9 @@ final class RocksSettings implements AutoCloseable {
         .setTableFormatConfig(
             new BlockBasedTableConfig()
                 .setBlockCache(cache)
+                // The block indexes of a long message history exceed the cache. With
+                // partitions, a cache miss reads one small block and not a file's whole index.
+                .setIndexType(large ? IndexType.kBinarySearch : IndexType.kTwoLevelIndexSearch)
                 .setCacheIndexAndFilterBlocks(true)
                 .setPinL0FilterAndIndexBlocksInCache(true));
   }

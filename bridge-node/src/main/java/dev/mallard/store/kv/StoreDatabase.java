@@ -152,6 +152,16 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
         });
   }
 
+  /** Returns whether RocksDB is compacting files in the background. */
+  public boolean isCompacting() throws StoreException {
+    return access(
+        "read its statistics",
+        r ->
+            r.getLongProperty("rocksdb.num-running-compactions")
+                    + r.getAggregatedLongProperty("rocksdb.compaction-pending")
+                > 0);
+  }
+
   /** Computes a result from stored data. */
   public interface Read<S, T> {
     T apply(S source) throws StoreException;

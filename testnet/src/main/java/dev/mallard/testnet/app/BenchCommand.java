@@ -38,6 +38,7 @@ import picocli.CommandLine.Parameters;
       BenchCommand.Full.class,
       ScaleCommand.class,
       SoakCommand.class,
+      IndexBenchCommand.class,
       EtcdBenchCommand.class,
       BenchCommand.Show.class,
       BenchCommand.Compare.class,

@@ -4,16 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.stake.StreamId;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageQuery;
 import dev.mallard.store.kv.StoreException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,6 +73,28 @@ final class IndexUpgradeTest {
     assertEquals(List.of("EXECUTED", "FAILED", "EXPIRED"), Files.readAllLines(reported));
     assertEquals(
         List.of("EXECUTED"), IndexScript.UnhandledResponses.reported(temp.resolve("current")));
+  }
+
+  @Test
+  void backfilledMessagesSurviveARollbackToRelease030() throws Exception {
+    StreamId stream = StreamId.parse("3-1");
+    Path steady = temp.resolve("steady");
+    Path rolledBack = temp.resolve("rolled-back");
+    for (Path folder : List.of(steady, rolledBack)) {
+      IndexScript.run(folder, 1, ALL, 0, 10);
+      try (BridgeStore store = IndexScript.open(folder, ALL)) {
+        OutboxEntry entry =
+            new OutboxEntry(1, Bytes.of(1), Bytes.of(2), 0, 0, 0, BigInteger.ONE, Bytes.EMPTY);
+        store.messages().onOlderEntries(stream, 1, 1, List.of(entry), List.of(), 1);
+      }
+    }
+    IndexScript.run(steady, 1, ALL, 10, 25);
+    ReleasedProgram.V0_3_0.runClass(
+        IndexScript.class, rolledBack, 1, ALL, 10, 25, temp.resolve("responses.txt"));
+
+    assertIterableEquals(
+        IndexScript.run(steady, 1, ALL, 25, 40), IndexScript.run(rolledBack, 1, ALL, 25, 40));
+    assertTrue(messages(rolledBack).contains("3-1-1 0"));
   }
 
   private List<String> runRelease(Path store, long seed, int kept, int from, int end)

@@ -1,0 +1,40 @@
+package dev.mallard.testnet.app;
+
+import dev.mallard.app.cli.ExitCode;
+import dev.mallard.testnet.bench.parts.IndexBench;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The {@code mallard bench index} command. */
+@Command(
+    name = "index",
+    description = {
+      "Compare look-ups in a message index with those in one of a tenth of its size.",
+      "Exits with 1 if they take more than twice as long, or if the heap grows."
+    })
+final class IndexBenchCommand extends DevCommand {
+  private static final int MESSAGES_MIN = 1_000;
+  private static final int MESSAGES_MAX = 100_000_000;
+
+  @Option(
+      names = "--messages",
+      paramLabel = "N",
+      defaultValue = "1000000",
+      description = "Messages in the larger index (default: ${DEFAULT-VALUE}).")
+  private int messages;
+
+  @Override
+  public Integer call() throws IOException {
+    requireInRange("--messages", messages, MESSAGES_MIN, MESSAGES_MAX);
+    Path folder = Files.createTempDirectory("mallard-index-");
+    try {
+      return IndexBench.run(folder, messages, out()) ? ExitCode.OK : ExitCode.FAILED;
+    } finally {
+      NetworkFolder.deleteTree(folder);
+    }
+  }
+}
