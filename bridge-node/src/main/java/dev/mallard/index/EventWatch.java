@@ -45,7 +45,7 @@ public final class EventWatch {
     long until = watchedUntil;
     if (clock.getAsLong() >= until && until != checkedUntil) {
       checkedUntil = until;
-      if (hasOpenDelay()) {
+      if (hasOpenFact(/* isStart= */ until == Long.MIN_VALUE)) {
         watch();
       }
     }
@@ -89,7 +89,8 @@ public final class EventWatch {
     watchedUntil = clock.getAsLong() + WATCH_MILLIS;
   }
 
-  private boolean hasOpenDelay() {
+  /** A response may never be retried, so it counts only once after a start. */
+  private boolean hasOpenFact(boolean isStart) {
     try {
       for (StreamId stream : List.of(incoming, incoming.reverse())) {
         if (!index.delayed(stream, /* isFinal= */ true).isEmpty()
@@ -97,7 +98,7 @@ public final class EventWatch {
           return true;
         }
       }
-      return false;
+      return isStart && !index.unhandledResponses(incoming.reverse()).isEmpty();
     } catch (StoreException unreadable) { // The REST API reports this when it reads the index.
       return false;
     }

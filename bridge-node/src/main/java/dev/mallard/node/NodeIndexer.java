@@ -22,8 +22,7 @@ import dev.mallard.status.IndexStatus;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.index.MessageRecord;
 import dev.mallard.store.journal.FinalizedState;
-import dev.mallard.store.journal.Journal;
-import dev.mallard.store.journal.RecoveredSource;
+import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.store.kv.StoreException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -141,23 +140,23 @@ final class NodeIndexer implements AutoCloseable {
   }
 
   private record StoredStream(
-      Journal journal, SourceStream source, BundleLimits limits, long firstEpoch)
+      BridgeStore journal, SourceStream source, BundleLimits limits, long firstEpoch)
       implements OutgoingStream {
     @Override
     public Optional<OutboxPosition> end() throws StoreException {
-      RecoveredSource stored = journal.loadSource(source.stream());
+      Optional<StoreWrite.Cursor> stored = journal.readCursor(source.stream());
+      long sequence = stored.map(StoreWrite.Cursor::lastSequence).orElse(0L);
       long epoch =
           journal.loadStakes(source.stream()).stream()
-              .filter(start -> start.bundle() <= stored.lastSequence() + 1)
+              .filter(start -> start.bundle() <= sequence + 1)
               .mapToLong(start -> start.table().epoch().number())
               .max()
               .orElse(firstEpoch);
       // A cursor can include entries of the block after its own.
       return stored
-          .cursor()
+          .map(StoreWrite.Cursor::cursor)
           .map(at ->
-              new OutboxPosition(
-                  at.count(), at.acc(), stored.lastSequence(), epoch, at.block().number() + 1));
+              new OutboxPosition(at.count(), at.acc(), sequence, epoch, at.block().number() + 1));
     }
 
     @Override

@@ -50,13 +50,6 @@ public interface MessageIndex extends IndexWriter {
   }
 
   /**
-   * Returns whether an entry can be retried if it fails; false if the entry is not in the index.
-   */
-  default boolean isRetryable(StreamId stream, long index) throws StoreException {
-    return false;
-  }
-
-  /**
    * Replaces the complete set of messages sent in unfinalized blocks. These messages are kept only
    * in memory, but {@link #find} returns them, and {@link #search} lists them on its first page.
    */

@@ -320,12 +320,6 @@ final class MessageSearch {
     return stored.has(OutboxEntry.KEEP);
   }
 
-  /** Implements {@link MessageIndex#isRetryable}. */
-  boolean isRetryable(StreamId stream, long index) throws StoreException {
-    Optional<MessageRecord> stored = runs.find(stream, index);
-    return stored.isPresent() && hasKeepFlag(stored.get());
-  }
-
   /** Implements {@link MessageIndex#facts}. */
   List<EntryFact> facts(StreamId stream, long index) throws StoreException {
     StageTable stages = new StageTable(database);

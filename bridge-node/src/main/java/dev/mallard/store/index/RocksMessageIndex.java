@@ -168,11 +168,6 @@ public final class RocksMessageIndex extends UpdateWriter implements MessageInde
   }
 
   @Override
-  public boolean isRetryable(StreamId stream, long index) throws StoreException {
-    return read(reader -> reader.isRetryable(stream, index));
-  }
-
-  @Override
   public void onUnfinalized(List<UnfinalEntries> blocks) {
     changeListener.accept(unfinalized.replace(blocks, tokenBridges()::of));
   }

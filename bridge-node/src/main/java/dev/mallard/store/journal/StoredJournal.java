@@ -26,10 +26,15 @@ public abstract class StoredJournal implements Journal {
   /** Returns the store to read from. Other threads may write to it concurrently. */
   protected abstract RecordStore records() throws StoreException;
 
+  /** Returns the stored position in the Outbox, without loading any bundle. */
+  public Optional<StoreWrite.Cursor> readCursor(StreamId stream) throws StoreException {
+    return JournalColumns.CURSOR.get(records(), StoreKeys.stream(stream));
+  }
+
   @Override
   public RecoveredSource loadSource(StreamId stream) throws StoreException {
     RecordStore store = records();
-    Optional<StoreWrite.Cursor> cursor = JournalColumns.CURSOR.get(store, StoreKeys.stream(stream));
+    Optional<StoreWrite.Cursor> cursor = readCursor(stream);
     StoreWrite.QuackFrontier frontier = JournalColumns.frontierOf(store, stream);
     return new RecoveredSource(
         cursor.map(StoreWrite.Cursor::cursor),

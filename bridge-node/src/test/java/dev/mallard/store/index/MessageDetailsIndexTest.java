@@ -288,7 +288,7 @@ class MessageDetailsIndexTest {
     index.onOutcomes(IN, 1, List.of(Outcome.FAILED), MessageStage.EXECUTED, hash(70), 9_000);
     index.onFinal(IN, 1, List.of(Outcome.FAILED), MessageStage.EXECUTED, hash(70), 8_000);
     waitFor("its failure is final", () -> !index.facts(IN, 1).isEmpty());
-    assertTrue(index.isRetryable(IN, 1));
+    assertTrue(index.find(IN, 1).orElseThrow().has(OutboxEntry.KEEP));
     index.onRetried(IN, 1, hash(71), 20_000, false);
     waitFor(
         "the retry is indexed",
