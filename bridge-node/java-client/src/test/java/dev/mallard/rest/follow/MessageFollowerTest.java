@@ -50,7 +50,8 @@ final class MessageFollowerTest {
 
   /** Starts a node that sends the responses in order and repeats the last. Returns its URL. */
   private String serve(List<JsonNode> responses) throws IOException {
-    HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     servers.add(server);
     AtomicInteger reads = new AtomicInteger();
     server.createContext(
