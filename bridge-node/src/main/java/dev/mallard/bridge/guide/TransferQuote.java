@@ -63,6 +63,7 @@ public final class TransferQuote {
     if (outbound.isEmpty()) {
       return Optional.of(unknownToken(request, source, destination.label()));
     }
+    outbound.get().awaitReads();
     Outbound.Cost cost = outbound.get().cost().get();
     List<Warning> trust =
         TrustWarnings.of(
@@ -95,6 +96,7 @@ public final class TransferQuote {
     if (dust.signum() > 0) {
       // The dust is not sent, so the price and the sender's balance must not count it.
       outbound = sending(request.amount().subtract(dust));
+      outbound.ifPresent(Outbound::awaitReads);
     }
     return outbound.isEmpty() || inbound.isEmpty()
         ? unknownToken(request, source, destination.label())
@@ -105,7 +107,8 @@ public final class TransferQuote {
     try {
       return destination.tokenBridge().quoteArrival(request, outbound);
     } finally {
-      // Reads that outlived their quote would escape the bound on concurrent quotes ([G-4]).
+      outbound.awaitReads();
+      // The source's failure takes precedence over the destination's result.
       var _ = outbound.cost().get();
       var _ = outbound.trust().get();
     }

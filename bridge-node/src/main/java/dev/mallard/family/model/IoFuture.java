@@ -34,6 +34,17 @@ public final class IoFuture<T> {
         () -> argument.isEmpty() ? Optional.empty() : Optional.of(read.apply(argument.get())));
   }
 
+  /** Waits until the read has ended, successfully or not, or this thread is interrupted. */
+  public void awaitEnd() {
+    try {
+      var _ = read.get();
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException ignored) {
+      // A caller that needs the result gets this failure from get().
+    }
+  }
+
   /** Waits for the read to finish, and returns its result. */
   public T get() throws IOException {
     try {

@@ -40,12 +40,14 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
 import org.junit.jupiter.api.AutoClose;
@@ -67,6 +69,7 @@ final class TransferRulesTest {
 
   private final Map<String, String> responses = new ConcurrentHashMap<>();
   @AutoClose private final StubHttpServer algod;
+  private UnaryOperator<Outbound> onSending = UnaryOperator.identity();
   private long asset = 77;
   private boolean isFrozenByDefault;
   private long capacity;
@@ -222,6 +225,29 @@ final class TransferRulesTest {
     expect(ORIGIN, 100, "balance!");
   }
 
+  @Test
+  void aQuoteWaitsForAReadThatItDoesNotNeed() throws IOException {
+    List<CompletableFuture<Boolean>> reads = new ArrayList<>();
+    onSending =
+        sent -> {
+          var slow = new CompletableFuture<Boolean>().completeOnTimeout(false, 1, TimeUnit.SECONDS);
+          reads.add(slow);
+          return new Outbound(
+              sent.family(),
+              sent.origin(),
+              sent.originUnits(),
+              sent.bridge(),
+              sent.arrivalGas(),
+              sent.isPaused(),
+              IoFuture.start(slow::join),
+              sent.trust(),
+              sent.cost());
+        };
+    // Dust makes the quote read the source twice.
+    expect(ORIGIN, 101, "amount-rounded");
+    assertEquals(List.of(true, true), reads.stream().map(CompletableFuture::isDone).toList());
+  }
+
   /** Asserts the codes of a quote's warnings, where "!" marks a fatal one. */
   private Quote expect(RsmId from, long amount, String... codes) throws IOException {
     RsmId to = from.equals(ORIGIN) ? OTHER : ORIGIN;
@@ -296,7 +322,12 @@ final class TransferRulesTest {
         Deployment.class,
         () -> {},
         new FixedTerms(
-            isWrapped ? otherFamily : "algorand", "chain " + chain, route, set, destinationRead),
+            isWrapped ? otherFamily : "algorand",
+            "chain " + chain,
+            route,
+            set,
+            destinationRead,
+            onSending),
         new AlgorandFamily());
   }
 
@@ -313,7 +344,8 @@ final class TransferRulesTest {
       String label,
       AssetRoute route,
       SetTrust set,
-      CompletableFuture<Boolean> destinationRead) {
+      CompletableFuture<Boolean> destinationRead,
+      UnaryOperator<Outbound> onSending) {
 
     public FamilyTraits traits() {
       FamilyTraits real = new AlgorandFamily().traits();
@@ -330,7 +362,8 @@ final class TransferRulesTest {
         throws IOException {
       // A quote that finished with the source before it read the destination would time out here.
       IoFuture<SetTrust> trust = IoFuture.start(destinationRead.thenApply(_ -> set)::join);
-      return Optional.of(new AlgorandOutbound(route).quote(request, accountBytes, trust));
+      return Optional.of(
+          onSending.apply(new AlgorandOutbound(route).quote(request, accountBytes, trust)));
     }
 
     public Optional<Inbound> quoteArrival(TransferRequest request, Outbound sent)

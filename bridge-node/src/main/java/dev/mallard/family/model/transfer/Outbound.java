@@ -31,6 +31,13 @@ public record Outbound(
     IoFuture<Boolean> isRecipientContract,
     IoFuture<SetTrust> trust,
     IoFuture<Cost> cost) {
+  /** Waits for all reads, which would otherwise escape the bound on concurrent quotes ([G-4]). */
+  public void awaitReads() {
+    isRecipientContract.awaitEnd();
+    trust.awaitEnd();
+    cost.awaitEnd();
+  }
+
   /** The price, the sender's funds, and the obstacles to sending. */
   public record Cost(
       Optional<Quote.Price> price,
