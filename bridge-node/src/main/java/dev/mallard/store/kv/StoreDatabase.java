@@ -1,6 +1,5 @@
 package dev.mallard.store.kv;
 
-import static org.junit.jupiter.api.Assertions.fail;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
