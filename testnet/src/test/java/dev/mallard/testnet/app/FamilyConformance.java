@@ -348,12 +348,12 @@ abstract class FamilyConformance {
   @Order(12)
   void aDeliveryPaysTheRecipient() throws IOException {
     assertEquals(PayoutStatus.State.PAID, deliver(transfer));
-
     assertEquals(a.chain.outbox().stream(b.id()), b.chain.inbox().stream(a.id()).accepted());
     assertEquals(
         coin,
         b.chain.tokenBridge().inspect(wrapped().address()).supply().orElseThrow().circulating());
     assertEquals(List.of(), b.chain.tokenBridge().payoutsOf(Payout.Selection.ALL));
+    DeliveryLogCheck.assertHolds(transfer, a.chain.history(), b.chain.history());
   }
 
   @Test
