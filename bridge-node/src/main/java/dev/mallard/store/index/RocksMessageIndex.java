@@ -3,7 +3,6 @@ package dev.mallard.store.index;
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.chain.UnfinalEntries;
-import dev.mallard.family.model.Change;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
