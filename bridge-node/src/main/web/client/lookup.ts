@@ -18,7 +18,7 @@ export async function lookUp(node: NodeApi, id: string, signal?: AbortSignal): P
     const reply = await ask(fallback, id, signal ? AbortSignal.any([signal, timeout]) : timeout);
     // A fallback that is unreachable, or has never heard of the message, gives no reason to wait.
     const isUsable = !(reply instanceof MallardError) || reply.unknown;
-    if (isUsable && rank(reply) < rank(best)) best = reply;
+    if (isUsable && !isBehind(reply, best) && rank(reply) < rank(best)) best = reply;
   }
   if (best instanceof MallardError) throw best;
   return best;
@@ -31,6 +31,11 @@ export function isPassing({ kind, status = 0 }: MallardError): boolean {
 
 function ask(node: NodeApi, id: string, signal?: AbortSignal): Promise<Reply> {
   return node.get<Message>(`/v1/messages/${id}`, {}, signal).then(withStatus).catch(toMallardError);
+}
+
+/** A node that has missed the delivery may call the message pending forever. */
+function isBehind(reply: Reply, other: Reply): boolean {
+  return reply.status === 'pending' && !(other instanceof MallardError) && !!other.outcome;
 }
 
 /** Lower is better: a complete message, a known status, a node that may still learn the status, and one that will not. */

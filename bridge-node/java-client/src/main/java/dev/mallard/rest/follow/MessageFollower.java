@@ -95,7 +95,7 @@ public final class MessageFollower {
       NodeReply reply = NodeReply.read(nodes.get(i), id);
       // A fallback that is unreachable, or has never heard of the message, gives no reason to wait.
       boolean isUsable = reply.message().isPresent() || reply.unknown().isPresent();
-      if (isUsable && reply.rank().compareTo(best.rank()) < 0) {
+      if (isUsable && !reply.isBehind(best) && reply.rank().compareTo(best.rank()) < 0) {
         best = reply;
       }
     }

@@ -84,6 +84,12 @@ record NodeReply(
         && unknown.filter(gap -> gap.getReason() != Unknown.ReasonEnum.NOT_READ).isPresent();
   }
 
+  /** A node that has missed the delivery may call the message pending forever. */
+  boolean isBehind(NodeReply other) {
+    return message.filter(found -> found.getStatus() == MessageStatus.PENDING).isPresent()
+        && other.message.map(Message::getOutcome).isPresent();
+  }
+
   Rank rank() {
     if (known().isPresent()) {
       return unknown.isPresent() ? Rank.STATUS_KNOWN : Rank.COMPLETE;
