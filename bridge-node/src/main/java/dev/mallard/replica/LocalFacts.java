@@ -66,15 +66,21 @@ record LocalFacts(RsmId chain, MessageIndex index, LocalHistory history) {
     if (isOutgoing && message.sourceTransaction().isEmpty()) {
       return true;
     }
-    MessageStage first = isOutgoing ? MessageStage.SENT : MessageStage.EXECUTED;
     boolean isOpen =
         isOutgoing
             ? !status.isBlockTime(MessageStage.RECEIPT)
                 || (message.isAnswered() && !status.isResponseHandled())
             : !status.isBlockTime(MessageStage.EXECUTED) || message.isRetryable();
+    return (isOpen || message.delayedOn().equals(Optional.of(chain))) && hasLostEvents(message);
+  }
+
+  /** Returns whether an unreadable block may follow a message's first local event. */
+  boolean hasLostEvents(MessageRecord message) {
+    MessageOutcome status = message.status();
+    MessageStage first =
+        message.stream().source().equals(chain) ? MessageStage.SENT : MessageStage.EXECUTED;
     long since = status.isBlockTime(first) ? status.times().getOrDefault(first, 0L) : 0;
-    return (isOpen || message.delayedOn().equals(Optional.of(chain)))
-        && history.eventsSince(message.stream(), since) == LocalHistory.Events.LOST;
+    return history.eventsSince(message.stream(), since) == LocalHistory.Events.LOST;
   }
 
   /** Returns whether a record includes the facts that {@link #store} writes for a response. */

@@ -106,10 +106,10 @@ public final class RemoteStatusQuery {
     boolean isKnownRemotely =
         message.stream().destination().equals(local.chain())
             || message.status().outcome().isPresent();
-    if (isIncomplete(message) && remote.add(id, isKnownRemotely)) {
+    if (isIncomplete(message) && remote.add(id, isKnownRemotely || local.hasLostEvents(message))) {
       send(id, topology.remoteTable().replicas());
     }
-    if (local.mayBeLost(message) && siblings.add(id, /* isKnownToExist= */ false)) {
+    if (local.mayBeLost(message) && siblings.add(id, /* needsResponse= */ false)) {
       send(id, topology.localPeers());
     }
   }
@@ -119,7 +119,7 @@ public final class RemoteStatusQuery {
    * back-off allow.
    */
   public void request(MessageId message) {
-    if (remote.add(message, /* isKnownToExist= */ false)) {
+    if (remote.add(message, /* needsResponse= */ false)) {
       send(message, topology.remoteTable().replicas());
     }
   }

@@ -72,7 +72,7 @@ final class StatusRequests {
 
     private boolean acceptsResponses;
     private boolean wasAnswered;
-    private boolean isKnownToExist;
+    private boolean needsResponse;
     private long readAtMillis;
     private long retryAtMillis;
     private int timeoutMillis = TIMEOUT_MILLIS;
@@ -98,17 +98,17 @@ final class StatusRequests {
   /**
    * Queues a request, and returns whether to send it now.
    *
-   * @param isKnownToExist whether the asked chain is known to have finalized a fact about the
-   *     message
+   * @param needsResponse whether silence cannot mean that the message is pending: the asked chain
+   *     is known to have finalized a fact about it, or pruned local blocks may show that
    */
-  synchronized boolean add(MessageId message, boolean isKnownToExist) {
+  synchronized boolean add(MessageId message, boolean needsResponse) {
     long now = clockMillis.getAsLong();
     Request request = requests.computeIfAbsent(message, _ -> new Request(now));
     request.readAtMillis = now;
     request.isQueued = true;
-    if (isKnownToExist && !request.isKnownToExist) {
+    if (needsResponse && !request.needsResponse) {
       // The earlier requests may have preceded the fact.
-      request.isKnownToExist = true;
+      request.needsResponse = true;
       request.attempts = 0;
     }
     if (request.stored.isEmpty()) {
@@ -218,7 +218,7 @@ final class StatusRequests {
     if (request == null || !hasTimedOut(message)) {
       return false;
     }
-    return request.isKnownToExist
+    return request.needsResponse
         || !hasQuorum(isSilentWhilePending.or(responded(request, StatusResponse::isComplete)));
   }
 

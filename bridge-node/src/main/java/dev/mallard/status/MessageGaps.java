@@ -10,6 +10,11 @@ import java.util.Optional;
 public record MessageGaps(Optional<Unknown> source, Optional<Unknown> destination) {
   public static final MessageGaps NONE = new MessageGaps(Optional.empty(), Optional.empty());
 
+  private static final Unknown UNSETTLED =
+      Unknown.of(
+          IndexStatus.Reason.NOT_READ,
+          "the Inbox has accepted the message, and the node is waiting for its outcome");
+
   /** Returns the gaps of a node on the message's source chain. */
   static MessageGaps atSource(
       MessageRecord message, Optional<IndexStatus.StreamIndex> index, NodeView.PeerReports peers) {
@@ -41,13 +46,15 @@ public record MessageGaps(Optional<Unknown> source, Optional<Unknown> destinatio
       MessageRecord message, Optional<IndexStatus.StreamIndex> index, NodeView.PeerReports peers) {
     MessageOutcome progress = message.status();
     Optional<Unknown> local = missingEvents(progress, MessageStage.EXECUTED, index, peers);
-    if (progress.outcome().isEmpty() && index.isPresent()) {
-      // The Inbox's counters prove that an entry has an outcome, or that it has none.
-      if (message.index() <= index.get().settled()) {
-        local = local.or(() -> Optional.of(Unknown.of(IndexStatus.Reason.NOT_READ)));
-      } else if (index.get().missingEntry(message.index()).isEmpty()) {
-        local = Optional.empty();
-      }
+    if (index.isPresent() && index.get().missingEntry(message.index()).isEmpty()) {
+      local = Optional.empty(); // No finalized block has its delivery, so no gap concerns it.
+    } else if (index.isPresent() && progress.outcome().isEmpty()) {
+      // The Inbox's counter proves that a settled entry has an outcome. An entry that is only
+      // accepted may have one too ([AVM-4]), but it usually gets it in a block still to come.
+      local =
+          message.index() <= index.get().settled()
+              ? local.or(() -> Optional.of(Unknown.of(IndexStatus.Reason.NOT_READ)))
+              : local.map(gap -> gap.resolvesItself() ? gap : UNSETTLED);
     }
     // Every response of the source's nodes includes the stage SENT.
     Optional<Unknown> remote =

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.mallard.chain.Outcome;
+import dev.mallard.chain.TransferDelay;
 import dev.mallard.client.NodeApi;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.IndexStatus.Gap;
@@ -76,6 +77,35 @@ final class UnknownAnswersTest {
     assertEquals("unknown not-read", answer("messages/2-1-5"));
     rest.view().setGaps(StreamIndex.unread(IN));
     assertEquals("unknown not-read", answer("messages/2-1-6"));
+  }
+
+  @Test
+  void prunedBlocksHideNothingAboutAnUnfinalizedDelivery() throws Exception {
+    Optional<TransferDelay> delay =
+        Optional.of(new TransferDelay(1, TransferDelay.State.LIMIT, 9_000));
+    for (long index : List.of(5, 6)) {
+      rest.view()
+          .index()
+          .add(
+              IN,
+              index,
+              MessageStage.EXECUTED,
+              Optional.of(Outcome.EXECUTED),
+              delay,
+              Optional.empty());
+    }
+    setGaps(IN, List.of(), PRUNED);
+    assertEquals("unknown pruned", answer("messages/2-1-5"));
+    assertEquals("payout-delayed", answer("messages/2-1-6"));
+  }
+
+  @Test
+  void prunedBlocksDoNotEndTheWaitForAnAcceptedEntry() throws Exception {
+    rest.view().index().add(IN, 5, MessageStage.HELD, Optional.empty());
+    rest.view().setGaps(new StreamIndex(IN, OptionalLong.of(5), 4, List.of(), PRUNED));
+    assertEquals("unknown not-read", answer("messages/2-1-5"));
+    rest.view().setGaps(new StreamIndex(IN, OptionalLong.of(5), 4, List.of(), List.of()));
+    assertEquals("pending", answer("messages/2-1-5"));
   }
 
   @Test

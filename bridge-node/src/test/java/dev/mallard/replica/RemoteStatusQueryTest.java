@@ -444,6 +444,28 @@ class RemoteStatusQueryTest {
   }
 
   @Test
+  void theSilenceOfOlderNodesProvesNothingIfTheReceiptMayBePruned() {
+    query.useHistory(
+        new LocalHistory() {
+          @Override
+          public boolean isPending(MessageId incoming) {
+            return false;
+          }
+
+          @Override
+          public Events eventsSince(StreamId stream, long chainMillis) {
+            return Events.LOST;
+          }
+        });
+    read(7);
+    for (int second = 0; second < 20; second++) {
+      now += 1_000;
+      query.retryDue();
+    }
+    assertTrue(query.isUnanswered(new MessageId(OUT, 7)));
+  }
+
+  @Test
   void aNodeWithoutFinalizedFactsDoesNotRespond() {
     receiveRequest(0, 1);
     index.isBroken = true;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Compares the finalized Inbox state with the certified bundles that this replica receives, to
  * detect forgeries ([EPOCH-9]). The two conflict only if the source's validators have certified
  * something that their chain did not send. Confined to the stream's event loop, except for {@link
- * #divergence} and {@link #isRewound}.
+ * #finalized}, {@link #divergence} and {@link #isRewound}.
  */
 public final class InboxCheck {
   /**
@@ -62,7 +62,7 @@ public final class InboxCheck {
 
   /**
    * Compares a validly certified bundle with the Inbox's finalized state, and records any
-   * contradiction for {@link #finalized}, {@link #divergence} to report.
+   * contradiction for {@link #divergence} to report.
    */
   void onCertified(BundleHeader header) {
     InboxState state = inbox;

@@ -21,7 +21,7 @@ import java.util.Set;
  */
 final class ChainVerdict {
   private static final Unknown REFUND_UNREAD =
-      Unknown.of(IndexStatus.Reason.NOT_READ, "only a bridge node can confirm this refund");
+      new Unknown(Unknown.REMOTE_SILENT.reason(), "only a bridge node can confirm this refund");
 
   private ChainVerdict() {}
 

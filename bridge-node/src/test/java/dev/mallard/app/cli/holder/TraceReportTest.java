@@ -118,6 +118,12 @@ final class TraceReportTest {
   }
 
   @Test
+  void aRefundThatOnlyNodesCanConfirmIsNoReasonToWait() {
+    TraceReport.Fields report = transferReport(Outcome.FAILED, Optional.empty()).toJson();
+    assertEquals("remote", report.unknown().orElseThrow().reason());
+  }
+
+  @Test
   void aClaimReplacesTheUnconfirmedRefund() {
     List<String> lines =
         new Settlement(Optional.empty(), Optional.of(ClaimState.EXPECTED), Optional.empty())
@@ -160,6 +166,12 @@ final class TraceReportTest {
   }
 
   private static boolean explainsRefund(Outcome outcome, Optional<State> refund) {
+    return transferReport(outcome, refund)
+        .lines()
+        .contains(MessageLifecycle.unconfirmedRefundLine("1-2-7"));
+  }
+
+  private static TraceReport transferReport(Outcome outcome, Optional<State> refund) {
     BridgeAddress account = BridgeAddress.fromHex("0x" + "11".repeat(20));
     TransferJson transfer =
         new TransferJson(
@@ -175,18 +187,16 @@ final class TraceReportTest {
             Optional.empty());
     Lookup<Arrival> arrival = new Lookup.Found<>(new Arrival(MARK, outcome, ""));
     return new TraceReport(
-            ID,
-            new MessageTrace(new Lookup.Found<>(MARK), Optional.empty(), arrival),
-            Notation.HEX,
-            Notation.HEX,
-            new TransferTrace.Fields(
-                Optional.of(transfer),
-                Optional.empty(),
-                refund,
-                Optional.empty(),
-                TokenMetadata.UNKNOWN))
-        .lines()
-        .contains(MessageLifecycle.unconfirmedRefundLine("1-2-7"));
+        ID,
+        new MessageTrace(new Lookup.Found<>(MARK), Optional.empty(), arrival),
+        Notation.HEX,
+        Notation.HEX,
+        new TransferTrace.Fields(
+            Optional.of(transfer),
+            Optional.empty(),
+            refund,
+            Optional.empty(),
+            TokenMetadata.UNKNOWN));
   }
 
   private static TransferTrace.Fields tokens(State payout, Optional<State> refund) {
