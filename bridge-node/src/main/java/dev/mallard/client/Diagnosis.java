@@ -3,6 +3,7 @@ package dev.mallard.client;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 import static dev.mallard.family.chain.ChainNames.chainTitle;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.mallard.api.json.EndpointJson;
 import dev.mallard.api.json.Json;
 import dev.mallard.api.json.OverdueJson;
@@ -36,7 +37,12 @@ public final class Diagnosis {
    * A problem that does not affect the node's readiness, with the affected component and a remedy,
    * which may be empty.
    */
-  public record Warning(String code, String component, String detail, String remedy) {}
+  public record Warning(
+      String code, String component, String detail, String remedy, @JsonIgnore String title) {
+    Warning(String code, String component, String detail, String remedy) {
+      this(code, component, detail, remedy, component);
+    }
+  }
 
   private Diagnosis() {}
 
@@ -80,7 +86,8 @@ public final class Diagnosis {
                 OlderNodes.withCode(check).code(),
                 check.component(),
                 Printable.of(check.detail()),
-                check.remedy()));
+                check.remedy(),
+                check.title()));
       }
     }
     return warnings;
@@ -150,7 +157,7 @@ public final class Diagnosis {
     List<Warning> warnings = warnings(status);
     for (Warning warning : warnings) {
       addLine("");
-      addLine("Warning: ", warning.component(), ": ", warning.detail());
+      addLine("Warning: ", warning.title(), ": ", warning.detail());
       if (!warning.remedy().isEmpty()) {
         addLine("   What to do: ", warning.remedy());
       }

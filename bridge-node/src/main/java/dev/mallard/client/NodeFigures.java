@@ -86,7 +86,7 @@ public record NodeFigures(
             .toList(),
         status.health().stream()
             .filter(Diagnosis::isShownAsWarning)
-            .map(row -> row.component() + ": " + Printable.of(row.detail()))
+            .map(row -> row.title() + ": " + Printable.of(row.detail()))
             .toList());
   }
 

@@ -5,6 +5,7 @@ import static dev.mallard.family.chain.ChainNames.chainLabel;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.bridge.send.Runner;
+import dev.mallard.bridge.send.TransactionRecord;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.token.TokenClient;
@@ -47,6 +48,12 @@ public final class AlgorandHolds {
     chain.requireAdmin(wallet.address(), bridge.id(), "hold_payouts(" + remote + ")");
     Plan plan = wallet.plan(chain.id().toString(), List.of());
     String label = "hold " + remote;
+    if (Runner.newest(plan.payer(), label)
+        .filter(earlier -> earlier.status() == TransactionRecord.Status.UNKNOWN)
+        .isPresent()) {
+      // A hold is an emergency step, and a second one only moves its end.
+      Runner.forget(plan.payer(), label);
+    }
     Step step =
         new Step(
             "hold payouts from "

@@ -92,6 +92,21 @@ final class InterruptedStepsTest {
   }
 
   @Test
+  void aHoldIsSentAlthoughTheFateOfAnEarlierOneIsUnknown() throws Exception {
+    ManualTokens _ = new ManualTokens(bridge);
+    String hold =
+        "council call TokenBridge.prolongPause " + AnvilSide.CHAIN + " --chain ./algorand.toml";
+    assertTrue(run(hold, Point.BEFORE_SENDING).isKilled());
+    for (int round = 0; round < 1_001; round++) {
+      algod.makeBlock();
+    }
+    chain.hide("/v2/blocks/" + (algod.client().status().lastRound() - 995) + "([/?].*)?");
+
+    // Only new bytes are interrupted.
+    assertTrue(run(hold, Point.AFTER_INCLUSION).isKilled());
+  }
+
+  @Test
   void aConnectionKeepsThePriceOfItsRecordedGroup() throws Exception {
     deployAnotherPair();
 

@@ -143,7 +143,7 @@ public final class StatusCommand extends BaseCommand {
     Optional<JsonNode> status =
         json.isChosen() || problem.isEmpty() ? node.status() : Optional.empty();
     for (Diagnosis.Warning warning : status.map(Diagnosis::warnings).orElse(List.of())) {
-      json.printText("  warning: " + warning.component() + ": " + warning.detail());
+      json.printText("  warning: " + warning.title() + ": " + warning.detail());
     }
     return new Node(name, node.url(), problem.isEmpty(), problem, status);
   }
