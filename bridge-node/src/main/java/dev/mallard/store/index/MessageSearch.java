@@ -350,11 +350,15 @@ final class MessageSearch {
     if (sent.isEmpty() || transaction.isEmpty()) {
       return List.of();
     }
+    // Nodes of 0.3.0 omit the delayed refund of a claim, and peers accept only equal reports.
+    boolean isExecuted =
+        receipt.flatMap(block -> block.outcome(index)).equals(Optional.of(Outcome.EXECUTED));
+    Optional<TransferDelay> refund = delay.filter(_ -> !isExecuted);
     return Stream.concat(
             fact(sent.get(), transaction, Optional.empty(), Optional.empty(), Optional.empty()),
             receipt.stream()
                 .flatMap(block ->
-                    fact(block, block.transaction(), Optional.empty(), Optional.empty(), delay)))
+                    fact(block, block.transaction(), Optional.empty(), Optional.empty(), refund)))
         .toList();
   }
 

@@ -257,6 +257,22 @@ class IndexHistoryTest {
   }
 
   @Test
+  void aClaimsRefundDoesNotChangeTheReceiptThatPeersCompare() throws StoreException {
+    live(OUT, 1, 1, 1);
+    write(w -> {
+      w.onFact(
+          OUT,
+          1,
+          MessageStage.SENT,
+          new EntryFact(hash(1), 1, Optional.empty(), Bytes.EMPTY, Optional.empty()));
+      w.onFinal(OUT, 1, List.of(Outcome.EXECUTED), MessageStage.RECEIPT, hash(2), 2_000);
+    });
+    List<EntryFact> before = index.facts(OUT, 1);
+    write(w -> w.onDelay(OUT, 1, DELAY, true));
+    assertEquals(before, index.facts(OUT, 1));
+  }
+
+  @Test
   void aReaderNeverSeesPartOfAGroup() throws StoreException {
     live(IN, 1, 500, 1);
     for (long next = 1; next <= 500; next++) {

@@ -56,7 +56,8 @@ public record PayoutEvents(BridgeAddress bridge) {
    * Decodes a payout event.
    *
    * @param next the Inbox's and the TokenBridge's logs that follow. A delayed payout is a refund if
-   *     {@code AnswerReceived} for the same entry comes directly after it
+   *     {@code AnswerReceived} for the same entry comes directly after it, or if its transaction
+   *     has no further log, as in a claim. The Inbox logs every delivery or retry after its payouts
    */
   public static InboxEvent decode(LogRecord log, BlockHead head, List<LogRecord> next)
       throws EndpointFaultException {
@@ -69,10 +70,11 @@ public record PayoutEvents(BridgeAddress bridge) {
     }
     long index = log.entryIndex();
     boolean isRefund =
-        !next.isEmpty()
-            && next.getFirst().topics().getFirst().equals(BridgeAbi.ANSWER_RECEIVED)
-            && next.getFirst().logIndex() == log.logIndex() + 1
-            && next.getFirst().entryIndex() == index;
+        next.isEmpty()
+            || !next.getFirst().transaction().equals(log.transaction())
+            || (next.getFirst().topics().getFirst().equals(BridgeAbi.ANSWER_RECEIVED)
+                && next.getFirst().logIndex() == log.logIndex() + 1
+                && next.getFirst().entryIndex() == index);
     long readyAt = log.data().number(1);
     boolean isLimit = readyAt > head.timestampSeconds();
     return new InboxEvent.TransferDelayed(

@@ -10,6 +10,7 @@ import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.LogRecord;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.stake.Hash32;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Test;
@@ -42,8 +43,11 @@ final class PayoutEventsTest {
         new AbiReader(words.toArrayUnsafe()));
   }
 
+  /** Decodes a log of a delivery. */
   private static InboxEvent decode(LogRecord log, LogRecord... next) throws Exception {
-    return PayoutEvents.decode(log, BLOCK, List.of(next));
+    List<LogRecord> rest = new ArrayList<>(List.of(next));
+    rest.add(log(9, BridgeAbi.DELIVERED, 2, 0));
+    return PayoutEvents.decode(log, BLOCK, rest);
   }
 
   @Test
@@ -79,6 +83,19 @@ final class PayoutEventsTest {
     assertEquals(
         false, isRefund(delayed, log(6, notified, 2, 7, 2, 1)), "other logs are in between");
     assertEquals(false, isRefund(delayed, log(5, DELAYED, 2, 7, 4, 0)));
+  }
+
+  @Test
+  void aDelayThatEndsItsTransactionIsTheRefundOfAClaim() throws Exception {
+    LogRecord delayed = log(4, DELAYED, 2, 7, 3, 0);
+    LogRecord otherTransaction =
+        new LogRecord(
+            BLOCK.ref(), word(1), 5, List.of(BridgeAbi.DELIVERED, word(2)), delayed.data());
+    InboxEvent refund =
+        new InboxEvent.TransferDelayed(
+            BLOCK, Hash32.ZERO, 7, true, new TransferDelay(3, TransferDelay.State.PAUSE, 0));
+    assertEquals(refund, PayoutEvents.decode(delayed, BLOCK, List.of()));
+    assertEquals(refund, PayoutEvents.decode(delayed, BLOCK, List.of(otherTransaction)));
   }
 
   private static boolean isRefund(LogRecord log, LogRecord next) throws Exception {
