@@ -346,7 +346,9 @@ final class MessageSearch {
     Optional<Hash32> transaction =
         runs.find(stream, index)
             .flatMap(MessageRecord::sourceTransaction)
-            .or(() -> sent.flatMap(StageRange::transaction));
+            // Siblings may have reported it. For an incoming message, it is no local fact.
+            .or(() ->
+                sent.filter(_ -> stream.source().equals(local)).flatMap(StageRange::transaction));
     if (sent.isEmpty() || transaction.isEmpty()) {
       return List.of();
     }
