@@ -301,7 +301,7 @@ public final class FakeNodeView implements NodeView {
     return stream.source().equals(LOCAL);
   }
 
-  void setGaps(IndexStatus.StreamIndex... streams) {
+  public void setGaps(IndexStatus.StreamIndex... streams) {
     gaps = new IndexStatus(List.of(streams));
   }
 

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.api.FakeNodeView;
 import dev.mallard.family.model.guide.Governance.Kind;
 import dev.mallard.net.connection.PeerTraffic;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import dev.mallard.status.IndexStatus;
 import dev.mallard.store.kv.StoreMetrics;
 import java.io.File;
 import java.io.IOException;
@@ -47,6 +50,7 @@ final class MonitoringTest {
     PeerTraffic traffic = new PeerTraffic(Map.of("ack", 1L), 0, 0, 0, 0);
     FakeNodeView view = new FakeNodeView();
     view.setOverdue(true);
+    view.setGaps(IndexStatus.StreamIndex.unread(new StreamId(new RsmId(1), new RsmId(2))));
     return metrics(
         new NodeMetrics(
                 view,
