@@ -22,7 +22,9 @@ import dev.mallard.certify.Routing;
 import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.OutboxCursor;
+import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.deliver.DeliveryLimits;
 import dev.mallard.keys.BridgeKey;
@@ -54,6 +56,9 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.Validator;
 import dev.mallard.store.BridgeStore;
+import dev.mallard.store.index.IndexWriter;
+import dev.mallard.store.index.MessageIndex;
+import dev.mallard.store.index.NoOpIndex;
 import dev.mallard.store.journal.RecoveredSource;
 import dev.mallard.store.journal.StoreIdentity;
 import dev.mallard.store.journal.StoreWrite;
@@ -71,6 +76,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -134,6 +140,11 @@ class SourceStreamTest {
     }
 
     RunningReplica(BridgeStore store, StreamMemory memory) throws StoreException {
+      this(store, memory, store.messages());
+    }
+
+    RunningReplica(BridgeStore store, StreamMemory memory, MessageIndex index)
+        throws StoreException {
       C3bParameters c3b =
           new C3bParameters(WINDOW, 1 << 20, WINDOW, 8, 20, 3_000, 1_000, 30_000, 100, 3_000, 8);
       this.replica =
@@ -155,7 +166,7 @@ class SourceStreamTest {
                   workers,
                   new RecordingTransport(),
                   store,
-                  store.messages(),
+                  index,
                   new UnusedSubmitter(),
                   key,
                   scheme,
@@ -214,6 +225,32 @@ class SourceStreamTest {
     }
   }
 
+  /** Loses all updates after the first, as a crash can. */
+  private static final class FirstUpdateOnly extends NoOpIndex {
+    private MessageIndex target;
+
+    FirstUpdateOnly(MessageIndex target) {
+      this.target = target;
+    }
+
+    @Override
+    public boolean offer(Consumer<IndexWriter> facts) {
+      boolean isStored = target.write(facts);
+      target = new NoOpIndex();
+      return isStored;
+    }
+
+    @Override
+    public void onEntries(
+        StreamId stream,
+        long sequence,
+        long epoch,
+        List<OutboxEntry> entries,
+        List<Hash32> sentIn) {
+      assertTrue(offer(facts -> facts.onEntries(stream, sequence, epoch, entries, sentIn)));
+    }
+  }
+
   private SignedAck ack(long cumulative) {
     return ack(remoteKey, Epoch.FIRST, cumulative);
   }
@@ -247,6 +284,28 @@ class SourceStreamTest {
   @AfterEach
   void closeWorkers() {
     workers.close();
+  }
+
+  @Test
+  void entriesAndTheirSentTimeSurviveACrashTogether(@TempDir Path folder) throws Exception {
+    try (BridgeStore store = open(folder);
+        RunningReplica source =
+            new RunningReplica(
+                store, StreamMemory.unshared(), new FirstUpdateOnly(store.messages()))) {
+      source.replica.source().onOutbox(reading(1));
+      waitFor("the bundle crosses", () -> bundlesSent() == 1);
+    }
+    try (BridgeStore store = open(folder)) {
+      assertTrue(store.messages().find(STREAM, 1).isPresent());
+      assertEquals(
+          List.of(
+              Blocks.builder(BundleLimits.V1)
+                  .build(0, Hash32.ZERO, reading(1).blocks())
+                  .getFirst()
+                  .block()
+                  .timestampSeconds()),
+          store.messages().facts(STREAM, 1).stream().map(EntryFact::seconds).toList());
+    }
   }
 
   @Test

@@ -36,6 +36,7 @@ import dev.mallard.stake.EpochStart;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
+import dev.mallard.store.index.IndexWriter;
 import dev.mallard.store.index.MessageStage;
 import dev.mallard.store.journal.RecoveredSource;
 import dev.mallard.store.journal.StoreWrite;
@@ -319,21 +320,29 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
     for (BuiltBundle bundle : built.bundles()) {
       BundleHeader header = bundle.header();
       bundle.nextEpoch().ifPresent(epochs::onStream);
-      long epoch = header.epoch().number();
-      ports
-          .index()
-          .onEntries(stream, header.sequence(), epoch, bundle.entries(), bundle.transactions());
-      recordStage(header, MessageStage.SENT, 1000 * bundle.block().timestampSeconds());
-      recordStage(header, MessageStage.FINALIZED, wall);
+      // The backfill adds refused entries, but no stage of stored ones, so they are queued
+      // together.
+      boolean _ = ports.index().offer(facts -> recordBuilt(facts, bundle, wall));
       if (header.sequence() > core.quacked()) {
         trackUnquacked(header, bundle.body());
-      } else {
-        // This replica lags: the destination acknowledged the bundle before it was built here.
-        recordStage(header, MessageStage.QUACKED, wall);
       }
     }
     for (BundleIntake.Commit commit : built.commits()) {
       store(commit);
+    }
+  }
+
+  private void recordBuilt(IndexWriter facts, BuiltBundle bundle, long wallMillis) {
+    BundleHeader header = bundle.header();
+    long first = header.firstIndex();
+    long last = header.lastIndex();
+    long epoch = header.epoch().number();
+    facts.onEntries(stream, header.sequence(), epoch, bundle.entries(), bundle.transactions());
+    facts.onStage(stream, first, last, MessageStage.SENT, 1000 * bundle.block().timestampSeconds());
+    facts.onStage(stream, first, last, MessageStage.FINALIZED, wallMillis);
+    if (header.sequence() <= core.quacked()) {
+      // This replica lags: the destination acknowledged the bundle before it was built here.
+      facts.onStage(stream, first, last, MessageStage.QUACKED, wallMillis);
     }
   }
 
