@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.FinalityProof;
+import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
@@ -18,11 +20,16 @@ import dev.mallard.chain.evm.FeeOptions;
 import dev.mallard.chain.evm.RpcEnvironment;
 import dev.mallard.chain.evm.RpcLimits;
 import dev.mallard.chain.evm.TransactionSigner;
+import dev.mallard.family.model.traits.Capabilities;
 import dev.mallard.follow.ChainFollower;
 import dev.mallard.follow.LinkFollower;
 import dev.mallard.follow.LinkListener;
 import dev.mallard.follow.OutboxRecovery;
 import dev.mallard.follow.UnfinalFollower;
+import dev.mallard.index.EntrySource;
+import dev.mallard.index.LinkIndex;
+import dev.mallard.index.OutboxPosition;
+import dev.mallard.index.OutgoingStream;
 import dev.mallard.node.health.ChainMonitor;
 import dev.mallard.node.health.ChainStatus;
 import dev.mallard.node.health.NodeClock;
@@ -60,8 +67,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Counts the JSON-RPC calls with which a node follows an idle chain with 12 s blocks, in virtual
- * time: those of the follower, the endpoint checks, the account's balance and the unfinalized
- * blocks.
+ * time: those of the follower, its sweep of finalized blocks, the endpoint checks, the account's
+ * balance and the unfinalized blocks.
  */
 final class IdleCallsTest implements RpcEnvironment, RpcEnvironment.Timer, NodeClock, LinkListener {
   private static final int BLOCK_MILLIS = 12_000;
@@ -69,8 +76,13 @@ final class IdleCallsTest implements RpcEnvironment, RpcEnvironment.Timer, NodeC
   private static final int LATENCY_MILLIS = 10;
   private static final long MEASURED_MINUTES = 12;
 
+  private static final BridgeAddress TOKEN_BRIDGE = BridgeAddress.fromHex("0x" + "a4".repeat(20));
+
+  /** The daily calls of the sweep, as docs/MONITORING.md gives them. */
+  private static final int SWEEP_CALLS = 2_160;
+
   /** The daily calls that are left to the registry's duties, governance and the other watches. */
-  private static final int OTHER_CALLS = 22_000;
+  private static final int OTHER_CALLS = 22_000 - SWEEP_CALLS;
 
   private final Map<String, Long> calls = new TreeMap<>();
   private final List<Throwable> crashes = new ArrayList<>();
@@ -80,8 +92,14 @@ final class IdleCallsTest implements RpcEnvironment, RpcEnvironment.Timer, NodeC
   private ModelEndpoint endpoint;
   private Consumer<Optional<Hash32>> onNewHead = _ -> {};
   private ChainProfile profile = ChainProfile.NONE;
+  private LinkIndex index;
+  private boolean isSweeping = true;
   private boolean isNotified;
   private long readMillis;
+
+  private record EmptyStream(
+      Optional<OutboxPosition> end, BundleLimits limits, long firstEpoch, long quacked)
+      implements OutgoingStream {}
 
   private void start(int finalityDepth, boolean hasWebSocket) {
     Schedule.Node node =
@@ -102,7 +120,7 @@ final class IdleCallsTest implements RpcEnvironment, RpcEnvironment.Timer, NodeC
             ModelChain.OUTBOX,
             ModelChain.INBOX,
             ModelChain.REGISTRY,
-            Optional.empty(),
+            Optional.of(TOKEN_BRIDGE),
             1,
             Duration.ofSeconds(Schedule.HEAD_AGE_SECONDS),
             RpcLimits.DEFAULT,
@@ -117,6 +135,16 @@ final class IdleCallsTest implements RpcEnvironment, RpcEnvironment.Timer, NodeC
             signer,
             1,
             this);
+    index =
+        new LinkIndex(
+            new LinkIndex.Setup(
+                new NoOpIndex(), model.outgoing().reverse(), Capabilities.DEFAULT, 0, time::now),
+            chain
+                .history()
+                .map(past ->
+                    new LinkIndex.PastChain(
+                        past, new EmptyStream(Optional.empty(), BundleLimits.V1, 1, 0))),
+            EntrySource.NONE);
     chain.onHeadHint(() -> isNotified = true);
     execute(() -> follow(chain));
   }
@@ -164,14 +192,32 @@ final class IdleCallsTest implements RpcEnvironment, RpcEnvironment.Timer, NodeC
     requireCallsAndLatency(finalityDepth, hasWebSocket, callsMax);
   }
 
-  private void requireCallsAndLatency(int finalityDepth, boolean hasWebSocket, int callsMax) {
-    start(finalityDepth, hasWebSocket);
+  @Test
+  void theSweepAddsItsDocumentedCalls() {
+    IdleCallsTest unswept = new IdleCallsTest();
+    unswept.isSweeping = false;
+    try {
+      unswept.start(2, false);
+      start(2, false);
+      assertEquals(
+          SWEEP_CALLS, dailyCalls() - unswept.dailyCalls(), () -> calls + " " + unswept.calls);
+    } finally {
+      unswept.stop();
+    }
+  }
+
+  private long dailyCalls() {
     pass(120_000);
     calls.clear();
     pass(TimeUnit.MINUTES.toMillis(MEASURED_MINUTES));
 
     calls.replaceAll((_, count) -> count * TimeUnit.DAYS.toMinutes(1) / MEASURED_MINUTES);
-    long daily = calls.values().stream().mapToLong(count -> count).sum();
+    return calls.values().stream().mapToLong(count -> count).sum();
+  }
+
+  private void requireCallsAndLatency(int finalityDepth, boolean hasWebSocket, int callsMax) {
+    start(finalityDepth, hasWebSocket);
+    long daily = dailyCalls();
     assertTrue(daily <= callsMax - OTHER_CALLS, daily + " calls a day: " + calls);
 
     Bytes user = Bytes.repeat((byte) 1, BridgeAddress.ADDRESS_BYTES);
@@ -248,6 +294,26 @@ final class IdleCallsTest implements RpcEnvironment, RpcEnvironment.Timer, NodeC
   @Override
   public boolean isReadWanted() {
     return true;
+  }
+
+  @Override
+  public boolean isAwaitingEvents() {
+    return index.watch().isAwaitingEvents();
+  }
+
+  @Override
+  public boolean isSweepWanted() {
+    return isSweeping && index.watch().isSweepWanted();
+  }
+
+  @Override
+  public boolean isSweepDue() {
+    return index.watch().isSweepDue();
+  }
+
+  @Override
+  public void onFinalEvents(long firstBlock, long lastBlock, List<InboxEvent> events) {
+    index.events().onFinalized(firstBlock, lastBlock, events, wallMillis());
   }
 
   @Override
