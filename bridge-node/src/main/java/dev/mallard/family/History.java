@@ -86,10 +86,8 @@ public interface History {
    */
   EntryLog entries(StreamId stream);
 
-  /**
-   * Returns the deliveries from a chain, without a request; empty unless they hold their entries.
-   */
-  default Optional<DeliveryLog> deliveries(RsmId source) {
+  /** Returns the deliveries from a chain; empty unless the blocks hold their entries. */
+  default Optional<DeliveryLog> deliveries(RsmId source) throws IOException {
     return Optional.empty();
   }
 

@@ -1,5 +1,6 @@
 package dev.mallard.algorand.port;
 
+import dev.mallard.algorand.message.AlgorandDeliveryLog;
 import dev.mallard.algorand.message.EventSearch;
 import dev.mallard.algorand.message.PendingEntries;
 import dev.mallard.algorand.node.MessageTransactions;
@@ -16,6 +17,7 @@ import dev.mallard.family.model.message.Arrival;
 import dev.mallard.family.model.message.ChainLocation;
 import dev.mallard.family.model.message.Lookup;
 import dev.mallard.family.model.price.DeliveryCosts;
+import dev.mallard.family.model.stream.DeliveryLog;
 import dev.mallard.family.model.transfer.PayoutStatus;
 import dev.mallard.family.model.transfer.SentTransfer;
 import dev.mallard.stake.Hash32;
@@ -92,6 +94,11 @@ record AlgorandHistory(AlgorandDeployment deployment) implements History {
   public MessageDetails deliveryDetails(
       MessageId id, MessageDetails sent, Optional<Hash32> deliveredIn) throws IOException {
     return new MessageTransactions(deployment.chain(), id).delivery(sent, deliveredIn);
+  }
+
+  @Override
+  public Optional<DeliveryLog> deliveries(RsmId source) throws IOException {
+    return Optional.of(new AlgorandDeliveryLog(deployment.chain(), source));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.mallard.evm.claim;
 
+import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.evm.LogSearch;
@@ -22,11 +23,12 @@ public record EvmDeliveryLog(DeployedChain destination, RsmId source) implements
   public Page endingAt(long block) throws IOException {
     EventQuery query = query();
     if (block < query.fromBlock()) {
-      return new Page(List.of(), -1);
+      return new Page(List.of(), List.of(), -1);
     }
     LogSearch.Tail tail = query.search().tail(query.fromBlock(), block);
     return new Page(
         tail.logs().stream().map(EvmDeliveryLog::decode).toList(),
+        List.of(),
         tail.from() > query.fromBlock() ? tail.from() - 1 : -1);
   }
 
@@ -43,7 +45,7 @@ public record EvmDeliveryLog(DeployedChain destination, RsmId source) implements
         first + event.outcomes.length - 1,
         event.sequence.longValue(),
         Hash32.of(event.acc),
-        Hash32.fromHex(log.getBlockHash()),
+        new BlockRef(log.getBlockNumber().longValue(), Hash32.fromHex(log.getBlockHash())),
         log.getTransactionIndex().longValue());
   }
 
@@ -55,18 +57,19 @@ public record EvmDeliveryLog(DeployedChain destination, RsmId source) implements
             .chain()
             .web3j()
             .ethGetTransactionByBlockHashAndIndex(
-                Numeric.toHexString(delivery.block().toBytes()),
+                Numeric.toHexString(delivery.block().hash().toBytes()),
                 BigInteger.valueOf(delivery.position()))
             .send()
             .getResult();
     if (transaction == null) {
-      throw lacks("transaction " + delivery.position() + " of block " + delivery.block());
+      throw lacks("transaction " + delivery.position() + " of block " + delivery.block().hash());
     }
     DeliveryCalldata call =
         new DeliveryCalldata(Numeric.hexStringToByteArray(transaction.getInput()));
     return new Contents(
         call.epoch().longValue(),
-        call.contents(delivery.first(), (int) (delivery.last() - delivery.first() + 1)));
+        call.contents(delivery.first(), (int) (delivery.last() - delivery.first() + 1)),
+        List.of());
   }
 
   IOException lacks(String what) {

@@ -11,7 +11,9 @@ import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Reads incoming entries from the local chain's deliveries, backwards from a finalized Inbox state.
@@ -19,12 +21,18 @@ import java.util.Optional;
  * one that it logged after it.
  */
 final class DeliveryWalk {
+  /** Four times the entries that an Algorand Inbox can have pending ([G-4]). */
+  private static final int SETTLED_MAX = 16_384;
+
   private final StreamId stream;
   private final DeliveryLog log;
   private final InboxState start;
 
   /** The deliveries of the pages read so far that may still be needed, oldest first. */
   private final List<DeliveryLog.Logged> deliveries = new ArrayList<>();
+
+  /** The unverified entries that wait for the walk to reach their delivery, by index. */
+  private final NavigableMap<Long, OutboxEntry> settled = new TreeMap<>();
 
   private long nextBlock;
 
@@ -33,6 +41,13 @@ final class DeliveryWalk {
 
   /** The highest index that the walk has not passed. */
   private long highest;
+
+  /** The verified entries of a delivery, and the indexes of those that no block holds. */
+  record Delivered(List<Recovered> runs, List<Long> absent) {
+    List<OutboxEntry> entries() {
+      return runs.stream().flatMap(run -> run.entries().stream()).toList();
+    }
+  }
 
   DeliveryWalk(StreamId stream, DeliveryLog log, InboxState start) {
     this.stream = stream;
@@ -53,8 +68,9 @@ final class DeliveryWalk {
    *
    * @throws IOException of kind {@link FailureKind#HISTORY_LOST} if the chain's node lacks them
    */
-  Optional<Recovered> step(long index) throws IOException {
+  Optional<Delivered> step(long index) throws IOException {
     highest = index;
+    settled.tailMap(index, false).clear();
     while (!deliveries.isEmpty() && deliveries.getLast().first() > index) {
       deliveries.removeLast();
     }
@@ -81,7 +97,11 @@ final class DeliveryWalk {
     if (nextBlock < 0) {
       throw lost("the delivery of entry " + (lowest - 1));
     }
+    if (settled.size() > SETTLED_MAX) {
+      throw lost("the deliveries of " + settled.size() + " settled entries");
+    }
     DeliveryLog.Page page = log.endingAt(nextBlock);
+    page.settled().forEach(entry -> settled.put(entry.index(), entry));
     List<DeliveryLog.Logged> older = new ArrayList<>();
     nextBlock = page.previousBlock();
     for (DeliveryLog.Logged delivery : page.deliveries().reversed()) {
@@ -103,15 +123,43 @@ final class DeliveryWalk {
     deliveries.addAll(0, older.reversed());
   }
 
-  private Recovered read(DeliveryLog.Logged delivery, Hash32 before, long last) throws IOException {
+  private Delivered read(DeliveryLog.Logged delivery, Hash32 before, long last) throws IOException {
     DeliveryLog.Contents contents = log.contents(delivery);
-    if (!accumulate(before, contents.entries()).equals(delivery.acc())) {
+    contents.entries().forEach(entry -> settled.put(entry.index(), entry));
+    List<Hash32> hashes =
+        contents.hashes().isEmpty()
+            ? contents.entries().stream().map(this::hash).toList()
+            : contents.hashes();
+    Hash32 acc = before;
+    for (Hash32 hash : hashes) {
+      acc = KeccakAccumulator.extend(acc, hash);
+    }
+    if (!acc.equals(delivery.acc()) || hashes.size() <= last - delivery.first()) {
       throw lost("call data that matches the accumulator of entry " + delivery.last());
     }
-    return new Recovered(
-        delivery.sequence(),
-        contents.epoch(),
-        contents.entries().stream().filter(entry -> entry.index() <= last).toList());
+    List<List<OutboxEntry>> runs = new ArrayList<>();
+    List<Long> absent = new ArrayList<>();
+    for (long index = delivery.first(); index <= last; index++) {
+      OutboxEntry entry = settled.get(index);
+      if (entry == null) {
+        absent.add(index);
+      } else if (!hash(entry).equals(hashes.get((int) (index - delivery.first())))) {
+        throw lost("call data that matches the hash of entry " + index);
+      } else if (runs.isEmpty() || runs.getLast().getLast().index() != index - 1) {
+        runs.add(new ArrayList<>(List.of(entry)));
+      } else {
+        runs.getLast().add(entry);
+      }
+    }
+    return new Delivered(
+        runs.stream()
+            .map(run -> new Recovered(delivery.sequence(), contents.epoch(), run))
+            .toList(),
+        absent);
+  }
+
+  private Hash32 hash(OutboxEntry entry) {
+    return new KeccakAccumulator().entryHash(stream, entry);
   }
 
   private Hash32 accumulate(Hash32 before, List<OutboxEntry> entries) {

@@ -6,6 +6,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.index.EntrySource;
 import dev.mallard.replica.PastBundles;
 import dev.mallard.store.index.MessageIndex;
+import dev.mallard.store.index.coverage.Ranges;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,9 @@ final class StreamEntries implements EntrySource {
   private Optional<PastBundles.Anchor> anchor = Optional.empty();
   private Optional<DeliveryWalk> walk = Optional.empty();
   private int failures;
+
+  /** The entries within the index's history whose delivery was read, but which no block holds. */
+  private Ranges absent = Ranges.NONE;
 
   /** Supplies the stream's newest trusted state, or empty if it is not known yet. */
   interface Head {
@@ -92,14 +96,17 @@ final class StreamEntries implements EntrySource {
 
   private Result onNotFound(Missing missing, PastBundles.NotFound reason, long last)
       throws IOException {
+    absent = absent.without(0, index.coverage(missing.stream()).keptFrom(missing.count()) - 1);
+    Ranges wanted = absent.missing(missing.first(), last);
     if (reason == PastBundles.NotFound.SEARCHING
-        || readChain(missing, last)
+        || (!wanted.isEmpty() && readChain(missing, wanted.highest()))
         || reason == PastBundles.NotFound.UNREACHABLE) {
       return Result.WORKING;
     }
     // The anchor stays, so that the next attempt does not fetch the newer bundles again.
     bundles.reset();
-    walk = Optional.empty();
+    // After a gap of absent entries, the walk continues with the older gaps.
+    walk = walk.filter(_ -> wanted.isEmpty());
     failures = 0;
     return Result.PRUNED;
   }
@@ -110,7 +117,7 @@ final class StreamEntries implements EntrySource {
     if (walk.isEmpty() || failures >= FAILURES_MAX) {
       return false;
     }
-    Optional<Recovered> delivered;
+    Optional<DeliveryWalk.Delivered> delivered;
     try {
       delivered = walk.get().step(last);
     } catch (IOException failure) {
@@ -122,7 +129,12 @@ final class StreamEntries implements EntrySource {
     }
     failures = 0;
     if (delivered.isPresent()) {
-      store(missing, delivered.get());
+      for (Recovered run : delivered.get().runs().reversed()) {
+        store(missing, run);
+      }
+      for (long entry : delivered.get().absent()) {
+        absent = absent.with(entry, entry);
+      }
     }
     return true;
   }

@@ -126,12 +126,18 @@ class StreamEntriesTest {
   private static final class Chain implements DeliveryLog {
     private final List<Logged> logs = new ArrayList<>();
     private final List<List<OutboxEntry>> calls = new ArrayList<>();
+
+    /** The entries that each block settles. If there are any, deliveries hold only hashes. */
+    private final Map<Long, List<OutboxEntry>> settled = new HashMap<>();
+
     private int reads;
     private boolean isDown;
 
     void deliver(List<OutboxEntry> history, int first, int last) {
       Hash32 after = new KeccakAccumulator().chain(STREAM, Hash32.ZERO, history).get(last);
-      logs.add(new Logged(first, last, last, after, Hash32.ZERO, calls.size()));
+      logs.add(
+          new Logged(
+              first, last, last, after, new BlockRef(calls.size(), Hash32.ZERO), calls.size()));
       calls.add(history.subList(first - 1, last));
     }
 
@@ -141,13 +147,24 @@ class StreamEntriesTest {
       if (isDown) {
         throw new IOException("down");
       }
-      return new Page(logs.stream().skip(block).limit(1).toList(), block - 1);
+      return new Page(
+          logs.stream().skip(block).limit(1).toList(),
+          settled.getOrDefault(block, List.of()),
+          block - 1);
     }
 
     @Override
     public Contents contents(Logged delivery) {
       reads++;
-      return new Contents(1, calls.get((int) delivery.position()));
+      List<OutboxEntry> call = calls.get((int) delivery.position());
+      return settled.isEmpty()
+          ? new Contents(1, call, List.of())
+          : new Contents(
+              1,
+              List.of(),
+              call.stream()
+                  .map(entry -> new KeccakAccumulator().entryHash(STREAM, entry))
+                  .toList());
     }
   }
 
@@ -307,6 +324,40 @@ class StreamEntriesTest {
     fill(COUNT);
     assertIndexed(1, COUNT);
     assertEquals(9 + 2, chain.reads, "each page once, and two transactions");
+  }
+
+  @Test
+  void entriesThatWereSettledLaterAndOutOfOrderJoinTheirDelivery() throws IOException {
+    chain.deliver(genuine, 1, 4);
+    chain.deliver(genuine, 5, 10);
+    chain.settled.put(1L, genuine.subList(2, 10).reversed());
+    chain.settled.put(7L, genuine.subList(0, 2));
+    fill(COUNT);
+    assertIndexed(1, COUNT);
+  }
+
+  @Test
+  void aSettledEntryMustMatchItsAcceptedHash() throws IOException {
+    chain.deliver(genuine, 1, 10);
+    chain.settled.put(1L, forged(genuine));
+    assertEquals(EntrySource.Result.PRUNED, fill(COUNT));
+    assertEquals(Map.of(), indexed);
+  }
+
+  @Test
+  void anEntryWithoutItsPayloadHidesNoOtherAndIsNotSearchedAgain() throws IOException {
+    chain.deliver(genuine, 1, 4);
+    chain.deliver(genuine, 5, 5);
+    chain.deliver(genuine, 6, 10);
+    List<OutboxEntry> shown =
+        genuine.stream().filter(entry -> entry.index() != 5 && entry.index() != 8).toList();
+    chain.settled.put(3L, shown);
+    fill(COUNT);
+    assertEquals(shown, List.copyOf(indexed.values()));
+
+    EntrySource.Missing absent = new EntrySource.Missing(STREAM, 8, 8, COUNT, acc);
+    assertEquals(EntrySource.Result.PRUNED, entries.orElseThrow().fill(absent, now));
+    assertEquals(9 + 3, chain.reads, "each page and each transaction once");
   }
 
   @Test

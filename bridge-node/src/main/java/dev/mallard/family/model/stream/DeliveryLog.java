@@ -1,5 +1,6 @@
 package dev.mallard.family.model.stream;
 
+import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
@@ -17,17 +18,25 @@ public interface DeliveryLog {
    * @param acc the Inbox's accumulator after entry {@code last}
    * @param position the transaction's index in its block
    */
-  record Logged(long first, long last, long sequence, Hash32 acc, Hash32 block, long position) {}
+  record Logged(long first, long last, long sequence, Hash32 acc, BlockRef block, long position) {}
 
   /**
    * The deliveries of a range of blocks, oldest first.
    *
+   * @param settled the unverified entries that these blocks hold apart from their deliveries, in
+   *     any order. None precedes its delivery
    * @param previousBlock the block before the range; negative if the Inbox did not exist then
    */
-  record Page(List<Logged> deliveries, long previousBlock) {}
+  record Page(List<Logged> deliveries, List<OutboxEntry> settled, long previousBlock) {}
 
-  /** A delivery's unverified entries, and the epoch of its certificate. */
-  record Contents(long epoch, List<OutboxEntry> entries) {}
+  /**
+   * A delivery's unverified entries, and the epoch of its certificate.
+   *
+   * @param hashes the entry hashes, if the transaction holds them instead of {@code entries}. The
+   *     entries are then in {@link Page#settled}, unless they are pending or were settled without
+   *     their payload
+   */
+  record Contents(long epoch, List<OutboxEntry> entries, List<Hash32> hashes) {}
 
   /** Reads a range that ends at a block, in about one request. */
   Page endingAt(long block) throws IOException;
