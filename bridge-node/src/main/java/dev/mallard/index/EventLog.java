@@ -33,6 +33,9 @@ public final class EventLog {
   /** The newest block whose facts the index's queue has refused. */
   private volatile long droppedTo;
 
+  /** The newest block whose facts the queue has refused before it was finalized. */
+  private volatile long deferredTo = -1;
+
   /** The block at which the follower last caught up; {@link Long#MAX_VALUE} while it is behind. */
   private volatile long caughtUpAt = Long.MAX_VALUE;
 
@@ -51,9 +54,16 @@ public final class EventLog {
   public void onLatest(List<InboxEvent> events, long wallMillis) {
     for (List<InboxEvent> block : byBlock(events).tailMap(reportedTo, false).values()) {
       block.forEach(watch::onEvent);
-      boolean _ = // Refused events are read again once they are finalized.
-          index.offer(
-              facts -> block.forEach(it -> projection.applyUnfinalized(facts, it, wallMillis)));
+      // Refused events are read again once they are finalized. Until then, receipts are left out:
+      // without the failed response before it, a receipt would show as a refund.
+      List<InboxEvent> shown =
+          block.stream()
+              .filter(it -> deferredTo <= reportedTo || !(it instanceof InboxEvent.ReceiptReceived))
+              .toList();
+      if (!index.offer(
+          facts -> shown.forEach(it -> projection.applyUnfinalized(facts, it, wallMillis)))) {
+        deferredTo = Math.max(deferredTo, EventProjection.block(block.getFirst()));
+      }
     }
   }
 

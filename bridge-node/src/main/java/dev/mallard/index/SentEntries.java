@@ -49,6 +49,10 @@ final class SentEntries implements EntrySource {
 
   private Optional<OutboxPosition> position = Optional.empty();
   private long nextBlock;
+
+  /** The lowest {@link #nextBlock} of this search, including attempts that were discarded. */
+  private long lowestBlock;
+
   private int pageEntries = PAGE_ENTRIES;
 
   SentEntries(LinkIndex.Setup link, LinkIndex.PastChain chain, ChainCounts counts) {
@@ -64,6 +68,7 @@ final class SentEntries implements EntrySource {
   public Result fill(Missing missing, long nowMillis) throws IOException {
     if (position.filter(at -> at.count() >= missing.last()).isEmpty()) {
       restart(startFor(missing.last()));
+      lowestBlock = nextBlock;
     }
     try {
       readPage();
@@ -111,6 +116,10 @@ final class SentEntries implements EntrySource {
     // A full page may have ended within a block.
     nextBlock = lowest == first ? block(unverified.getFirst()) : page.first().ref().number() - 1;
     storeWholeBlocks();
+    if (nextBlock < lowestBlock) {
+      lowestBlock = nextBlock;
+      pruning.onSuccess();
+    }
   }
 
   /**

@@ -173,6 +173,41 @@ final class BackfillTest {
   }
 
   @Test
+  void aReceiptDoesNotOvertakeADroppedResponse() throws IOException {
+    chain.send(100, 1);
+    restart();
+    run(5);
+    List<InboxEvent> failed = List.of(response(HEAD + 1, false));
+    List<InboxEvent> receipt =
+        List.of(new InboxEvent.ReceiptReceived(head(HEAD + 2), TX, 1, List.of(Outcome.FAILED)));
+    isQueueFull = true;
+    link.events().onLatest(failed, 1);
+    isQueueFull = false;
+    link.events().onLatest(receipt, 1);
+    assertFalse(find(OUT, 1).status().has(MessageStage.RECEIPT), "it would show as refunded");
+
+    follow(HEAD + 1, failed);
+    assertTrue(find(OUT, 1).status().untakenAnswer().isPresent());
+  }
+
+  @Test
+  void occasionalFailuresInALongSearchAreNotPruning() throws IOException {
+    chain.pageBlocks = 4;
+    chain.send(10, 1);
+    restart();
+    for (int failure = 0; failure < 5; failure++) {
+      run(2);
+      chain.oldestBlock = HEAD;
+      now += backfill.step(now);
+      chain.oldestBlock = 0;
+      assertEquals(List.of(new Gap(1, 1, Reason.NOT_READ)), status(OUT).entryGaps());
+      now += backfill.step(now);
+    }
+    run(30);
+    assertComplete();
+  }
+
+  @Test
   void anOutageIsNotPruning() throws IOException {
     deliver(100, Outcome.EXECUTED);
     chain.send(100, 1);

@@ -172,11 +172,13 @@ final class StageWriter implements IndexBatch.Participant {
       return;
     }
     putSingle(stream, isFinal ? StageTable.FINAL_DELAY : StageTable.DELAY, note);
-    // The read of the latest blocks may have missed this change, but it may also be ahead.
+    // The read of the latest blocks may have missed this change, or have seen an abandoned fork,
+    // but it may also be ahead.
     if (isFinal
         && find(stream, StageTable.DELAY, index)
             .flatMap(StageRange::delay)
-            .filter(latest -> !delay.isOpen() || finalized.equals(Optional.of(latest)))
+            .filter(
+                latest -> !delay.isOpen() || finalized.map(latest::equals).orElse(latest.isOpen()))
             .isPresent()) {
       putSingle(stream, StageTable.DELAY, note);
     }

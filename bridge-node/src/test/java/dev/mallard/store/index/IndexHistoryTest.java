@@ -159,6 +159,42 @@ class IndexHistoryTest {
   }
 
   @Test
+  void aLongerHistoryResetsTheReadersEvenIfNoEntryIsStored() throws StoreException {
+    reopen(4);
+    write(w -> {
+      w.onBlocksRead(IN, 50, 59);
+      w.onProgress(IN, "events", Bytes.of(50));
+    });
+    reopen(StoreLimits.ALL_MESSAGES);
+    assertEquals(Optional.empty(), index.progress(IN, "events"));
+    assertEquals(Ranges.of(50, 59), index.coverage(IN).blocks());
+  }
+
+  @Test
+  void aFinalizedDelayReplacesThatOfAnAbandonedFork() throws StoreException {
+    live(IN, 1, 1, 1);
+    write(w -> w.onDelay(IN, 1, new TransferDelay(6, TransferDelay.State.LIMIT, 50_000), false));
+    write(w -> w.inBlock(9).onDelay(IN, 1, DELAY, true));
+    assertEquals(Optional.of(DELAY), status(IN, 1).delay());
+  }
+
+  @Test
+  void aRefundThatAnEarlierReleaseRecordedStaysKnown() throws StoreException {
+    live(OUT, 1, 5, 1);
+    write(w -> {
+      w.onFinal(OUT, 1, FAILED, MessageStage.RECEIPT, hash(2), 5);
+      w.onFinal(OUT, 2, FAILED, MessageStage.RECEIPT, hash(2), 5);
+      w.onAnswer(OUT, 2, 9);
+      w.onFinal(OUT, 3, List.of(Outcome.FAILED, Outcome.FAILED), MessageStage.RECEIPT, hash(2), 5);
+      w.inBlock(9).onFinal(OUT, 5, FAILED, MessageStage.RECEIPT, hash(3), 6);
+    });
+    assertTrue(status(OUT, 1).isResponseHandled());
+    assertFalse(status(OUT, 2).isResponseHandled(), "its response needs a retry");
+    assertFalse(status(OUT, 3).isResponseHandled(), "a response covers only one message");
+    assertFalse(status(OUT, 5).isResponseHandled(), "this release marks a handled response");
+  }
+
+  @Test
   void aRefusedGroupLeavesAGap() {
     Consumer<IndexWriter> oversized =
         w -> {

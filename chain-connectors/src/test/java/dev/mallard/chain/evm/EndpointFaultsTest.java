@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -256,6 +257,24 @@ final class EndpointFaultsTest {
       });
       assertThrows(
           ChainUnavailableException.class, () -> chain.inboxEvents(bridge.incoming(), 1, older));
+    }
+  }
+
+  @Test
+  void pastEventsSurviveOneIncompleteResponse() throws Exception {
+    try (ChainConnector chain = bridge.connectorWithDefaultLimits(proxy.url())) {
+      Submissions submissions = new Submissions(chain.submitter(bridge.incoming()));
+      submissions.mined(bridge.delivery(1, 1));
+      submissions.mined(bridge.delivery(2, 2));
+      long last = anvil.blockNumber();
+      var all = chain.inboxEvents(bridge.incoming(), 1, last);
+      AtomicBoolean isFirst = new AtomicBoolean(true);
+      proxy.inject((method, params, response) -> {
+        if (method.equals("eth_getLogs") && isFirst.getAndSet(false)) {
+          ((ArrayNode) response.get("result")).remove(0);
+        }
+      });
+      assertEquals(all, chain.history().orElseThrow().events(bridge.incoming(), 1, last).items());
     }
   }
 

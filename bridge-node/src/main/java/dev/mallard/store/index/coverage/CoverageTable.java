@@ -67,6 +67,9 @@ public final class CoverageTable implements IndexBatch.Participant {
         .anyMatch(old ->
             old.messagesMax() < empty.messagesMax() && old.keptFrom(old.entries().highest()) > 1)) {
       forgetPruning();
+    } else if (stored.values().stream().anyMatch(old -> old.messagesMax() < empty.messagesMax())) {
+      // A reader may have stopped at the old setting, though no source had the entries.
+      RowKind.PROGRESS.deleteAll(batch);
     }
   }
 

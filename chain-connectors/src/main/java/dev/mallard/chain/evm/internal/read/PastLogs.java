@@ -89,10 +89,11 @@ public record PastLogs(
                   // Some endpoints return no logs, instead of an error, for blocks that they have
                   // pruned.
                   heads.put(first, BlockReader.head(endpoint.send(RpcCall.block(first)), first));
-                  List<LogRecord> logs = query.in(first, last);
                   // Others occasionally return an empty result, and the index reads a block only
-                  // once.
-                  return logs.isEmpty() ? query.in(first, last) : logs;
+                  // once. A query may combine two contracts, so any result may lack a delay.
+                  List<LogRecord> logs = query.in(first, last);
+                  List<LogRecord> again = query.in(first, last);
+                  return again.size() > logs.size() ? again : logs;
                 });
     return new Page<>(Objects.requireNonNull(heads.get(page.from())), page.logs());
   }
