@@ -212,7 +212,8 @@ final class MessageSearch {
                 times,
                 blockStages,
                 observed,
-                isResponseHandled(stream, index, stages)));
+                isResponseHandled(stream, index, stages)
+                    || wasHandledBeforeUpgrade(stream, index, stages)));
   }
 
   /** Returns a message's execution and receipt, as far as they are in finalized blocks. */
@@ -264,6 +265,19 @@ final class MessageSearch {
     return isExecuted && stored.stream().source().equals(local)
         ? reported
         : localDelay(stored.stream(), stored.index(), stages).or(() -> reported);
+  }
+
+  /**
+   * Releases up to 0.3.0 store a response as a receipt for one message, without a block number, and
+   * mark it only if it needs a retry. Their refunds must stay known if the chain has pruned them.
+   */
+  private static boolean wasHandledBeforeUpgrade(StreamId stream, long index, StageTable stages)
+      throws StoreException {
+    return stages
+            .find(stream, StageTable.FINAL_RECEIPT, index)
+            .filter(receipt -> receipt.block() == 0 && receipt.first() == receipt.last())
+            .isPresent()
+        && unhandledResponse(stream, index, stages).isEmpty();
   }
 
   private static boolean isResponseHandled(StreamId stream, long index, StageTable stages)
