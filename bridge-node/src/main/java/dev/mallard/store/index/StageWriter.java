@@ -177,8 +177,11 @@ final class StageWriter implements IndexBatch.Participant {
     if (isFinal
         && find(stream, StageTable.DELAY, index)
             .flatMap(StageRange::delay)
-            .filter(
-                latest -> !delay.isOpen() || finalized.map(latest::equals).orElse(latest.isOpen()))
+            .filter(latest ->
+                !delay.isOpen()
+                    || finalized
+                        .map(latest::equals)
+                        .orElse(latest.isOpen() && latest.id() != delay.id()))
             .isPresent()) {
       putSingle(stream, StageTable.DELAY, note);
     }
