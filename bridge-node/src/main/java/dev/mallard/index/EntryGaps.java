@@ -87,6 +87,7 @@ final class EntryGaps {
     long keptFrom = coverage.keptFrom(count);
     Ranges missing = coverage.entries().missing(keptFrom, Math.min(due, count));
     pruned = missing.isEmpty() ? Ranges.NONE : pruned.without(0, keptFrom - 1);
+    postponed = postponed.without(0, keptFrom - 1);
     for (Ranges.Range gap : missing.list().reversed()) {
       if (!postponed.contains(gap.last())) {
         if (!gate.isOpen(gap)) {

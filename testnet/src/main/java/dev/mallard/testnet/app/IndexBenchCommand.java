@@ -1,12 +1,14 @@
 package dev.mallard.testnet.app;
 
 import dev.mallard.app.cli.ExitCode;
+import dev.mallard.app.cli.JsonOption;
 import dev.mallard.testnet.bench.parts.IndexBench;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The {@code mallard bench index} command. */
@@ -27,12 +29,16 @@ final class IndexBenchCommand extends DevCommand {
       description = "Messages in the larger index (default: ${DEFAULT-VALUE}).")
   private int messages;
 
+  @Mixin private JsonOption json = new JsonOption();
+
   @Override
   public Integer call() throws IOException {
     requireInRange("--messages", messages, MESSAGES_MIN, MESSAGES_MAX);
     Path folder = Files.createTempDirectory("mallard-index-");
     try {
-      return IndexBench.run(folder, messages, out()) ? ExitCode.OK : ExitCode.FAILED;
+      IndexBench.Result result = IndexBench.run(folder, messages, json.text());
+      json.print(result);
+      return result.ok() ? ExitCode.OK : ExitCode.FAILED;
     } finally {
       NetworkFolder.deleteTree(folder);
     }

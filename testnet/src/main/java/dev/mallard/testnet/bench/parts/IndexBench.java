@@ -66,14 +66,21 @@ public final class IndexBench {
 
   private IndexBench() {}
 
-  /** Prints the comparison, and returns whether the larger index is within the limits. */
-  public static boolean run(Path folder, int messages, PrintWriter out) throws StoreException {
+  /** The median times of one kind of look-up in the two indexes. */
+  public record Timing(String by, double smallMicros, double largeMicros) {}
+
+  /** The comparison, which is {@code ok} if the larger index is within the limits. */
+  public record Result(int messages, List<Timing> lookups, double addedHeapMiB, boolean ok) {}
+
+  /** Prints the comparison as it proceeds, and returns it. */
+  public static Result run(Path folder, int messages, PrintWriter out) throws StoreException {
     int few = messages / SIZE_RATIO;
     out.printf(Locale.ROOT, "%-28s %,12d %,12d   ratio%n", "messages", few, messages).flush();
     try (BridgeStore small = filled(folder.resolve("small"), few)) {
       double heapBefore = heapMiB();
       try (BridgeStore large = filled(folder.resolve("large"), messages)) {
         boolean isFast = true;
+        List<Timing> timings = new ArrayList<>();
         SplittableRandom random = new SplittableRandom(1);
         for (Lookup lookup : Lookup.values()) {
           long[] smallNanos = new long[SAMPLES];
@@ -92,11 +99,16 @@ public final class IndexBench {
               medianMicros(smallNanos),
               medianMicros(largeNanos),
               ratio);
+          timings.add(
+              new Timing(
+                  lookup.name().toLowerCase(Locale.ROOT),
+                  medianMicros(smallNanos),
+                  medianMicros(largeNanos)));
           isFast &= ratio <= TIME_RATIO_MAX;
         }
         double heap = heapMiB() - heapBefore;
         out.printf(Locale.ROOT, "The larger index adds %.1f MiB of live heap.%n", heap).flush();
-        return isFast && heap <= HEAP_MIB_MAX;
+        return new Result(messages, timings, heap, isFast && heap <= HEAP_MIB_MAX);
       }
     }
   }
