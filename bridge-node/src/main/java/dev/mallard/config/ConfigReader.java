@@ -249,6 +249,13 @@ final class ConfigReader {
   }
 
   private int history() {
+    if (fields.value(ConfigKey.INDEX_HISTORY).orElse(0) instanceof String word
+        && word.matches("(?!all$)\\D*")) {
+      fields.note(
+          ConfigKey.INDEX_HISTORY,
+          "write \"all\", or a number from " + HISTORY_MIN + " to " + HISTORY_MAX);
+      return NodeConfig.Index.DEFAULT.history();
+    }
     return fields.value(ConfigKey.INDEX_HISTORY).filter("all"::equals).isPresent()
         ? Integer.MAX_VALUE
         : fields.integer(

@@ -1,5 +1,6 @@
 package dev.mallard.status;
 
+import dev.mallard.family.chain.ChainNames;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StreamId;
@@ -109,7 +110,8 @@ public record PeerSide(
             HealthCode.STREAM_NO_QUORUM
                 .of(stream)
                 .notice(
-                    "no quorum: this node reaches too few validators of chain " + side.rsm(),
+                    "no quorum: this node reaches too few validators of "
+                        + ChainNames.chainLabel(side.rsm()),
                     "/v1/peers shows which are unreachable; messages wait while they are offline"))
         .orElse(check);
   }

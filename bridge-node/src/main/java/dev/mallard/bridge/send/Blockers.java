@@ -146,8 +146,8 @@ final class Blockers {
       user.warn(
           text
               + ", and must execute first, with higher fees if necessary. To abort it, cancel it in a wallet");
-      if (!invocation.isDryRun() && !user.confirms("Finish it before this plan?")) {
-        throw new IOException("cancelled: the earlier " + pooled.describe());
+      if (!invocation.isDryRun() && !user.confirms("If you confirm this plan, finish it first?")) {
+        throw new IOException("this command stops; the earlier " + pooled.describe());
       }
     }
     announced.add(pooled.id());

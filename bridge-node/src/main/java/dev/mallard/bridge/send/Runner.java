@@ -102,11 +102,15 @@ public final class Runner {
       return;
     }
     RunRecord own = journal.own();
+    // Once this run has sent its own payment, finishing an earlier one would pay twice.
+    if (!isPaid && own.transactions().isEmpty()) {
+      repeated.forEach(key -> user.warn("the earlier payment is unfinished. " + advice(key)));
+    }
     if (!isComplete
         && invocation.isPayment()
         && invocation.key().isEmpty()
         && own.has(TransactionRecord::counts)) {
-      user.warn("this payment is unfinished. " + advice(own));
+      user.warn("this payment is unfinished. " + advice(own.key()));
     }
     journal.close(run ->
         !run.has(one -> one.status().isOpen())
@@ -368,7 +372,7 @@ public final class Runner {
     } else if (user.confirms("Finish it?")) {
       tracker.finish(port, place);
     } else {
-      throw new IOException("cancelled: the earlier " + open.describe());
+      throw new IOException("this command stops; the earlier " + open.describe());
     }
   }
 
@@ -407,9 +411,7 @@ public final class Runner {
           repeated.add(run.key());
           user.warn(
               "this repeats an unfinished payment, and would pay again: the earlier "
-                  + found.describe()
-                  + ". "
-                  + advice(run));
+                  + found.describe());
         }
       }
     }
@@ -569,18 +571,17 @@ public final class Runner {
     }
     if (!lines.isEmpty()) {
       boolean hasBegun = !invocation.isPayment() || !journal.own().transactions().isEmpty();
-      lines.add(hasBegun ? advice(journal.own()) + "." : "This run has sent no new payment.");
+      lines.add(hasBegun ? advice(journal.own().key()) + "." : "This run has sent no new payment.");
     }
     return lines;
   }
 
-  private String advice(RunRecord run) {
+  private String advice(String key) {
     if (!journal.isRecording()) {
       return "Look its transactions up before you repeat the command";
     }
     return invocation.isPayment()
-        ? "To finish it without paying twice, repeat its command with --idempotency-key "
-            + run.key()
+        ? "To finish it without paying twice, repeat its command with --idempotency-key " + key
         : "Repeat the command to finish it";
   }
 }

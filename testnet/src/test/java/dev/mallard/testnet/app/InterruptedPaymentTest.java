@@ -96,6 +96,17 @@ final class InterruptedPaymentTest {
   }
 
   @Test
+  void aRepeatThatPaysOffersNoKeyThatWouldPayOnceMore() throws Exception {
+    kill(pay, Point.BEFORE_SENDING);
+    assertContains(run(pay.replace(" --yes", "")).expect(1).err(), "--idempotency-key run-");
+
+    String warnings = run(pay).expect(0).err();
+
+    assertPaid(1);
+    assertFalse(warnings.contains("--idempotency-key"), warnings);
+  }
+
+  @Test
   void aDryRunSendsNothingAndNamesAKeyThatFinishesThePayment() throws Exception {
     kill(pay, Point.BEFORE_SENDING);
     String key = find("( --idempotency-key \\S+)", run(pay + " --dry-run").expect(0).err());
