@@ -19,11 +19,12 @@ import java.util.concurrent.TimeUnit;
 /** Converts between the index's finalized facts of the local chain and status responses. */
 record LocalFacts(RsmId chain, MessageIndex index, LocalHistory history) {
   /** Reads the response to a peer's request. Blocks on disk reads. */
-  StatusResponse read(MessageId id, boolean isForSibling) throws StoreException {
+  StatusResponse read(MessageId id, boolean isForSibling, boolean predatesStart)
+      throws StoreException {
     List<EntryFact> facts = index.facts(id.stream(), id.index());
     boolean isIncoming = id.stream().destination().equals(chain);
     if (facts.isEmpty()) {
-      return response(id, facts, 0, isIncoming && history.isPending(id));
+      return response(id, facts, 0, isIncoming && history.isPending(id, predatesStart));
     }
     boolean hasNoGap =
         history.eventsSince(id.stream(), millis(facts.getFirst())) == LocalHistory.Events.INDEXED;

@@ -10,7 +10,7 @@ public interface LocalHistory {
   LocalHistory COMPLETE =
       new LocalHistory() {
         @Override
-        public boolean isPending(MessageId incoming) {
+        public boolean isPending(MessageId incoming, boolean predatesStart) {
           return true;
         }
 
@@ -30,10 +30,12 @@ public interface LocalHistory {
   }
 
   /**
-   * Returns whether the Inbox's counter confirms that a message without an indexed outcome has
-   * none.
+   * Returns whether the Inbox's counters and the gaps confirm that a message without an indexed
+   * outcome has none.
+   *
+   * @param predatesStart whether the Inbox may have accepted it before this node started
    */
-  boolean isPending(MessageId incoming);
+  boolean isPending(MessageId incoming, boolean predatesStart);
 
   /**
    * Returns the number of a stream's finalized entries on the local chain, once it has been read.

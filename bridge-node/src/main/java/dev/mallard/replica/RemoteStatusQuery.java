@@ -337,7 +337,8 @@ public final class RemoteStatusQuery {
     boolean _ =
         workers.offer(() -> {
           try {
-            respond.accept(local.read(message, isSibling(from)));
+            boolean predatesStart = message.index() <= countAtStart(message.stream());
+            respond.accept(local.read(message, isSibling(from), predatesStart));
           } catch (StoreException unreadable) {
             // Safe to ignore: other replicas will respond to the peer, and the REST API reports
             // disk errors when it reads the index.

@@ -448,7 +448,7 @@ class RemoteStatusQueryTest {
     query.useHistory(
         new LocalHistory() {
           @Override
-          public boolean isPending(MessageId incoming) {
+          public boolean isPending(MessageId incoming, boolean predatesStart) {
             return false;
           }
 

@@ -111,7 +111,7 @@ class StatusExchangeTest {
     }
 
     @Override
-    public boolean isPending(MessageId incoming) {
+    public boolean isPending(MessageId incoming, boolean predatesStart) {
       return isPending;
     }
 

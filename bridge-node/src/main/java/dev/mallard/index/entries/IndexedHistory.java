@@ -10,9 +10,18 @@ import java.util.function.Supplier;
 /** Shows a replica the gaps of the message index. */
 public record IndexedHistory(Supplier<IndexStatus> status) implements LocalHistory {
   @Override
-  public boolean isPending(MessageId incoming) {
+  public boolean isPending(MessageId incoming, boolean predatesStart) {
     IndexStatus.StreamIndex index = of(incoming.stream());
-    return index.count().isPresent() && incoming.index() > index.settled();
+    if (index.count().isEmpty() || incoming.index() <= index.settled()) {
+      return false;
+    }
+    // An accepted entry may have been settled out of order, within a gap ([AVM-4]). Lost blocks are
+    // taken to precede the start; otherwise no accepted entry would be pending on a pruned chain.
+    return incoming.index() > index.count().getAsLong()
+        || index
+            .missingEventsSince(0)
+            .filter(gap -> predatesStart || gap == IndexStatus.Reason.NOT_READ)
+            .isEmpty();
   }
 
   @Override
