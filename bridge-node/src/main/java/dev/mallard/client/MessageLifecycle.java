@@ -57,6 +57,9 @@ public final class MessageLifecycle {
   public static final String SYSTEM_LINE =
       "  a system entry: the bridge's own message, such as a validator set update or a response";
 
+  /** A block's timestamp can precede its transactions by about one block interval. */
+  private static final long BLOCK_TIME_TOLERANCE_MILLIS = 15_000;
+
   private static final Duration REMOTE_STATUS_TIMEOUT = Duration.ofSeconds(1);
 
   private static final Unknown REFUND_UNCONFIRMED =
@@ -353,6 +356,15 @@ public final class MessageLifecycle {
         + verdict.unknown().map(gap -> " (" + gap.detail() + ")").orElse("");
   }
 
+  /** Returns whether a node observed a stage only after a later one's block, as after an outage. */
+  private boolean wasSeenLate(int stageIndex, Reached reached) {
+    return !reached.isBlockTime()
+        && stages.entrySet().stream()
+            .filter(later -> later.getKey() > stageIndex && later.getValue().isBlockTime())
+            .anyMatch(later ->
+                reached.millis() - later.getValue().millis() > BLOCK_TIME_TOLERANCE_MILLIS);
+  }
+
   /** Returns the message's lifecycle as human-readable lines. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
@@ -366,7 +378,9 @@ public final class MessageLifecycle {
             List.of(
                 "  " + STAGES.get(stageIndex),
                 Instant.ofEpochMilli(reached.millis()).toString(),
-                String.format(Locale.ROOT, "%.1f s", (reached.millis() - begin) / 1000.0),
+                wasSeenLate(stageIndex, reached)
+                    ? "seen late"
+                    : String.format(Locale.ROOT, "%.1f s", (reached.millis() - begin) / 1000.0),
                 reached.clock().orElse(""),
                 reached.node())));
     lines.addAll(table.lines());

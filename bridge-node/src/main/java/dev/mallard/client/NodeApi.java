@@ -205,15 +205,20 @@ public final class NodeApi implements BundleSource {
     return json("/v1/messages/" + id);
   }
 
-  /** Returns why the node lacks a message that exists or may exist; empty if it gives no reason. */
-  public Optional<Unknown> whyMissing(String id) {
+  /**
+   * Returns why the node lacks a message that exists or may exist; empty if it gives no reason.
+   *
+   * @throws IOException if the node cannot be asked, with a message as for {@link #read}
+   */
+  public Optional<Unknown> whyMissing(String id) throws IOException {
     try {
       String _ = send(node, "/v1/messages/" + id, JSON_MEDIA_TYPE);
       return Optional.empty();
     } catch (HttpStatusException refusal) {
+      if (refusal.status() != NOT_FOUND) {
+        throw refusal.status() == UNAUTHORIZED ? new UnauthorizedException() : describe(refusal);
+      }
       return parse(refusal.rawBody()).flatMap(ReportedMessage::unknownIn);
-    } catch (IOException unreachable) {
-      return Optional.empty();
     }
   }
 

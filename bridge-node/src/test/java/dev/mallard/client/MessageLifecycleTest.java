@@ -244,6 +244,22 @@ final class MessageLifecycleTest {
   }
 
   @Test
+  void anObservationLongAfterALaterStagesBlockIsNoDuration() {
+    add(
+        "a",
+        """
+        {"stages": [{"stage": "sent", "millis": 1000, "clock": "block"},
+         {"stage": "finalized", "millis": 144100, "clock": "node"},
+         {"stage": "quacked", "millis": 3400, "clock": "node"},
+         {"stage": "executed", "millis": 3000, "clock": "block"},
+         {"stage": "receipt", "millis": 91000, "clock": "node"}]}
+        """);
+    String text = lifecycle.lines().toString();
+    assertFalse(text.contains("143.1 s"), text);
+    assertTrue(Stream.of("seen late", "2.4 s", "2.0 s", "90.0 s").allMatch(text::contains), text);
+  }
+
+  @Test
   void heldAndQuackedAreNotExecuted() {
     add(
         "a",

@@ -72,11 +72,10 @@ public final class MessageCommand extends BaseCommand {
       }
       return ExitCode.OK;
     }
+    Optional<Unknown> gap = whyMissing(id, apis.values());
     if (showFromChains(id)) {
       return ExitCode.OK;
     }
-    Optional<Unknown> gap =
-        apis.values().stream().flatMap(node -> node.whyMissing(id.toString()).stream()).findFirst();
     String advice =
         apis.isEmpty() && bridge.findDescriptors().isEmpty()
             ? "no node or chain file is known here; select them"
@@ -93,6 +92,20 @@ public final class MessageCommand extends BaseCommand {
             GatewayOutcome.NONE.toJson(id),
             Settlement.NONE));
     return ExitCode.FAILED;
+  }
+
+  /** Returns the first reason that a node gives, and warns of each node that cannot be asked. */
+  private Optional<Unknown> whyMissing(MessageId id, Collection<NodeApi> apis) {
+    Optional<Unknown> first = Optional.empty();
+    for (NodeApi node : apis) {
+      try {
+        Optional<Unknown> reason = node.whyMissing(id.toString());
+        first = first.or(() -> reason);
+      } catch (IOException failure) {
+        warn("the node at " + node.url() + " " + failure.getMessage());
+      }
+    }
+    return first;
   }
 
   private static boolean isTransaction(String text) {

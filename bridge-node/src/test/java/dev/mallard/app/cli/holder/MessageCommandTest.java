@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import dev.mallard.app.cli.CommandRun;
 import dev.mallard.config.ConfigFolder;
@@ -50,12 +52,18 @@ final class MessageCommandTest {
     assertTrue(run.err().contains("/v1/messages?tx="), run.err());
   }
 
+  @Test
+  void aNodeThatCannotBeAskedIsNamed() throws IOException {
+    String dropped = run(HttpExchange::close).err();
+    assertTrue(dropped.contains("sends no complete response"), dropped);
+    String refused = run(exchange -> exchange.sendResponseHeaders(401, -1)).err();
+    assertTrue(refused.contains("http://127.0.0.1:") && refused.contains("status 401"), refused);
+    assertEquals("", run(exchange -> exchange.sendResponseHeaders(404, -1)).err());
+  }
+
   private String show(String fields) throws IOException {
-    HttpServer node =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    node.createContext(
-        "/v1/messages/1-2-7",
-        exchange -> {
+    CommandRun run =
+        run(exchange -> {
           String json =
               exchange.getRequestURI().getPath().endsWith("/details")
                   ? "{'display': {'sender': 'ACCOUNT'}}"
@@ -67,20 +75,20 @@ final class MessageCommandTest {
                 .write(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
           }
         });
+    assertEquals(0, run.exitCode(), run.err());
+    return run.out();
+  }
+
+  private CommandRun run(HttpHandler handler) throws IOException {
+    HttpServer node =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    node.createContext("/v1/messages/1-2-7", handler);
     node.start();
     try {
       Path home = Files.createTempDirectory(folder, "node");
       Path config = ConfigFolder.withApiPort(home, node.getAddress().getPort());
-      CommandRun run =
-          CommandRun.of(
-              new MessageCommand(),
-              "1-2-7",
-              "--config",
-              config.toString(),
-              "--dir",
-              folder.toString());
-      assertEquals(0, run.exitCode(), run.err());
-      return run.out();
+      return CommandRun.of(
+          new MessageCommand(), "1-2-7", "--config", config.toString(), "--dir", folder.toString());
     } finally {
       node.stop(0);
     }
