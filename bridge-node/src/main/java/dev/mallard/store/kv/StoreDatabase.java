@@ -1,6 +1,5 @@
 package dev.mallard.store.kv;
 
-
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
