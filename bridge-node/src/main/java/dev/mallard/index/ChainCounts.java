@@ -27,6 +27,7 @@ public final class ChainCounts {
 
   private volatile Optional<Inbox> inbox = Optional.empty();
   private volatile Optional<OutboxCursor> cursor = Optional.empty();
+  private volatile boolean isCursorCurrent;
   private volatile long sent;
   private volatile long emptyUntil = -1;
 
@@ -43,6 +44,12 @@ public final class ChainCounts {
   /** Records how far the follower has read the Outbox. */
   public void onOutbox(OutboxCursor read) {
     cursor = Optional.of(read);
+    isCursorCurrent = true;
+  }
+
+  /** Records where an earlier run has stopped. However recent its block, entries may follow it. */
+  void onStoredCursor(OutboxCursor stored) {
+    cursor = Optional.of(stored);
   }
 
   /** Records the Outbox's entry count at the latest block. */
@@ -73,8 +80,9 @@ public final class ChainCounts {
    * latest block stands in for it.
    */
   long outgoing(long finalizedBlock) {
+    int lagMax = isCursorCurrent ? IDLE_LAG_BLOCKS : 0;
     return cursor
-        .filter(read -> finalizedBlock - read.block().number() <= IDLE_LAG_BLOCKS)
+        .filter(read -> finalizedBlock - read.block().number() <= lagMax)
         .map(OutboxCursor::count)
         .orElseGet(() -> Math.max(sent, outgoingRead()));
   }

@@ -89,7 +89,7 @@ public final class LinkIndex {
    * @param cursor the Outbox's stored cursor, which does not wait for events and may be far ahead
    */
   public long resume(Optional<OutboxCursor> cursor) {
-    cursor.ifPresent(counts::onOutbox);
+    cursor.ifPresent(counts::onStoredCursor);
     long read = link.index().coverage(link.incoming()).blocks().highest();
     long atCursor = cursor.map(stored -> stored.block().number()).orElse(0L);
     long from = read == 0 || atCursor == 0 ? Math.max(read, atCursor) : Math.min(read, atCursor);

@@ -104,8 +104,33 @@ final class Auditor implements AutoCloseable {
             .map(facts -> facts.id)
             .collect(Collectors.toSet()));
     bridge.finalizeBlocks();
+    // A node believes its peers, so they must have polled the blocks that were just finalized.
+    Set<MessageId> ended = endedBeforeStart.get(node);
+    await(
+        "the running nodes have seen the finalized blocks",
+        () ->
+            fromEachNode(this::list).stream()
+                .filter(response -> ended.contains(response.facts().id))
+                .noneMatch(Auditor::lagsBehindItsChain));
     node.start();
     check(lookUp(node));
+  }
+
+  /**
+   * Returns whether a node has yet to see the finalized block in which its chain ended a message.
+   */
+  private static boolean lagsBehindItsChain(Response response) {
+    JsonNode json = response.json();
+    boolean isSource = response.node().chain().equals(response.facts().id.stream().source());
+    String ending = isSource ? "receipt" : "executed";
+    Optional<JsonNode> stage =
+        json.path("stages")
+            .valueStream()
+            .filter(one -> one.path("stage").asString().equals(ending))
+            .findAny();
+    return stage
+        .map(seen -> !seen.path("clock").asString().equals("block"))
+        .orElse(!isSource || IN_FLIGHT.contains(json.path("status").asString("")));
   }
 
   /** Waits for a condition, and meanwhile checks the nodes' listings for false statements. */

@@ -44,7 +44,10 @@ final class ReleasedIndexTest {
         auditor.await(peer + " is ready", () -> peer.equals(node) || isReady(peer));
       }
       MessageId missed = users.send(bridge.chains.getLast(), Users.Kind.PAID);
-      users.send(users.everyKind(new Random(1)));
+      List<Users.Order> orders = users.everyKind(new Random(1));
+      // The second chain has only a node of 0.3.0, which can fail to report a retry to any peer.
+      orders.remove(new Users.Order(bridge.chains.getFirst(), Users.Kind.RETRIED));
+      users.send(orders);
       auditor.awaitQuiet();
 
       // The node joins late, sees a delay begin, and is down when it ends.
