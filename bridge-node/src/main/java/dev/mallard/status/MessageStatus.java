@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What a user is told about a message. The OpenAPI schema {@code MessageStatus} defines each word.
+ * The status of a message, for users. The OpenAPI schema {@code MessageStatus} defines each word.
  */
 public enum MessageStatus {
   PENDING,

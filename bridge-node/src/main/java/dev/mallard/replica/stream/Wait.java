@@ -4,7 +4,7 @@ import dev.mallard.net.PeerNames;
 import java.util.Locale;
 
 /**
- * What a stream or a message is waiting for. The parts that only operators may see are kept apart
+ * The reason why a stream or a message waits. The parts that only operators may see are kept apart
  * from the others.
  *
  * @param bundle the bundle at which the stream waits; 0 if the wait concerns no bundle

@@ -104,7 +104,7 @@ final class Auditor implements AutoCloseable {
             .map(facts -> facts.id)
             .collect(Collectors.toSet()));
     bridge.finalizeBlocks();
-    // A node believes its peers, so they must have polled the blocks that were just finalized.
+    // A node trusts its peers, so they must have polled the blocks that were just finalized.
     Set<MessageId> ended = endedBeforeStart.get(node);
     await(
         "the running nodes have seen the finalized blocks",

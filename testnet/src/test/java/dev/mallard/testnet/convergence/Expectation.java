@@ -11,8 +11,8 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What {@code openapi.yaml} requires a node to report about a message with the given facts. Each
- * comparison returns the differences in words.
+ * The report that {@code openapi.yaml} requires for a message with the given facts. Each comparison
+ * returns the differences in words.
  */
 record Expectation(Facts facts, boolean isAtSource) {
   /** The statuses on which a client stops waiting, whatever {@code isFinal} says. */

@@ -6,7 +6,7 @@ import dev.mallard.chain.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the two chains have logged about one entry. A field is null until its event is read. */
+/** The events of one entry on the two chains. A field is null until its event is read. */
 final class Facts {
   /** A transaction's hash, and the time of its block. */
   record At(String transaction, long millis) {}
