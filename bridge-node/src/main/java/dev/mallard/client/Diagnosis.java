@@ -233,7 +233,8 @@ public final class Diagnosis {
           ".");
     }
     if (unreachable.isEmpty()) {
-      addLine("All ", peers.peers().size(), " peers are connected.");
+      int count = peers.peers().size();
+      addLine(count == 1 ? "Its only peer is" : "All " + count + " peers are", " connected.");
     }
     for (PeersJson.Side side : peers.sides()) {
       if (!side.isEnough().orElse(true)) {

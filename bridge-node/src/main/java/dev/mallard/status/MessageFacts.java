@@ -38,6 +38,8 @@ public record MessageFacts(
     TRANSFER,
     /** The source chain is told of this message's outcome. */
     EXPECTS_RECEIPT,
+    /** The execution is old, and the source's nodes do not report the receipt. */
+    RECEIPT_ABANDONED,
     /** The Inbox keeps the message for a retry if it fails. */
     KEPT,
     /** The sender learns of a failure only through a claim ([AVM-4]). */
@@ -132,7 +134,7 @@ public record MessageFacts(
   }
 
   boolean awaitsReceipt() {
-    return has(Flag.EXPECTS_RECEIPT) && !has(MessageStage.RECEIPT);
+    return has(Flag.EXPECTS_RECEIPT) && !has(MessageStage.RECEIPT) && !has(Flag.RECEIPT_ABANDONED);
   }
 
   MessageStage lastStage() {

@@ -7,7 +7,9 @@ import dev.mallard.status.IndexStatus.Reason;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageQuery;
 import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.index.MessageStage;
 import dev.mallard.store.kv.StoreException;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +23,13 @@ import java.util.stream.Stream;
  * @param isPublic whether to omit network addresses and this node's errors
  */
 public record MessageReader(NodeView view, boolean isPublic) {
+  /**
+   * How long after the execution a destination node expects silent source nodes to report the
+   * receipt. They prune old messages, and clients up to 0.3.0 would wait forever. A status that
+   * depends on the receipt stays unknown.
+   */
+  private static final Duration RECEIPT_WAIT = Duration.ofDays(1);
+
   /**
    * The result of a look-up.
    *
@@ -90,13 +99,23 @@ public record MessageReader(NodeView view, boolean isPublic) {
         isSource
             ? MessageGaps.atSource(message, index.of(stream), peers)
             : MessageGaps.atDestination(message, index.of(stream), peers);
+    MessageFacts facts =
+        facts(message)
+            .with(
+                MessageFacts.Flag.RECEIPT_ABANDONED,
+                !isSource && peers.isRemoteSilent() && isReceiptWaitOver(message));
     Wait waiting = view.waitsOn(stream);
     return MessageReport.of(
         message,
-        new MessageVerdict(facts(message), gaps),
+        new MessageVerdict(facts, gaps),
         isPublic ? waiting.redacted() : waiting,
         isSource,
         view.traits().of(stream.source()).capabilities());
+  }
+
+  private static boolean isReceiptWaitOver(MessageRecord message) {
+    Long executed = message.status().times().get(MessageStage.EXECUTED);
+    return executed != null && System.currentTimeMillis() - executed > RECEIPT_WAIT.toMillis();
   }
 
   private MessageFacts facts(MessageRecord message) {

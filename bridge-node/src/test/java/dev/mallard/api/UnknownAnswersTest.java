@@ -4,6 +4,7 @@ import static dev.mallard.api.FakeNodeView.IN;
 import static dev.mallard.api.FakeNodeView.OUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TransferDelay;
@@ -135,6 +136,16 @@ final class UnknownAnswersTest {
     assertEquals("pending", answer("messages/1-2-1"));
     assertEquals("unknown remote", answer("messages/2-1-1"));
     assertFalse(rest.json("/v1/messages/2-1-1").getBoolean("isFinal"), "although it is years old");
+  }
+
+  /** Clients up to 0.3.0 wait for {@code isFinal} alone. */
+  @Test
+  void anOldDeliveryEndsWithoutAReceiptThatNoNodeReports() throws Exception {
+    rest.view().index().add(IN, 1, MessageStage.EXECUTED, Optional.of(Outcome.EXECUTED));
+    assertFalse(rest.json("/v1/messages/2-1-1").getBoolean("isFinal"), "they may still report it");
+    rest.view().setPeerReports(new PeerReports(true, false, false));
+    assertTrue(rest.json("/v1/messages/2-1-1").getBoolean("isFinal"));
+    assertEquals("delivered", answer("messages/2-1-1"));
   }
 
   @Test

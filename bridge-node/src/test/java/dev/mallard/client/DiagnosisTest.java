@@ -44,7 +44,7 @@ final class DiagnosisTest {
             "To chain 2 no message is pending.",
             "From chain 2 the oldest message has waited for 1 min: the turn of 1/3 to submit;"
                 + " the last one was executed 2 min ago.",
-            "All 1 peers are connected."),
+            "Its only peer is connected."),
         diagnosis(status, "{\"peers\": [{\"connected\": true}]}"));
   }
 
