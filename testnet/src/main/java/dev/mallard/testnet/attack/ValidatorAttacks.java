@@ -280,26 +280,29 @@ final class ValidatorAttacks {
   }
 
   /**
-   * Sends status queries for past entries, and unrequested {@code FactMessage}s that falsely report
-   * entries as failed. The victim must not show the false status to users, nor become overloaded.
+   * Sends status queries for past entries, and unrequested responses that falsely report entries as
+   * failed. The victim must not show the false status to users, nor become overloaded.
    */
   private static void sendFalseFacts(AttackChannel channel, ByzantineConnection connection)
       throws IOException {
     StreamId in = channel.attacker().incoming();
     StreamId out = channel.attacker().outgoing();
     connection.send(batchOf(i -> new PeerMessage.AskMessage(in, 1L + i)));
+    connection.send(batchOf(i -> new PeerMessage.StatusRequest(in, 1L + i)));
+    IntFunction<List<EntryFact>> failure =
+        i ->
+            List.of(
+                new EntryFact(
+                    channel.forger().attestation(out, 1L + i).acc(),
+                    i,
+                    Optional.of(Outcome.FAILED),
+                    Bytes.repeat((byte) i, EntryFact.REASON_BYTES_MAX),
+                    Optional.empty()));
+    connection.send(batchOf(i -> new PeerMessage.FactMessage(in, 1L + i, failure.apply(i))));
     connection.send(
         batchOf(i ->
-            new PeerMessage.FactMessage(
-                in,
-                1L + i,
-                List.of(
-                    new EntryFact(
-                        channel.forger().attestation(out, 1L + i).acc(),
-                        i,
-                        Optional.of(Outcome.FAILED),
-                        Bytes.repeat((byte) i, EntryFact.REASON_BYTES_MAX),
-                        Optional.empty())))));
+            new PeerMessage.StatusResponse(
+                in, 1L + i, failure.apply(i), 0, /* isComplete= */ true)));
   }
 
   /**

@@ -26,7 +26,7 @@ import org.web3j.crypto.transaction.type.Transaction1559;
  * A JSON-RPC proxy that makes an anvil respond like another execution client or a hosted RPC
  * provider.
  */
-final class DialectProxy implements AutoCloseable {
+public final class DialectProxy implements AutoCloseable {
   private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
   private final AtomicReference<RuntimeException> ruleFailure = new AtomicReference<>();
   private final HttpEndpoint anvil;
@@ -35,7 +35,7 @@ final class DialectProxy implements AutoCloseable {
 
   /** One behaviour in which the emulated client differs from anvil. */
   @FunctionalInterface
-  interface Rule {
+  public interface Rule {
     /**
      * Returns the JSON-RPC response to the call, or null to leave the call to the next rule. If all
      * rules return null, the proxy forwards the call to anvil.
@@ -55,7 +55,7 @@ final class DialectProxy implements AutoCloseable {
   }
 
   /** One JSON-RPC call, from an HTTP request that contains {@code batchSize} calls. */
-  record Call(JsonObject json, int batchSize, HttpEndpoint anvil) {
+  public record Call(JsonObject json, int batchSize, HttpEndpoint anvil) {
     boolean is(String methodPrefix) {
       return json.getString("method").startsWith(methodPrefix);
     }
@@ -82,7 +82,7 @@ final class DialectProxy implements AutoCloseable {
      * Returns the block number in the named field of an {@code eth_getLogs} filter, or -1 if the
      * field is absent or the call is to another method.
      */
-    long logBlock(String bound) {
+    public long logBlock(String bound) {
       return is("eth_getLogs") ? Long.decode(params().getJsonObject(0).getString(bound, "-1")) : -1;
     }
 
@@ -116,7 +116,7 @@ final class DialectProxy implements AutoCloseable {
    */
   record SentTransaction(boolean isTyped, int bytes, long gas, long tip, long feeCap) {}
 
-  DialectProxy(URI target) throws IOException {
+  public DialectProxy(URI target) throws IOException {
     anvil = new HttpEndpoint(target, Duration.ofMinutes(1), 1 << 26);
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 64);
     server.setExecutor(executor);
@@ -124,15 +124,15 @@ final class DialectProxy implements AutoCloseable {
     server.start();
   }
 
-  static JsonObject error(int code, String message) {
+  public static JsonObject error(int code, String message) {
     return JsonObject.of("error", JsonObject.of("code", code, "message", message));
   }
 
-  String url() {
+  public String url() {
     return "http://127.0.0.1:" + server.getAddress().getPort();
   }
 
-  void setRules(List<Rule> dialect) {
+  public void setRules(List<Rule> dialect) {
     rules = dialect;
   }
 

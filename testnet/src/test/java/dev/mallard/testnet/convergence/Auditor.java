@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,9 @@ final class Auditor implements AutoCloseable {
 
   /** For each node, the messages that had ended, in finalized blocks, when it last started. */
   private final Map<TestNode, Set<MessageId>> endedBeforeStart = new HashMap<>();
+
+  /** The nodes whose gaps may remain. Their answers must still be complete. */
+  final Set<TestNode> withPrunedRpc = new HashSet<>();
 
   /** Disagreements by their description, each with its cases and the first case's response. */
   private static final class Findings {
@@ -162,7 +166,9 @@ final class Auditor implements AutoCloseable {
       compare(phase + ", by id", fromEachNode(this::lookUp), found);
       for (TestNode node : running()) {
         checkSearches(phase, node, found);
-        checkGaps(phase, node, found);
+        if (!withPrunedRpc.contains(node)) {
+          checkGaps(phase, node, found);
+        }
       }
     });
     TwoChains.log(phase + ": " + findings.cases.size() + " kinds of disagreement");

@@ -14,9 +14,11 @@ import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.app.DialectProxy;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -74,6 +76,20 @@ final class EvmTestChain implements TestChain {
   @Override
   public void makeBlock() throws IOException {
     client.node().order("anvil_mine", 1);
+  }
+
+  /** Starts an RPC endpoint that has pruned the logs of all blocks so far. */
+  DialectProxy startPrunedRpc() throws IOException {
+    long pruned = client.latestBlock();
+    DialectProxy rpc = new DialectProxy(URI.create(anvil.rpcUrl().toString()));
+    rpc.setRules(
+        List.of(call -> {
+          long from = call.logBlock("fromBlock");
+          return from >= 0 && from <= pruned
+              ? DialectProxy.error(4444, "pruned history unavailable")
+              : null;
+        }));
+    return rpc;
   }
 
   void advanceTime(Duration time) throws IOException {

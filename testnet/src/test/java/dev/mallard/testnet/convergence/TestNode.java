@@ -11,6 +11,7 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.node.MallardNode;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.localnet.node.JavaCommand;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.upgrade.ReleasedProgram;
@@ -18,32 +19,38 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A validator's node, which runs the current build in this JVM, or a past release as a process. */
+/** A validator's node, which runs the current build in this JVM, or any build as a process. */
 final class TestNode implements AutoCloseable {
   private final Path file;
-  private final NodeConfig config;
+  private NodeConfig config;
   private final HttpEndpoint api;
   private MallardNode current;
-  private ChildProcess released;
+  private ChildProcess process;
 
   TestNode(Path home) {
     file = home.resolve("node.toml");
-    config =
-        assertInstanceOf(ConfigResult.Valid.class, ConfigFile.read(file, Map.of(), Map.of()))
-            .config();
+    configure(Map.of());
     api =
         new HttpEndpoint(
                 URI.create("http://127.0.0.1:" + config.api().port()),
                 Duration.ofMinutes(1),
                 1 << 24)
             .withHeader("accept", "application/json");
+  }
+
+  /** Overrides keys of the configuration file from the next {@link #start()} on. */
+  void configure(Map<String, String> keys) {
+    config =
+        assertInstanceOf(ConfigResult.Valid.class, ConfigFile.read(file, Map.of(), keys)).config();
   }
 
   RsmId chain() {
@@ -64,12 +71,26 @@ final class TestNode implements AutoCloseable {
 
   void start(ReleasedProgram release) throws IOException {
     TwoChains.log(this + " starts as " + release);
-    released =
-        ChildProcess.start(
-            toString(),
-            release.command("node", "--config", file.toString()),
-            file.getParent(),
-            file.resolveSibling("node.log"));
+    startProcess(release.command("node", "--config", file.toString()));
+  }
+
+  /** Starts the current build as a process, with the slowest backfill. */
+  void startKillable() throws IOException {
+    List<String> command =
+        new ArrayList<>(JavaCommand.node(JavaCommand.INSTALLED, file, file.getParent()));
+    command.addAll(List.of("--set", "index.reads-per-second=1"));
+    startProcess(command);
+  }
+
+  void kill() {
+    TwoChains.log(this + " is killed");
+    process.killNow();
+    process = null;
+  }
+
+  private void startProcess(List<String> command) throws IOException {
+    process =
+        ChildProcess.start(toString(), command, file.getParent(), file.resolveSibling("node.log"));
   }
 
   void loseFolder() throws IOException {
@@ -80,7 +101,7 @@ final class TestNode implements AutoCloseable {
 
   /** Returns a route's response, or the problem document of a 404 or a 503. */
   JsonNode get(String path) throws IOException {
-    assertTrue(released == null || released.isAlive(), () -> released.logTail());
+    assertTrue(process == null || process.isAlive(), () -> process.logTail());
     try {
       return JsonMapper.shared().readTree(api.throttled(Duration.ofSeconds(4)).getOrThrow(path));
     } catch (HttpStatusException refusal) {
@@ -120,9 +141,9 @@ final class TestNode implements AutoCloseable {
       current.close();
       current = null;
     }
-    if (released != null) {
-      released.close();
-      released = null;
+    if (process != null) {
+      process.close();
+      process = null;
     }
   }
 
