@@ -22,7 +22,8 @@ record EventProjection(StreamId incoming, boolean executesInAnyOrder) {
   /** Records an event that a reorg can still undo, with the time at which this node saw it. */
   void applyUnfinalized(IndexWriter index, InboxEvent event, long wallMillis) {
     if (!(executesInAnyOrder && event instanceof InboxEvent.ReceiptReceived)) {
-      new Facts(index, event, wallMillis, /* isFinal= */ false).write(incoming);
+      IndexWriter inBlock = index.inUnfinalizedBlock(block(event));
+      new Facts(inBlock, event, wallMillis, /* isFinal= */ false).write(incoming);
     }
   }
 

@@ -172,10 +172,7 @@ final class TransferWatch implements AutoCloseable {
           // Nodes must report the same time, however they learned of the end.
           .map(now -> now.isOpen() ? now : open.getValue().ended(now.state()))
           .filter(now -> !now.equals(open.getValue()))
-          .ifPresent(now -> {
-            index.onDelay(stream, number, now, /* isFinal= */ false);
-            index.onDelay(stream, number, now, /* isFinal= */ true);
-          });
+          .ifPresent(now -> index.onDelay(stream, number, now, /* isFinal= */ true));
     }
   }
 

@@ -40,6 +40,8 @@ public record MessageFacts(
     EXPECTS_RECEIPT,
     /** The execution is old, and the source's nodes do not report the receipt. */
     RECEIPT_ABANDONED,
+    /** A reorg can still remove the deciding delivery, receipt, retry or end of a delay. */
+    UNFINALIZED,
     /** The Inbox keeps the message for a retry if it fails. */
     KEPT,
     /** The sender learns of a failure only through a claim ([AVM-4]). */

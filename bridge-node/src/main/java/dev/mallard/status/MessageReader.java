@@ -102,6 +102,9 @@ public record MessageReader(NodeView view, boolean isPublic) {
     MessageFacts facts =
         facts(message)
             .with(
+                MessageFacts.Flag.UNFINALIZED,
+                awaitsFinality(message, isSource ? gaps.source() : gaps.destination()))
+            .with(
                 MessageFacts.Flag.RECEIPT_ABANDONED,
                 !isSource && peers.isRemoteSilent() && isReceiptWaitOver(message));
     Wait waiting = view.waitsOn(stream);
@@ -111,6 +114,15 @@ public record MessageReader(NodeView view, boolean isPublic) {
         isPublic ? waiting.redacted() : waiting,
         isSource,
         view.traits().of(stream.source()).capabilities());
+  }
+
+  private static boolean awaitsFinality(MessageRecord message, Optional<Unknown> localGap) {
+    return switch (message.status().finality()) {
+      case FINALIZED -> false;
+      case UNFINALIZED -> true;
+      // If the block can never be read again, the earlier release's record stands.
+      case UNRECORDED -> localGap.map(Unknown::resolvesItself).orElse(true);
+    };
   }
 
   private static boolean isReceiptWaitOver(MessageRecord message) {

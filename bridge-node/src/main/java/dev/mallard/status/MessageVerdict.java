@@ -18,6 +18,9 @@ public record MessageVerdict(MessageFacts facts, MessageGaps gaps) {
 
   /** Returns why the status is unknown, or else why the fate of the response is. */
   public Optional<Unknown> unknown() {
+    if (facts.has(Flag.UNFINALIZED)) {
+      return statusGap(); // Clients accept a status as settled if only the response is unknown.
+    }
     boolean isResponseOpen =
         facts.awaitsReceipt() || facts.has(Flag.RESPONSE_FAILED) || facts.has(Flag.RESPONSE_UNSEEN);
     return statusGap()
@@ -67,8 +70,9 @@ public record MessageVerdict(MessageFacts facts, MessageGaps gaps) {
   }
 
   /**
-   * Returns whether no further change is expected. A source node that has the result from a receipt
-   * still expects the delivery transaction, unless the destination's nodes do not report it.
+   * Returns whether no further change is expected, not even from a reorg. A source node that has
+   * the result from a receipt still expects the delivery transaction, unless the destination's
+   * nodes do not report it.
    */
   public boolean isFinal() {
     boolean hasDetails =
@@ -76,6 +80,7 @@ public record MessageVerdict(MessageFacts facts, MessageGaps gaps) {
             || gaps.destination().filter(gap -> !gap.resolvesItself()).isPresent();
     return isSettled()
         && hasDetails
+        && !facts.has(Flag.UNFINALIZED)
         && unknown().isEmpty()
         && !facts.isRetryable()
         && !facts.has(Flag.RESPONSE_FAILED);

@@ -23,6 +23,14 @@ public interface IndexWriter {
   }
 
   /**
+   * Returns a writer for the events of a block that a reorg can still remove. Its facts count until
+   * {@link #onBlocksRead} reports that height or a greater one.
+   */
+  default IndexWriter inUnfinalizedBlock(long number) {
+    return this;
+  }
+
+  /**
    * Indexes entries that were read on the source chain, or that arrived at the destination in a
    * stored bundle.
    *

@@ -26,6 +26,7 @@ import org.apache.tuweni.bytes.Bytes;
  *     them
  * @param isResponseHandled whether a finalized local block shows that the sending application has
  *     handled the response
+ * @param finality whether a reorg of the local chain can still change the result
  */
 public record MessageOutcome(
     Optional<Hash32> deliveryTransaction,
@@ -37,14 +38,50 @@ public record MessageOutcome(
     Map<MessageStage, Long> times,
     Set<MessageStage> blockStages,
     Map<MessageStage, Long> observed,
-    boolean isResponseHandled) {
+    boolean isResponseHandled,
+    Finality finality) {
   /** The state of a message for which no stage is known. */
   public static final MessageOutcome UNKNOWN = reached(Map.of());
+
+  /** The state of the local blocks with the deciding delivery, receipt, retry and delay. */
+  public enum Finality {
+    /** All of them are finalized, or there is none. */
+    FINALIZED,
+    /** An earlier release has stored a fact without its block, and has not seen it finalized. */
+    UNRECORDED,
+    UNFINALIZED
+  }
 
   public MessageOutcome {
     times = Map.copyOf(times);
     blockStages = Set.copyOf(blockStages);
     observed = Map.copyOf(observed);
+  }
+
+  /** Creates a state that no reorg can change. */
+  public MessageOutcome(
+      Optional<Hash32> deliveryTransaction,
+      Optional<Hash32> receiptTransaction,
+      Optional<Outcome> outcome,
+      Optional<Bytes> reason,
+      Optional<TransferDelay> delay,
+      Optional<MessageId> untakenAnswer,
+      Map<MessageStage, Long> times,
+      Set<MessageStage> blockStages,
+      Map<MessageStage, Long> observed,
+      boolean isResponseHandled) {
+    this(
+        deliveryTransaction,
+        receiptTransaction,
+        outcome,
+        reason,
+        delay,
+        untakenAnswer,
+        times,
+        blockStages,
+        observed,
+        isResponseHandled,
+        Finality.FINALIZED);
   }
 
   /** Creates a state in which only {@link MessageStage#SENT} has a block's timestamp. */
@@ -66,7 +103,8 @@ public record MessageOutcome(
         times,
         Set.of(MessageStage.SENT),
         times,
-        false);
+        false,
+        Finality.FINALIZED);
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.mallard.chain.TransferDelay;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.store.index.MessageOutcome.Finality;
 import dev.mallard.store.index.rows.Position;
 import dev.mallard.store.index.rows.Term;
 import dev.mallard.store.kv.StoreDatabase;
@@ -179,6 +180,12 @@ final class MessageSearch {
         retried.isPresent() ? retried : best(MessageStage.EXECUTED, finalized, stored, stages);
     Optional<StageRange> receipt = best(MessageStage.RECEIPT, finalized, stored, stages);
     Map<MessageStage, Long> observed = stages.times(stream, index);
+    if (executed.isEmpty()) {
+      observed.remove(MessageStage.EXECUTED);
+    }
+    if (receipt.isEmpty()) {
+      observed.remove(MessageStage.RECEIPT);
+    }
     Map<MessageStage, Long> times = new EnumMap<>(MessageStage.class);
     times.putAll(observed);
     finalized.forEach((stage, range) -> times.put(stage, range.wallMillis()));
@@ -198,6 +205,16 @@ final class MessageSearch {
     boolean isExecuted = outcome.equals(Optional.of(Outcome.EXECUTED));
     Optional<TransferDelay> delay =
         delay(stored, isExecuted, isExecuted ? executed : receipt, stages);
+    boolean isSource = stream.source().equals(local);
+    // A receipt that the sender has not asked for adds nothing to the destination's report.
+    boolean needsReceipt =
+        executed.isEmpty()
+            || stored.has(OutboxEntry.RECEIPT)
+            || (!isExecuted && stored.has(OutboxEntry.REFUND));
+    Optional<StageRange> unfinalized =
+        isSource
+            ? receipt.filter(_ -> needsReceipt && !blockStages.contains(MessageStage.RECEIPT))
+            : executed.filter(_ -> !blockStages.contains(MessageStage.EXECUTED));
     return stored
         .withTransfer(stored.transfer(), stages.accounts(stored))
         .with(
@@ -206,14 +223,46 @@ final class MessageSearch {
                 executed.flatMap(StageRange::transaction),
                 receipt.flatMap(StageRange::transaction),
                 outcome,
-                stages.reason(stream, index),
+                stages.current(stream, StageTable.REASON, index).map(StageRange::note),
                 delay,
                 receipt.isEmpty() ? Optional.empty() : unhandledResponse(stream, index, stages),
                 times,
                 blockStages,
                 observed,
                 isResponseHandled(stream, index, stages)
-                    || wasHandledBeforeUpgrade(stream, index, stages)));
+                    || wasHandledBeforeUpgrade(stream, index, stages),
+                finality(stored, unfinalized, delay, stages)));
+  }
+
+  /**
+   * Returns the finality of a message's result.
+   *
+   * @param outcome the deciding local delivery, retry or receipt, unless it is known to be
+   *     finalized
+   * @param delay the delay that the message shows
+   */
+  private static Finality finality(
+      MessageRecord stored,
+      Optional<StageRange> outcome,
+      Optional<TransferDelay> delay,
+      StageTable stages)
+      throws StoreException {
+    StreamId stream = stored.stream();
+    long index = stored.index();
+    Optional<Long> delayBlock = Optional.empty();
+    if (delay.isPresent()
+        && !delay.equals(
+            stages.find(stream, StageTable.FINAL_DELAY, index).flatMap(StageRange::delay))) {
+      delayBlock =
+          stages
+              .current(stream, StageTable.DELAY, index)
+              .filter(latest -> latest.delay().equals(delay))
+              .map(latest -> latest.unfinalizedBlock(StageTable.DELAY));
+    }
+    return Stream.concat(outcome.map(StageRange::block).stream(), delayBlock.stream())
+        .max(Long::compare)
+        .map(block -> block > 0 ? Finality.UNFINALIZED : Finality.UNRECORDED)
+        .orElse(Finality.FINALIZED);
   }
 
   /** Returns a message's execution and receipt, as far as they are in finalized blocks. */
@@ -307,7 +356,7 @@ final class MessageSearch {
   private static Optional<TransferDelay> localDelay(StreamId stream, long index, StageTable stages)
       throws StoreException {
     Optional<TransferDelay> latest =
-        stages.find(stream, StageTable.DELAY, index).flatMap(StageRange::delay);
+        stages.current(stream, StageTable.DELAY, index).flatMap(StageRange::delay);
     return stages
         .find(stream, StageTable.FINAL_DELAY, index)
         .flatMap(StageRange::delay)
@@ -318,16 +367,21 @@ final class MessageSearch {
   private static Optional<MessageId> unhandledResponse(
       StreamId stream, long index, StageTable stages) throws StoreException {
     return stages
-        .find(stream, StageTable.UNHANDLED_RESPONSE, index)
+        .current(stream, StageTable.UNHANDLED_RESPONSE, index)
         .filter(answer -> answer.note().getLong(0) != 0)
         .map(answer -> new MessageId(stream.reverse(), answer.note().getLong(0)));
   }
 
   private static Optional<StageRange> retried(MessageRecord stored, StageTable stages)
       throws StoreException {
-    return hasKeepFlag(stored)
-        ? stages.find(stored.stream(), StageTable.RETRIED, stored.index())
-        : Optional.empty();
+    if (!hasKeepFlag(stored)) {
+      return Optional.empty();
+    }
+    Optional<StageRange> retry =
+        stages.current(stored.stream(), StageTable.RETRIED, stored.index());
+    return retry.isPresent()
+        ? retry
+        : stages.current(stored.stream(), StageTable.UNFINALIZED_RETRY, stored.index());
   }
 
   private static boolean hasKeepFlag(MessageRecord stored) {
@@ -353,7 +407,7 @@ final class MessageSearch {
     if (executed.isPresent()) {
       StageRange block = executed.get();
       Optional<Bytes> reason =
-          retried.isPresent() ? Optional.empty() : stages.reason(stream, index);
+          retried.isPresent() ? Optional.empty() : stages.finalReason(stream, index);
       return fact(block, block.transaction(), block.outcome(index), reason, delay).toList();
     }
     Optional<StageRange> sent = stages.stage(stream, MessageStage.SENT, index);
@@ -389,13 +443,14 @@ final class MessageSearch {
     OptionalLong response =
         isResponseHandled(stream, index, stages)
             ? OptionalLong.of(0)
-            : unhandledResponse(stream, index, stages).stream()
-                .mapToLong(MessageId::index)
+            : stages.finalized(stream, StageTable.UNHANDLED_RESPONSE, index).stream()
+                .mapToLong(unhandled -> unhandled.note().getLong(0))
+                .filter(entry -> entry != 0)
                 .findAny();
     Optional<TransferDelay> delay =
         stages.find(stream, StageTable.FINAL_DELAY, index).flatMap(StageRange::delay);
     // Without a response, the revert data is from remote nodes, which not every sibling has asked.
-    Optional<Bytes> reason = stages.reason(stream, index).filter(_ -> response.isPresent());
+    Optional<Bytes> reason = stages.finalReason(stream, index).filter(_ -> response.isPresent());
     return fact(receipt, receipt.transaction(), receipt.outcome(index), reason, delay)
         .findAny()
         .map(fact -> new MessageIndex.FinalReceipt(fact, response));
@@ -443,7 +498,10 @@ final class MessageSearch {
         kind.key(0),
         row -> {
           StageRange range = stages.decode(row);
-          value.apply(range).ifPresent(result -> found.put(range.first(), result));
+          Optional<T> result = value.apply(range);
+          if (result.isPresent() && !stages.isSuperseded(kind.stream(), kind.kind(), range)) {
+            found.put(range.first(), result.get());
+          }
           return found.size() < scanMax;
         });
     return found;

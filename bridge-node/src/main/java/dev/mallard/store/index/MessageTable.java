@@ -90,9 +90,12 @@ final class MessageTable implements AutoCloseable {
       case MessageUpdate.Fact fact -> stages.applyFact(fact);
       case MessageUpdate.Note note -> stages.putNote(note.stream(), note.kind(), note.single());
       case MessageUpdate.Delay delay -> stages.putDelay(delay);
-      case MessageUpdate.DelayEnd end -> stages.endDelay(end);
-      case MessageUpdate.BlocksRead read ->
-          coverage.addBlocks(read.stream(), read.first(), read.last());
+      case MessageUpdate.DelayEnd end ->
+          stages.endDelay(end, coverage.current(end.stream()).blocks().highest());
+      case MessageUpdate.BlocksRead read -> {
+        coverage.addBlocks(read.stream(), read.first(), read.last());
+        stages.onBlocksRead(read);
+      }
       case MessageUpdate.Progress progress ->
           coverage.putProgress(progress.stream(), progress.name(), progress.record());
     }
@@ -142,7 +145,7 @@ final class MessageTable implements AutoCloseable {
   List<MessageIndex.Change> takeChanges() {
     List<MessageIndex.Change> taken = changes;
     changes = new ArrayList<>();
-    return taken;
+    return taken.stream().distinct().toList();
   }
 
   private void addMessages(List<MessageRecord> messages) throws StoreException {

@@ -86,7 +86,15 @@ record StageRange(
    * record has no time, transaction or outcome.
    */
   static StageRange note(long index, Bytes note) {
-    return single(index, 0, Optional.empty(), Bytes.EMPTY, note);
+    return note(index, note, 0);
+  }
+
+  /**
+   * Returns such a record from an unfinalized block. The block's number takes the place of the
+   * time, because earlier releases reject a record with an additional field.
+   */
+  static StageRange note(long index, Bytes note, long unfinalizedBlock) {
+    return single(index, unfinalizedBlock, Optional.empty(), Bytes.EMPTY, note);
   }
 
   static Bytes note(TransferDelay delay) {
@@ -141,10 +149,10 @@ record StageRange(
 
   /** Returns whether this record of a retry comes from a finalized block. */
   boolean isFinalRetry() {
-    return !note.isEmpty();
+    return note.size() == 1;
   }
 
-  /** Returns this finalized receipt with its block's number, unless that is 0. */
+  /** Returns this record of outcomes with its block's number, unless that is 0. */
   StageRange inBlock(long block) {
     return block == 0
         ? this
@@ -152,13 +160,37 @@ record StageRange(
             first, last, wallMillis, transaction, outcomes, Bytes.ofUnsignedLong(block));
   }
 
-  /** Returns the block number of a finalized receipt, or 0 if it is unknown. */
+  /** Returns the block number of a record of outcomes, or 0 if it is unknown. */
   long block() {
-    return note.size() == Long.BYTES ? note.getLong(0) : 0;
+    return transaction.isPresent() && note.size() == Long.BYTES ? note.getLong(0) : 0;
+  }
+
+  /**
+   * Returns the block in which this record was seen before finality. Returns 0 for a finalized
+   * fact, and for any record of a release up to 0.3.0.
+   */
+  long unfinalizedBlock(int kind) {
+    return switch (kind) {
+      case StageTable.REASON, StageTable.DELAY, StageTable.UNHANDLED_RESPONSE -> wallMillis;
+      case StageTable.FINAL, StageTable.FINAL_RECEIPT -> 0;
+      default -> block();
+    };
+  }
+
+  /** Returns whether this record of outcomes takes the place of a stored one of the same kind. */
+  boolean replaces(StageRange old, int kind) {
+    boolean addsBlock = block() > 0 && old.block() == 0 && transaction.equals(old.transaction);
+    return switch (kind) {
+      case StageTable.FINAL -> addsBlock;
+      // Several transactions can bring a message's outcome, and all nodes must name the earliest.
+      case StageTable.FINAL_RECEIPT -> addsBlock || precedes(old);
+      // A fork delivers a message only once, so a reorg has removed the earlier delivery.
+      default -> kind == MessageStage.EXECUTED.code() && old.block() > 0 && block() > old.block();
+    };
   }
 
   /** Returns whether this finalized receipt is in an earlier block than another. */
-  boolean precedes(StageRange other) {
+  private boolean precedes(StageRange other) {
     return (block() > 0 && other.block() > 0)
         ? block() < other.block()
         : wallMillis < other.wallMillis;

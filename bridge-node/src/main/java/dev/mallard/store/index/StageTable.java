@@ -1,6 +1,9 @@
 package dev.mallard.store.index;
 
+import dev.mallard.chain.Outcome;
+import dev.mallard.chain.TransferDelay;
 import dev.mallard.stake.StreamId;
+import dev.mallard.store.index.coverage.CoverageTable;
 import dev.mallard.store.kv.RecordStore;
 import dev.mallard.store.kv.StoreDatabase;
 import dev.mallard.store.kv.StoreException;
@@ -17,6 +20,11 @@ import org.apache.tuweni.bytes.Bytes;
  * stored as {@link StageRange} records, keyed by stream, kind (which stage or detail) and first
  * message index. Records of one stream and kind never overlap. An instance caches the records that
  * it has read and does not see later changes to them, so each search creates a new instance.
+ *
+ * <p>A record from an unfinalized block holds that block's number, and is superseded once the index
+ * has read a finalized block at least as high. From then on, the message has only its finalized
+ * records, as on a node that never saw the other. A reorg therefore needs no detection and no
+ * write.
  */
 final class StageTable {
   /**
@@ -61,14 +69,21 @@ final class StageTable {
   /** The record kind for responses that were handled in a finalized block. */
   static final int HANDLED_RESPONSE = 19;
 
+  /**
+   * The record kind for retries in unfinalized blocks. Earlier releases would take a {@link
+   * #RETRIED} record with a block number for a finalized one.
+   */
+  static final int UNFINALIZED_RETRY = 20;
+
   /** The number of record kinds, which are numbered from 1. */
-  static final int KINDS = HANDLED_RESPONSE;
+  static final int KINDS = UNFINALIZED_RETRY;
 
   /** The maximum number of records that one scan loads into the cache. */
   private static final int CHUNK = 64;
 
   private final StoreDatabase database;
   private final Map<StreamKind, Chunk> cache = new HashMap<>();
+  private final Map<StreamId, Long> finalizedTo = new HashMap<>();
 
   /**
    * Identifies a stream's records of one kind. {@code kind} is the code of a {@link MessageStage},
@@ -87,11 +102,11 @@ final class StageTable {
     this.database = database;
   }
 
-  /** Returns the time at which a message reached each of its stages. */
+  /** Returns the time at which this node recorded each stage, even if a reorg has undone it. */
   Map<MessageStage, Long> times(StreamId stream, long index) throws StoreException {
     Map<MessageStage, Long> times = new EnumMap<>(MessageStage.class);
     for (MessageStage stage : MessageStage.values()) {
-      stage(stream, stage, index).ifPresent(range -> times.put(stage, range.wallMillis()));
+      find(stream, stage.code(), index).ifPresent(range -> times.put(stage, range.wallMillis()));
     }
     return times;
   }
@@ -101,7 +116,7 @@ final class StageTable {
    */
   Optional<StageRange> stage(StreamId stream, MessageStage stage, long index)
       throws StoreException {
-    return find(new StreamKind(stream, stage.code()), index);
+    return current(stream, stage.code(), index);
   }
 
   /**
@@ -110,11 +125,6 @@ final class StageTable {
    */
   Optional<StageRange> find(StreamId stream, int kind, long index) throws StoreException {
     return find(new StreamKind(stream, kind), index);
-  }
-
-  /** Returns the revert data of a failed message, if it is stored. */
-  Optional<Bytes> reason(StreamId stream, long index) throws StoreException {
-    return find(new StreamKind(stream, REASON), index).map(StageRange::note);
   }
 
   /**
@@ -132,6 +142,62 @@ final class StageTable {
     return Optional.ofNullable(chunk.ranges().floorEntry(index))
         .map(Map.Entry::getValue)
         .filter(range -> range.last() >= index);
+  }
+
+  /** Returns a message's record of the given kind, unless finalized blocks have superseded it. */
+  Optional<StageRange> current(StreamId stream, int kind, long index) throws StoreException {
+    Optional<StageRange> found = find(stream, kind, index);
+    return found.isPresent() && isSuperseded(stream, kind, found.get()) ? Optional.empty() : found;
+  }
+
+  /** Returns a message's revert data or unhandled response, unless its block is unfinalized. */
+  Optional<StageRange> finalized(StreamId stream, int kind, long index) throws StoreException {
+    return current(stream, kind, index).filter(range -> range.unfinalizedBlock(kind) == 0);
+  }
+
+  Optional<Bytes> finalReason(StreamId stream, long index) throws StoreException {
+    return finalized(stream, REASON, index).map(StageRange::note);
+  }
+
+  boolean isSuperseded(StreamId stream, int kind, StageRange range) throws StoreException {
+    long index = range.first();
+    if (kind == REASON
+        && find(stream, FINAL, index)
+            .filter(it -> it.block() > 0 && !it.outcome(index).equals(Optional.of(Outcome.FAILED)))
+            .isPresent()) {
+      return true;
+    }
+    long block = range.unfinalizedBlock(kind);
+    return block > 0 ? block <= finalizedTo(stream) : isSupersededAfterUpgrade(stream, kind, range);
+  }
+
+  /**
+   * Releases up to 0.3.0 store no block numbers. Their retries and ends of delays yield as soon as
+   * the node reads blocks, because that only reopens a message. Their other delays stay until the
+   * outcome's block is read again, because the tokens would otherwise show as paid.
+   */
+  private boolean isSupersededAfterUpgrade(StreamId stream, int kind, StageRange range)
+      throws StoreException {
+    long index = range.first();
+    if (kind == RETRIED) {
+      return !range.isFinalRetry() && finalizedTo(stream) > 0;
+    }
+    if (kind != DELAY) {
+      return false;
+    }
+    Optional<TransferDelay> finalized = find(stream, FINAL_DELAY, index).flatMap(StageRange::delay);
+    return (finalized.filter(TransferDelay::isOpen).isPresent() && finalizedTo(stream) > 0)
+        || find(stream, FINAL, index).filter(it -> it.block() > 0).isPresent()
+        || find(stream, FINAL_RECEIPT, index).filter(it -> it.block() > 0).isPresent();
+  }
+
+  private long finalizedTo(StreamId stream) throws StoreException {
+    Long block = finalizedTo.get(stream);
+    if (block == null) {
+      block = CoverageTable.finalizedTo(database, stream);
+      finalizedTo.put(stream, block);
+    }
+    return block;
   }
 
   private Chunk readDown(StreamKind kind, long index, int limit) throws StoreException {

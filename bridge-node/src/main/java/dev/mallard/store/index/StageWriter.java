@@ -17,9 +17,12 @@ import dev.mallard.store.kv.StoreKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.apache.tuweni.bytes.Bytes;
@@ -30,6 +33,9 @@ import org.apache.tuweni.bytes.Bytes;
  * batch. Not thread-safe.
  */
 final class StageWriter implements IndexBatch.Participant {
+  /** Beyond this many unfinalized records, watchers are not told of a retraction ([G-4]). */
+  private static final int UNFINALIZED_MAX = 4_096;
+
   private final StoreDatabase database;
   private final IndexBatch batch;
   private final DelayTable delays;
@@ -49,6 +55,11 @@ final class StageWriter implements IndexBatch.Participant {
    * No record of a kind begins at a lower index. Pruning starts here, to skip the tombstones below.
    */
   private final Map<StageTable.StreamKind, Long> lowestStages = new HashMap<>();
+
+  private final Set<Unfinalized> unfinalized = new LinkedHashSet<>();
+
+  /** Messages that change again once the height of an unfinalized block is finalized. */
+  private record Unfinalized(MessageIndex.Change messages, long block) {}
 
   StageWriter(
       StoreDatabase database,
@@ -91,18 +102,29 @@ final class StageWriter implements IndexBatch.Participant {
     pending.clear();
   }
 
+  /** Reports the messages whose unfinalized records a finalized block supersedes as changed. */
+  void onBlocksRead(MessageUpdate.BlocksRead read) {
+    List<StreamId> streams = List.of(read.stream(), read.stream().reverse());
+    for (Iterator<Unfinalized> all = unfinalized.iterator(); all.hasNext(); ) {
+      Unfinalized next = all.next();
+      if (next.block() <= read.last() && streams.contains(next.messages().stream())) {
+        changes.accept(next.messages());
+        all.remove();
+      }
+    }
+  }
+
   void putOutcomes(StreamId stream, int kind, StageRange range) throws StoreException {
-    if (kind == StageTable.FINAL_RECEIPT) {
-      replaceLater(new StageTable.StreamKind(stream, kind), range);
+    if (kind == StageTable.FINAL_RECEIPT || range.block() > 0) {
+      replaceOutdated(new StageTable.StreamKind(stream, kind), range);
     }
     putIfAbsent(stream, kind, range);
     putTransaction(stream, range);
   }
 
-  /** Several transactions can bring a message's outcome, and all nodes must name the earliest. */
-  private void replaceLater(StageTable.StreamKind kind, StageRange range) throws StoreException {
+  private void replaceOutdated(StageTable.StreamKind kind, StageRange range) throws StoreException {
     for (StageRange old : overlapping(kind, range.first(), range.last())) {
-      if (range.precedes(old)) {
+      if (range.replaces(old, kind.kind())) {
         put(
             kind,
             range.subRange(
@@ -120,6 +142,9 @@ final class StageWriter implements IndexBatch.Participant {
 
   /** Stores a detail, unless a finalized block has superseded it. */
   void putNote(StreamId stream, int kind, StageRange single) throws StoreException {
+    if (single.unfinalizedBlock(kind) > 0 && hasFinalized(stream, kind, single.first())) {
+      return;
+    }
     if (kind == StageTable.UNHANDLED_RESPONSE) {
       putResponse(stream, single);
     } else if (kind != StageTable.RETRIED
@@ -127,6 +152,10 @@ final class StageWriter implements IndexBatch.Participant {
         || find(stream, kind, single.first()).filter(StageRange::isFinalRetry).isEmpty()) {
       putSingle(stream, kind, single);
     }
+  }
+
+  private boolean hasFinalized(StreamId stream, int kind, long index) throws StoreException {
+    return find(stream, kind, index).filter(old -> old.unfinalizedBlock(kind) == 0).isPresent();
   }
 
   /** Marks a response as unhandled, or permanently as handled. */
@@ -146,23 +175,25 @@ final class StageWriter implements IndexBatch.Participant {
   }
 
   void putDelay(MessageUpdate.Delay update) throws StoreException {
-    showDelay(delays.add(update.delayed(), update.isFinal()), update.isFinal());
+    showDelay(
+        delays.add(update.delayed(), update.isFinal()), update.delayed().block(), update.isFinal());
   }
 
-  void endDelay(MessageUpdate.DelayEnd update) throws StoreException {
+  void endDelay(MessageUpdate.DelayEnd update, long finalizedTo) throws StoreException {
     Optional<DelayTable.Delayed> ended =
-        delays.end(update.stream(), update.id(), update.end(), update.isFinal());
+        delays.end(update.stream(), update.id(), update.end(), update.isFinal(), finalizedTo);
     if (ended.isPresent()) {
-      showDelay(ended.get(), update.isFinal());
+      showDelay(ended.get(), update.end().block(), update.isFinal());
     }
   }
 
   /** Ids ascend, so a message with several finalized delays keeps the one with the highest id. */
-  private void showDelay(DelayTable.Delayed delayed, boolean isFinal) throws StoreException {
+  private void showDelay(DelayTable.Delayed delayed, long block, boolean isFinal)
+      throws StoreException {
     StreamId stream = delayed.message().stream();
     long index = delayed.message().index();
     TransferDelay delay = delayed.delay();
-    StageRange note = StageRange.note(index, StageRange.note(delay));
+    StageRange note = StageRange.note(index, StageRange.note(delay), isFinal ? 0 : block);
     Optional<TransferDelay> finalized =
         find(stream, StageTable.FINAL_DELAY, index).flatMap(StageRange::delay);
     if (finalized
@@ -173,7 +204,8 @@ final class StageWriter implements IndexBatch.Participant {
     }
     putSingle(stream, isFinal ? StageTable.FINAL_DELAY : StageTable.DELAY, note);
     // The read of the latest blocks may have missed this change, or have seen an abandoned fork,
-    // but it may also be ahead.
+    // but it may also be ahead. After a rollback, release 0.3.0 shows that record however old it
+    // is.
     if (isFinal
         && find(stream, StageTable.DELAY, index)
             .flatMap(StageRange::delay)
@@ -283,7 +315,13 @@ final class StageWriter implements IndexBatch.Participant {
    */
   private IndexedRanges beginChange(StageTable.StreamKind streamKind, StageRange range)
       throws StoreException {
-    changes.accept(new MessageIndex.Change(streamKind.stream(), range.first(), range.last()));
+    MessageIndex.Change change =
+        new MessageIndex.Change(streamKind.stream(), range.first(), range.last());
+    changes.accept(change);
+    long block = range.unfinalizedBlock(streamKind.kind());
+    if (block > 0 && unfinalized.size() < UNFINALIZED_MAX) {
+      unfinalized.add(new Unfinalized(change, block));
+    }
     return indexed(streamKind);
   }
 
@@ -319,7 +357,7 @@ final class StageWriter implements IndexBatch.Participant {
   /**
    * Stores the transaction, time and outcome that the remote chain's nodes reported for one
    * lifecycle stage of a message, replacing any earlier report for that stage. Reported revert data
-   * is stored only if the message has none yet.
+   * is stored only if the message has no finalized revert data yet.
    */
   void applyFact(MessageUpdate.Fact update) throws StoreException {
     EntryFact fact = update.fact();
@@ -338,8 +376,8 @@ final class StageWriter implements IndexBatch.Participant {
     }
     putSingle(stream, update.stage().code(), StageRange.of(update));
 
-    if (!fact.reason().isEmpty()) {
-      putIfAbsent(stream, StageTable.REASON, StageRange.note(index, fact.reason()));
+    if (!fact.reason().isEmpty() && !hasFinalized(stream, StageTable.REASON, index)) {
+      putSingle(stream, StageTable.REASON, StageRange.note(index, fact.reason()));
     }
   }
 

@@ -18,12 +18,20 @@ import org.apache.tuweni.bytes.Bytes;
 abstract class UpdateWriter implements IndexWriter {
   private final TokenBridges tokenBridges;
 
-  /** The finalized block of the reported events, or 0 if it is unknown. */
+  /** The block of the reported events, or 0 if it is unknown. */
   private final long block;
 
+  /** The same as {@link #block} if that is not finalized, and otherwise 0. */
+  private final long unfinalizedBlock;
+
   UpdateWriter(TokenBridges tokenBridges, long block) {
+    this(tokenBridges, block, 0);
+  }
+
+  private UpdateWriter(TokenBridges tokenBridges, long block, long unfinalizedBlock) {
     this.tokenBridges = tokenBridges;
     this.block = block;
+    this.unfinalizedBlock = unfinalizedBlock;
   }
 
   abstract void enqueue(MessageUpdate update);
@@ -35,17 +43,22 @@ abstract class UpdateWriter implements IndexWriter {
   /** Collects the facts that a caller reports, without queuing them. */
   final MessageUpdate.Group collect(Consumer<IndexWriter> facts) {
     List<MessageUpdate> updates = new ArrayList<>();
-    facts.accept(writerTo(updates::add, block));
+    facts.accept(writerTo(updates::add, block, unfinalizedBlock));
     return new MessageUpdate.Group(List.copyOf(updates), new CompletableFuture<>());
   }
 
   @Override
   public IndexWriter inBlock(long number) {
-    return writerTo(this::enqueue, number);
+    return writerTo(this::enqueue, number, 0);
   }
 
-  private IndexWriter writerTo(Consumer<MessageUpdate> target, long number) {
-    return new UpdateWriter(tokenBridges, number) {
+  @Override
+  public IndexWriter inUnfinalizedBlock(long number) {
+    return writerTo(this::enqueue, number, number);
+  }
+
+  private IndexWriter writerTo(Consumer<MessageUpdate> target, long number, long unfinalized) {
+    return new UpdateWriter(tokenBridges, number, unfinalized) {
       @Override
       void enqueue(MessageUpdate update) {
         target.accept(update);
@@ -136,13 +149,14 @@ abstract class UpdateWriter implements IndexWriter {
       Hash32 transaction,
       long wallMillis) {
     StageRange range = StageRange.of(firstIndex, outcomes, transaction, wallMillis);
-    enqueue(new MessageUpdate.Outcomes(stream, stage.code(), range));
+    enqueue(new MessageUpdate.Outcomes(stream, stage.code(), range.inBlock(unfinalizedBlock)));
   }
 
   @Override
   public void onFailure(StreamId stream, long index, Bytes reason) {
     int kept = Math.min(reason.size(), EntryFact.REASON_BYTES_MAX);
-    enqueueNote(stream, StageTable.REASON, StageRange.note(index, reason.slice(0, kept)));
+    enqueueNote(
+        stream, StageTable.REASON, StageRange.note(index, reason.slice(0, kept), unfinalizedBlock));
   }
 
   @Override
@@ -161,8 +175,9 @@ abstract class UpdateWriter implements IndexWriter {
   @Override
   public void onRetried(
       StreamId stream, long index, Hash32 transaction, long chainMillis, boolean isFinal) {
-    enqueueNote(
-        stream, StageTable.RETRIED, StageRange.retried(index, transaction, chainMillis, isFinal));
+    int kind = unfinalizedBlock > 0 ? StageTable.UNFINALIZED_RETRY : StageTable.RETRIED;
+    StageRange retry = StageRange.retried(index, transaction, chainMillis, isFinal);
+    enqueueNote(stream, kind, retry.inBlock(unfinalizedBlock));
   }
 
   @Override
@@ -173,7 +188,9 @@ abstract class UpdateWriter implements IndexWriter {
   @Override
   public void onAnswer(StreamId stream, long index, long entry) {
     enqueueNote(
-        stream, StageTable.UNHANDLED_RESPONSE, StageRange.note(index, Bytes.ofUnsignedLong(entry)));
+        stream,
+        StageTable.UNHANDLED_RESPONSE,
+        StageRange.note(index, Bytes.ofUnsignedLong(entry), unfinalizedBlock));
   }
 
   @Override

@@ -24,6 +24,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import org.apache.tuweni.bytes.Bytes;
@@ -188,6 +189,11 @@ class MessageIndexTest {
     open();
 
     MessageRecord first = index().find(OUT, 1).orElseThrow();
+    Map<MessageStage, Long> times =
+        Map.of(
+            MessageStage.SENT, 1_000L,
+            MessageStage.QUACKED, 4_000L,
+            MessageStage.RECEIPT, 9_000L);
     assertEquals(
         new MessageRecord(
             OUT,
@@ -208,10 +214,11 @@ class MessageIndexTest {
                 Optional.of(Bytes.of(1, 2)),
                 Optional.empty(),
                 Optional.empty(),
-                Map.of(
-                    MessageStage.SENT, 1_000L,
-                    MessageStage.QUACKED, 4_000L,
-                    MessageStage.RECEIPT, 9_000L)),
+                times,
+                Set.of(MessageStage.SENT),
+                times,
+                false,
+                MessageOutcome.Finality.UNRECORDED),
             TransferAccounts.NONE),
         first);
     assertEquals(

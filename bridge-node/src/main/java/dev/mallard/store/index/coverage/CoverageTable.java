@@ -53,13 +53,7 @@ public final class CoverageTable implements IndexBatch.Participant {
         RowKind.COVERAGE.key(),
         RowKind.COVERAGE.end(),
         row -> {
-          stored.put(
-              RowKind.streamOf(row.key()),
-              database
-                  .reader(RowKind.FAMILY, row.key(), row.value())
-                  .decodeAll(
-                      VERSION,
-                      in -> new Coverage(readRanges(in), readRanges(in), in.u64(), in.u64())));
+          stored.put(RowKind.streamOf(row.key()), decode(database, row.key(), row.value()));
           return true;
         });
     stored.forEach((stream, old) -> set(stream, old.entries(), old.blocks(), old.floor()));
@@ -71,6 +65,22 @@ public final class CoverageTable implements IndexBatch.Participant {
       // A reader may have stopped at the old setting, though no source had the entries.
       RowKind.PROGRESS.deleteAll(batch);
     }
+  }
+
+  /**
+   * Returns the highest finalized block whose events a snapshot has for a stream and its reverse,
+   * or 0 if it has none.
+   */
+  public static long finalizedTo(StoreDatabase snapshot, StreamId stream) throws StoreException {
+    long highest = 0;
+    for (StreamId direction : List.of(stream, stream.reverse())) {
+      byte[] key = RowKind.COVERAGE.key(StoreKeys.stream(direction));
+      Optional<byte[]> row = snapshot.get(RowKind.FAMILY, key);
+      if (row.isPresent()) {
+        highest = Math.max(highest, decode(snapshot, key, row.get()).blocks().highest());
+      }
+    }
+    return highest;
   }
 
   /** Resets the floors. The blocks must be read again too, because pruning deleted their facts. */
@@ -179,6 +189,13 @@ public final class CoverageTable implements IndexBatch.Participant {
 
   private static byte[] progressKey(StreamId stream, String name) {
     return RowKind.PROGRESS.key(StoreKeys.stream(stream), name.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static Coverage decode(StoreDatabase database, byte[] key, byte[] row)
+      throws StoreException {
+    return database
+        .reader(RowKind.FAMILY, key, row)
+        .decodeAll(VERSION, in -> new Coverage(readRanges(in), readRanges(in), in.u64(), in.u64()));
   }
 
   private static Ranges readRanges(RecordReader in) throws StoreException {

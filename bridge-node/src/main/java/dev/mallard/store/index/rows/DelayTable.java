@@ -87,20 +87,27 @@ public final class DelayTable implements IndexBatch.Participant {
   public void recover(MessageId message, TransferDelay delay, boolean isFinal)
       throws StoreException {
     Events known = read(key(message.stream(), delay.id(), isFinal));
-    if (known.start.isEmpty() || (known.end.isEmpty() && !delay.isOpen())) {
+    if (known.start.isEmpty() || (isFinal && known.end.isEmpty() && !delay.isOpen())) {
       add(new Delayed(message, delay, 0), isFinal);
     }
   }
 
-  /** Records the end of a delay, and returns the delay if its beginning is known. */
-  public Optional<Delayed> end(StreamId stream, long id, End end, boolean isFinal)
+  /**
+   * Records the end of a delay, and returns the delay if its beginning is known.
+   *
+   * @param finalizedTo the highest finalized block that was read. An unfinalized beginning up to
+   *     there may be from an abandoned fork, whose id now belongs to another message
+   */
+  public Optional<Delayed> end(StreamId stream, long id, End end, boolean isFinal, long finalizedTo)
       throws StoreException {
     byte[] key = key(stream, id, true);
     Events known = read(key);
     if (isFinal) {
       return put(key, known.start, merged(known, end));
     }
-    return (known.start.isPresent() ? known : read(key(stream, id, false))).start.map(end::applyTo);
+    Optional<Delayed> unfinalized =
+        read(key(stream, id, false)).start.filter(start -> start.block > finalizedTo);
+    return known.start.or(() -> unfinalized).map(end::applyTo);
   }
 
   /**
