@@ -905,6 +905,8 @@ components:
           description: |
             Whether this node expects no further updates. It stays false while there is an `unknown`,
             for a failed retryable message, for delayed tokens, and while there is an `untakenAnswer`.
+            It also stays false until the deciding delivery, receipt, release, cancellation or retry is in a finalized block.
+            `state` and `status` show that result earlier, and change back if a reorg removes it. Nodes up to 0.3.0 do not wait for finality.
         outcome: { $ref: "#/components/schemas/Outcome" }
         reason: { type: string, description: "Why the message failed, as a sentence." }
         error:
