@@ -22,9 +22,15 @@ function awaitTurn(): Promise<void> {
   return turn;
 }
 
+/** A claim changes a transfer that is already final. */
+function awaitsClaim({ transfer, status, isReportedByClaim }: Message): boolean {
+  if (!transfer || transfer.claim === 'refunded') return false;
+  return status === 'cancelled' || (!!isReportedByClaim && status !== 'refunded');
+}
+
 function needsRead(message: Message, reads: number): boolean {
   if (isStuck(message)) return reads < FINAL_READS_MAX;
-  return !message.isFinal || (!timeOf(message, 'sent') && reads < FINAL_READS_MAX);
+  return !message.isFinal || awaitsClaim(message) || (!timeOf(message, 'sent') && reads < FINAL_READS_MAX);
 }
 
 /**

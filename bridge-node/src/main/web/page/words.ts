@@ -68,7 +68,7 @@ export function outcomeOf({ status, outcome, isRetryable }: Message): 'executed'
 export function categoryOf(message: Shown): Category {
   const { status = 'unknown', unknown, untakenAnswer, gateway } = message;
   if (status === 'unknown' && !isLasting(unknown)) return outcomeOf(message) ? 'failed' : 'pending';
-  if (untakenAnswer && !unknown) return 'delayed';
+  if ((untakenAnswer && !unknown) || message.transfer?.claim === 'delayed') return 'delayed';
   return gateway === 'unknown' ? 'pending' : CATEGORY_OF[status];
 }
 
@@ -98,6 +98,8 @@ export function storyOf(deployment: Deployment, message: Shown): Story {
     const label = isDone ? done : open;
     steps.push({ label, state: isHeldUp ? 'waits' : isDone ? 'done' : now, at: paidAt('receipt') });
   }
+  if (transfer?.claim)
+    steps.push(transfer.claim === 'refunded' ? { label: 'Refunded', state: 'done' } : { label: 'Refund', state: 'waits' });
   return { steps, ...tell(deployment, message, outcome) };
 }
 
@@ -128,6 +130,13 @@ function tell(deployment: Deployment, message: Shown, outcome: ReturnType<typeof
   const isBad = outcome === 'failed' || outcome === 'expired';
   const why = outcome === 'expired' ? 'It was delivered after its deadline.' : isBad ? reasonOf(message) : '';
   if (status === 'unknown' && unknown) return tellUnknown(message, unknown, destination, why);
+  if (transfer?.claim) {
+    const cause = status === 'cancelled' ? 'The administrator cancelled the delayed payout.' : why;
+    if (transfer.claim === 'refunded')
+      return { mood: 'bad', headline: 'Refunded', text: `${cause} A claim has refunded the tokens on ${source}.` };
+    const text = `${cause} It was claimed, and the bridge on ${source} holds the refund until its release: mallard release ${message.id}`;
+    return { mood: 'waits', headline: 'Refund delayed', text };
+  }
   if (status === 'cancelled') return { mood: 'bad', headline: 'Payout cancelled', text: reasonOf(message) };
   if (message.gateway === 'stored') return { mood: 'bad', headline: 'Failed in the gateway', text: why };
   if (message.gateway === 'unknown') {

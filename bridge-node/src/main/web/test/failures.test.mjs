@@ -355,6 +355,26 @@ test('the sender counts as notified only once it has handled the response', asyn
   }
 });
 
+test('an open page follows the claim of a cancelled payout', async () => {
+  const error = { name: 'Cancelled', text: 'the delayed payout was cancelled' };
+  const account = `0x${'7'.repeat(40)}`;
+  const token = { homeChain: 31338, homeToken: account };
+  const stages = ['sent', 'executed'].map((stage) => ({ stage, millis: Date.now() }));
+  const transfer = { token, amount: '1', sender: account, recipient: account, refundTo: account };
+  const page = await openPage(browser, node.url);
+  await showAlgorand(page, node.url, { state: 'failed', status: 'cancelled', error, transfer, stages });
+  await page.goto(`${node.url}/#/message/31338-31337-1`);
+  for (const [claim, text] of [
+    [undefined, 'Payout cancelled'],
+    ['delayed', 'mallard release 31338-31337-1'],
+    ['refunded', 'A claim has refunded the tokens'],
+  ]) {
+    transfer.claim = claim;
+    await page.locator('.state').getByText(text).waitFor(PATIENCE);
+  }
+  await close(page);
+});
+
 test('an oversized transfer to Algorand names its claim, and is not shown as refunded', async () => {
   const error = { name: 'Error', text: 'it says: the payload is too long', data: '0x' };
   const account = `0x${'7'.repeat(40)}`;

@@ -185,9 +185,17 @@ public final class MessageLifecycle {
     MessageLifecycle lifecycle = new MessageLifecycle(id);
     boolean isKnown =
         reports.values().stream().anyMatch(json -> new ReportedMessage(json).gap().isEmpty());
+    boolean isReceiptKnown =
+        reports.values().stream()
+            .anyMatch(json ->
+                hasReceipt(json)
+                    && OlderNodes.observesRefund(json)
+                    && new ReportedMessage(json).gap().isEmpty());
     reports.forEach((node, json) -> {
       Optional<Unknown> reported = new ReportedMessage(json).gap();
-      if (isKnown && reported.isPresent()) {
+      // A destination node learns of a response's retry only after the next read.
+      boolean isSuperseded = isReceiptKnown && json.has("untakenAnswer") && !hasReceipt(json);
+      if (isSuperseded || (isKnown && reported.isPresent())) {
         lifecycle.addHistory(node, json);
       } else {
         lifecycle.onMessage(node, json);
@@ -195,6 +203,10 @@ public final class MessageLifecycle {
       }
     });
     return lifecycle;
+  }
+
+  private static boolean hasReceipt(JsonNode message) {
+    return new ReportedMessage(message).facts().has(MessageStage.RECEIPT);
   }
 
   /** Takes a transfer's symbol and decimals from the first deployment that lists its token. */
@@ -279,6 +291,14 @@ public final class MessageLifecycle {
     return gap.filter(why -> !why.resolvesItself()).isPresent();
   }
 
+  /** Returns whether the source has paid or delayed a refund, so that no claim is needed. */
+  public boolean hasRefund() {
+    MessageVerdict verdict = verdict();
+    return verdict.claim().isPresent()
+        || EnumSet.of(MessageStatus.REFUND_DELAYED, MessageStatus.REFUNDED)
+            .contains(verdict.status());
+  }
+
   private MessageVerdict verdict() {
     boolean isRefundAutomatic =
         EnumSet.of(MessageStatus.REFUND_PENDING, MessageStatus.REFUNDED)
@@ -299,7 +319,7 @@ public final class MessageLifecycle {
     return gap.isEmpty() && new MessageVerdict(facts, MessageGaps.NONE).isSettled();
   }
 
-  /** Destination nodes cannot tell a response that needs a retry from a receipt in flight. */
+  /** Older destination nodes cannot tell a response that needs a retry from a receipt in flight. */
   private boolean showsWaits() {
     return !isSettled() && untakenAnswer.isEmpty();
   }
@@ -316,13 +336,20 @@ public final class MessageLifecycle {
                 reached.clock())));
     List<String> reasons = showsWaits() ? waits.verbatim() : List.of();
     MessageVerdict verdict = verdict();
+    Map<String, JsonNode> merged = new TreeMap<>(values);
+    if (values.get("transfer") instanceof ObjectNode transfer) {
+      verdict
+          .claim()
+          .ifPresent(
+              claim -> merged.put("transfer", transfer.deepCopy().put("claim", claim.word())));
+    }
     return new Summary(
         state(),
         verdict.status().word(),
         verdict.unknown(),
         isSettled(),
         rows,
-        values,
+        merged,
         untakenAnswer,
         reasons);
   }
@@ -405,7 +432,14 @@ public final class MessageLifecycle {
     } else if (!isRefundObserved && verdict.gaps().source().isPresent()) {
       lines.add(unconfirmedRefundLine(id)); // No node of the source chain has answered.
     }
-    if (verdict.status() == MessageStatus.CANCELLED) {
+    if (verdict.claim().isPresent()) {
+      lines.add(
+          switch (verdict.claim().get()) {
+            case DELAYED ->
+                "  it was claimed, and the refund is delayed; see `mallard release " + id + "`";
+            case REFUNDED -> "  a claim has refunded the tokens";
+          });
+    } else if (verdict.status() == MessageStatus.CANCELLED) {
       lines.add("  if it is not refunded yet, see `mallard claim " + id + "`");
     }
     return lines;

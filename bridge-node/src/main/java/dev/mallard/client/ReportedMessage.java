@@ -6,6 +6,7 @@ import dev.mallard.status.MessageFacts;
 import dev.mallard.status.MessageFacts.Delay;
 import dev.mallard.status.MessageFacts.Flag;
 import dev.mallard.status.MessageStatus;
+import dev.mallard.status.MessageVerdict.Claim;
 import dev.mallard.status.Unknown;
 import dev.mallard.store.index.MessageStage;
 import java.util.Arrays;
@@ -26,11 +27,14 @@ record ReportedMessage(JsonNode json) {
     Optional<Outcome> outcome = constant(Outcome.values(), json.path("outcome"));
     boolean isExecutedAtDestination =
         outcome.equals(Optional.of(Outcome.EXECUTED)) && stages.contains(MessageStage.HELD);
+    String claim = json.at("/transfer/claim").asString("");
     return new MessageFacts(stages, outcome, delay(isExecutedAtDestination), Set.of())
         .with(Flag.TRANSFER, json.has("transfer"))
         .with(Flag.EXPECTS_RECEIPT, json.path("wantsReceipt").asBoolean(false))
         .with(Flag.KEPT, json.path("isRetryable").asBoolean(false))
         .with(Flag.REPORTED_BY_CLAIM, json.path("isReportedByClaim").asBoolean(false))
+        .with(Flag.REFUND_DELAYED, claim.equals(Claim.DELAYED.word()))
+        .with(Flag.REFUND_PAID, claim.equals(Claim.REFUNDED.word()))
         .with(Flag.RESPONSE_FAILED, json.has("untakenAnswer"));
   }
 

@@ -1,6 +1,7 @@
 package dev.mallard.index;
 
 import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.EntryFact.Refund;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.Outcome;
 import dev.mallard.stake.StreamId;
@@ -65,6 +66,11 @@ record EventProjection(StreamId incoming, boolean executesInAnyOrder) {
                 delayed.index(),
                 delayed.delay(),
                 isFinal);
+        case InboxEvent.DelayEnded paid when paid.refundedIndex().isPresent() -> {
+          if (isFinal) {
+            index.onRefund(outgoing, paid.refundedIndex().getAsLong(), Refund.PAID, 0);
+          }
+        }
         case InboxEvent.DelayEnded ended ->
             index.onDelayEnded(incoming, ended.id(), ended.end(), isFinal);
       }

@@ -63,11 +63,11 @@ public final class EventWatch {
     return now < watchedUntil || now - sweptMillis >= sweepMillis;
   }
 
-  /** Notes that a client has read a message, and may be about to retry it. */
+  /** Notes that a client has read a message, and may be about to retry or claim it. */
   public void onRead(MessageRecord message) {
     if (message.stream().equals(incoming)
         ? message.isRetryable()
-        : message.status().untakenAnswer().isPresent()) {
+        : message.status().untakenAnswer().isPresent() || message.awaitsClaim()) {
       watch();
     }
   }

@@ -102,6 +102,7 @@ final class NodeIndexer implements AutoCloseable {
             setup, chain.history().map(past -> new LinkIndex.PastChain(past, outgoing)), others);
     links.put(incoming.source(), link);
     replica.remoteStatus().useHistory(new IndexedHistory(() -> new IndexStatus(link.status())));
+    replica.remoteStatus().setAnsweredBytesMax(setup.capabilities().answeredBytesMax());
     backfill.add(link);
     return link;
   }

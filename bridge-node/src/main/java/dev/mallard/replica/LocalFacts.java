@@ -24,13 +24,13 @@ record LocalFacts(RsmId chain, MessageIndex index, LocalHistory history) {
     List<EntryFact> facts = index.facts(id.stream(), id.index());
     boolean isIncoming = id.stream().destination().equals(chain);
     if (facts.isEmpty()) {
-      return response(id, facts, 0, isIncoming && history.isPending(id, predatesStart));
+      return response(id, facts, isIncoming && history.isPending(id, predatesStart));
     }
     boolean hasNoGap =
         history.eventsSince(id.stream(), millis(facts.getFirst())) == LocalHistory.Events.INDEXED;
     // The facts are read again, because a gap may have been filled since the first read.
     return isIncoming
-        ? response(id, index.facts(id.stream(), id.index()), 0, hasNoGap)
+        ? response(id, index.facts(id.stream(), id.index()), hasNoGap)
         : readOutgoing(id, facts.getFirst(), hasNoGap, isForSibling);
   }
 
@@ -47,17 +47,24 @@ record LocalFacts(RsmId chain, MessageIndex index, LocalHistory history) {
                     || (!isForSibling
                         && known.fact().outcome().equals(Optional.of(Outcome.EXECUTED))))
             .orElse(null);
-    if (receipt == null) {
-      return response(id, List.of(sent), 0, hasNoGap);
+    List<EntryFact> facts = List.of(sent);
+    long unhandledEntry = 0;
+    if (receipt != null) {
+      facts = isForSibling ? List.of(sent, receipt.fact()) : index.facts(id.stream(), id.index());
+      // The destination's nodes get the entry only in place of the withheld receipt.
+      unhandledEntry = isForSibling || facts.size() == 1 ? receipt.response().orElse(0) : 0;
     }
-    return isForSibling
-        ? response(id, List.of(sent, receipt.fact()), receipt.response().orElse(0), hasNoGap)
-        : response(id, index.facts(id.stream(), id.index()), 0, hasNoGap);
+    return new StatusResponse(
+        id.stream(),
+        id.index(),
+        facts,
+        unhandledEntry,
+        index.refund(id.stream(), id.index()),
+        hasNoGap);
   }
 
-  private static StatusResponse response(
-      MessageId id, List<EntryFact> facts, long unhandledEntry, boolean isComplete) {
-    return new StatusResponse(id.stream(), id.index(), facts, unhandledEntry, isComplete);
+  private static StatusResponse response(MessageId id, List<EntryFact> facts, boolean isComplete) {
+    return new StatusResponse(id.stream(), id.index(), facts, isComplete);
   }
 
   /** Returns whether blocks that this node cannot read may hold a fact about a message. */
@@ -70,6 +77,7 @@ record LocalFacts(RsmId chain, MessageIndex index, LocalHistory history) {
     boolean isOpen =
         isOutgoing
             ? !status.isBlockTime(MessageStage.RECEIPT)
+                || message.awaitsClaim()
                 || (message.isAnswered() && !status.isResponseHandled())
             : !status.isBlockTime(MessageStage.EXECUTED) || message.isRetryable();
     return (isOpen || message.delayedOn().equals(Optional.of(chain))) && hasLostEvents(message);
@@ -92,6 +100,9 @@ record LocalFacts(RsmId chain, MessageIndex index, LocalHistory history) {
       return status.outcome().equals(last.outcome())
           && (!status.isExecuted() || status.delay().equals(last.delay()));
     }
+    if (status.refund() != agreed.refund()) {
+      return false;
+    }
     if (last.outcome().isEmpty()) {
       return !status.has(MessageStage.RECEIPT);
     }
@@ -111,6 +122,7 @@ record LocalFacts(RsmId chain, MessageIndex index, LocalHistory history) {
     boolean isOutgoing = stream.source().equals(chain);
     if (isOutgoing) {
       writer.onFact(stream, entry, MessageStage.SENT, agreed.facts().getFirst());
+      writer.onRefund(stream, entry, agreed.refund(), 0);
     }
     EntryFact last = agreed.facts().getLast();
     if (last.outcome().isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.mallard.replica;
 
 import dev.mallard.chain.EntryFact;
+import dev.mallard.chain.EntryFact.Refund;
 import dev.mallard.chain.MessageId;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.replica.port.Workers;
@@ -65,6 +66,7 @@ public final class RemoteStatusQuery {
 
   private volatile LocalFacts local;
   private volatile long executedTo;
+  private volatile int answeredBytesMax = Integer.MAX_VALUE;
 
   /**
    * Creates the query service.
@@ -93,6 +95,11 @@ public final class RemoteStatusQuery {
   /** Sets the source of the index's gaps. Call it before any peer's message arrives. */
   public void useHistory(LocalHistory history) {
     local = new LocalFacts(topology.self().rsm(), index, history);
+  }
+
+  /** Sets the longest payload whose failure the local Inbox reports without a claim ([AVM-4]). */
+  public void setAnsweredBytesMax(int bytes) {
+    answeredBytesMax = bytes;
   }
 
   // --- Outgoing requests ---
@@ -195,9 +202,23 @@ public final class RemoteStatusQuery {
             && (outcome.deliveryTransaction().isEmpty() || message.isRetryable() || isChanging)
         : message.sourceTransaction().isEmpty()
             || isChanging
+            || awaitsHolder(message)
             || (outcome.has(MessageStage.EXECUTED)
                 && message.isAnswered()
                 && !outcome.has(MessageStage.RECEIPT));
+  }
+
+  /** Returns whether a retry or a claim on the source chain is outstanding. */
+  private boolean awaitsHolder(MessageRecord incoming) {
+    MessageOutcome outcome = incoming.status();
+    boolean isOversized =
+        incoming.transfer().isPresent()
+            && incoming.payloadBytes() > answeredBytesMax
+            && outcome.outcome().isPresent()
+            && !outcome.isExecuted();
+    return outcome.untakenAnswer().isPresent()
+        || incoming.awaitsClaim()
+        || (isOversized && outcome.refund() != Refund.PAID);
   }
 
   private boolean mayHaveArrived(MessageRecord outgoing) {
@@ -241,10 +262,12 @@ public final class RemoteStatusQuery {
 
   /** Records the response of an older node, which does not know its gaps. */
   boolean onResponse(ReplicaId from, PeerMessage.FactMessage response) {
-    return onResponse(
+    count(
         from,
         new StatusResponse(
-            response.stream(), response.index(), response.facts(), 0, !response.facts().isEmpty()));
+            response.stream(), response.index(), response.facts(), !response.facts().isEmpty()),
+        /* reportsRefund= */ false);
+    return false;
   }
 
   /**
@@ -253,17 +276,32 @@ public final class RemoteStatusQuery {
    * false, which tells the transport not to wait for a completion callback.
    */
   boolean onResponse(ReplicaId from, StatusResponse response) {
+    count(from, response, /* reportsRefund= */ true);
+    return false;
+  }
+
+  private void count(ReplicaId from, StatusResponse response, boolean reportsRefund) {
     List<MessageStage> stages =
         response.stream().destination().equals(from.rsm()) ? AT_DESTINATION : AT_SOURCE;
     if (!isWellFormed(response.facts(), stages, isSibling(from))) {
-      return false;
+      return;
     }
     if (isSibling(from)) {
       siblings.onResponse(from, response, local::store);
-    } else {
-      remote.onResponse(from, response, agreed -> storeRemote(agreed, stages));
+      return;
     }
-    return false;
+    if (reportsRefund && stages.equals(AT_SOURCE)) {
+      remote.onRefundReport(from, response, this::storeRefund);
+    }
+    StatusResponse factsOnly =
+        new StatusResponse(
+            response.stream(), response.index(), response.facts(), response.isComplete());
+    remote.onResponse(from, factsOnly, agreed -> storeRemote(agreed, stages));
+  }
+
+  private boolean storeRefund(StatusResponse agreed) {
+    return index.offer(writer ->
+        writer.onRefund(agreed.stream(), agreed.index(), agreed.refund(), agreed.unhandledEntry()));
   }
 
   private boolean storeRemote(StatusResponse agreed, List<MessageStage> stages) {

@@ -1,5 +1,6 @@
 package dev.mallard.replica;
 
+import dev.mallard.chain.EntryFact.Refund;
 import dev.mallard.chain.MessageId;
 import dev.mallard.limit.BoundedMap;
 import dev.mallard.stake.ReplicaId;
@@ -67,10 +68,14 @@ final class StatusRequests {
      */
     private final Map<ReplicaId, StatusResponse> responses = new HashMap<>();
 
+    /** The responses that {@link #onRefundReport} counts. */
+    private final Map<ReplicaId, StatusResponse> refundReports = new HashMap<>();
+
     /** Whether the request is sent when it is due. */
     private boolean isQueued;
 
     private boolean acceptsResponses;
+    private boolean acceptsRefundReports;
     private boolean wasAnswered;
     private boolean needsResponse;
     private long readAtMillis;
@@ -144,6 +149,7 @@ final class StatusRequests {
       request.firstAttemptMillis = now;
     }
     request.acceptsResponses = true;
+    request.acceptsRefundReports = true;
     request.retryAtMillis = now + request.timeoutMillis;
     request.timeoutMillis = Backoff.next(request.timeoutMillis, TIMEOUT_MILLIS_MAX);
     return true;
@@ -162,7 +168,9 @@ final class StatusRequests {
     }
     request.responses.put(from, response);
     boolean isComplete =
-        hasQuorum(responded(request, other -> other.agreesWith(response) && other.isComplete()));
+        hasQuorum(
+            responded(
+                request.responses, other -> other.agreesWith(response) && other.isComplete()));
     request.wasAnswered |= isComplete;
     if (response.facts().isEmpty()) {
       if (isComplete) {
@@ -170,8 +178,29 @@ final class StatusRequests {
         request.attempts = 0;
         request.responses.values().removeIf(response::agreesWith);
       }
-    } else if (hasQuorum(responded(request, response::agreesWith)) && store.test(response)) {
+    } else if (hasQuorum(responded(request.responses, response::agreesWith))
+        && store.test(response)) {
       onStored(request, response, isComplete);
+    }
+  }
+
+  /**
+   * Counts a response's refund and unhandled entry. They have their own tally, because older nodes
+   * do not report them, and may complete the quorum on the facts first.
+   */
+  synchronized void onRefundReport(
+      ReplicaId from, StatusResponse response, Predicate<StatusResponse> store) {
+    Request request = requests.get(new MessageId(response.stream(), response.index()));
+    // A gap may hide a retry or a release, but nothing follows a payment.
+    boolean isCurrent = response.isComplete() || response.refund() == Refund.PAID;
+    if (request == null || !request.acceptsRefundReports || !isCurrent) {
+      return;
+    }
+    request.refundReports.put(from, response);
+    if (hasQuorum(responded(request.refundReports, response::agreesOnRefund))
+        && store.test(response)) {
+      request.refundReports.clear();
+      request.acceptsRefundReports = false;
     }
   }
 
@@ -219,7 +248,8 @@ final class StatusRequests {
       return false;
     }
     return request.needsResponse
-        || !hasQuorum(isSilentWhilePending.or(responded(request, StatusResponse::isComplete)));
+        || !hasQuorum(
+            isSilentWhilePending.or(responded(request.responses, StatusResponse::isComplete)));
   }
 
   synchronized boolean hasTimedOut(MessageId message) {
@@ -229,8 +259,9 @@ final class StatusRequests {
         && clockMillis.getAsLong() - request.firstAttemptMillis >= UNANSWERED_MILLIS;
   }
 
-  private static Predicate<ReplicaId> responded(Request request, Predicate<StatusResponse> match) {
-    return replica -> Optional.ofNullable(request.responses.get(replica)).filter(match).isPresent();
+  private static Predicate<ReplicaId> responded(
+      Map<ReplicaId, StatusResponse> responses, Predicate<StatusResponse> match) {
+    return replica -> Optional.ofNullable(responses.get(replica)).filter(match).isPresent();
   }
 
   private boolean hasQuorum(Predicate<ReplicaId> isWitness) {

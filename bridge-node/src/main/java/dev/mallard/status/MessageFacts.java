@@ -1,5 +1,6 @@
 package dev.mallard.status;
 
+import dev.mallard.chain.EntryFact.Refund;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.family.model.traits.Capabilities;
@@ -50,6 +51,10 @@ public record MessageFacts(
     RESPONSE_FAILED,
     /** The receipt is known, but not the response to the sending contract, which precedes it. */
     RESPONSE_UNSEEN,
+    /** The source's finalized blocks show a delayed refund. */
+    REFUND_DELAYED,
+    /** The source's finalized blocks show a paid refund. */
+    REFUND_PAID,
     /** The execution is known, but not what became of the payout. */
     PAYOUT_UNSEEN
   }
@@ -83,6 +88,8 @@ public record MessageFacts(
         .with(Flag.EXPECTS_RECEIPT, message.isAnswered())
         .with(Flag.KEPT, message.has(OutboxEntry.KEEP) && destination.keepsFailedMessages())
         .with(Flag.REPORTED_BY_CLAIM, isByClaim)
+        .with(Flag.REFUND_DELAYED, progress.refund() == Refund.DELAYED)
+        .with(Flag.REFUND_PAID, progress.refund() == Refund.PAID)
         .with(Flag.RESPONSE_FAILED, progress.untakenAnswer().isPresent())
         .with(
             Flag.RESPONSE_UNSEEN,

@@ -43,7 +43,9 @@ public record MessageReport(MessageRecord message, MessageVerdict verdict, Wait 
       waiting = Wait.of(Wait.Kind.RELEASE, describe(delay.get(), !facts.isExecuted(), source));
     } else if (facts.has(MessageStage.EXECUTED) || facts.has(MessageStage.RECEIPT)) {
       waiting =
-          facts.awaitsReceipt() && verdict.unknown().isEmpty()
+          facts.awaitsReceipt()
+                  && !facts.has(MessageFacts.Flag.RESPONSE_FAILED)
+                  && verdict.unknown().isEmpty()
               ? Wait.of(Wait.Kind.RECEIPT, "it was delivered; waiting for the receipt")
               : Wait.NONE;
     } else {

@@ -4,6 +4,8 @@ import dev.mallard.chain.Outcome;
 import dev.mallard.status.MessageFacts.Delay;
 import dev.mallard.status.MessageFacts.Flag;
 import dev.mallard.store.index.MessageStage;
+import java.util.EnumSet;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -11,6 +13,17 @@ import java.util.Optional;
  * They depend on no clock: a missing fact stays missing, however old the message is.
  */
 public record MessageVerdict(MessageFacts facts, MessageGaps gaps) {
+  /** The result of a transfer's claim. */
+  public enum Claim {
+    DELAYED,
+    REFUNDED;
+
+    /** Returns the value of {@code transfer.claim}. */
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
   /** Returns what a user is told. */
   public MessageStatus status() {
     return statusGap().isPresent() ? MessageStatus.UNKNOWN : lastKnownStatus();
@@ -25,6 +38,21 @@ public record MessageVerdict(MessageFacts facts, MessageGaps gaps) {
         facts.awaitsReceipt() || facts.has(Flag.RESPONSE_FAILED) || facts.has(Flag.RESPONSE_UNSEEN);
     return statusGap()
         .or(() -> gaps.source().filter(_ -> facts.outcome().isPresent() && isResponseOpen));
+  }
+
+  /** Returns the known result of a claim, if the status alone would call for one. */
+  public Optional<Claim> claim() {
+    if (!EnumSet.of(MessageStatus.CANCELLED, MessageStatus.FAILED, MessageStatus.EXPIRED)
+        .contains(status())) {
+      return Optional.empty();
+    }
+    if (facts.has(Flag.REFUND_PAID)) {
+      return Optional.of(Claim.REFUNDED);
+    }
+    // A gap may hide the refund's release or cancellation.
+    return facts.has(Flag.REFUND_DELAYED) && gaps.source().isEmpty()
+        ? Optional.of(Claim.DELAYED)
+        : Optional.empty();
   }
 
   /** Returns the status on the assumption that no fact is missing. */

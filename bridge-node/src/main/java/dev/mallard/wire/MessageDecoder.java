@@ -82,6 +82,7 @@ final class MessageDecoder {
               in.atLeast("entry", 1),
               readFacts(in),
               in.atLeast("unhandled entry", 0),
+              readRefund(in),
               readFlag(in));
       case WireFormat.CONTACTS -> readContacts(in);
       case WireFormat.CONNECTOR -> readConnector(in);
@@ -158,6 +159,12 @@ final class MessageDecoder {
     PeerMessage.ContactsMessage message = new PeerMessage.ContactsMessage(contacts);
     Optional<PeerMessage.VersionOffer> offer = VersionOfferLayout.read(message);
     return offer.isPresent() ? offer.get() : message;
+  }
+
+  private static EntryFact.Refund readRefund(WireReader in) throws MalformedException {
+    int code = in.u8();
+    return EntryFact.Refund.ofCode(code)
+        .orElseThrow(() -> new MalformedException("a refund state of " + code));
   }
 
   private static boolean readFlag(WireReader in) throws MalformedException {

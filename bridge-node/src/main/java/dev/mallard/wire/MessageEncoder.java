@@ -86,7 +86,7 @@ final class MessageEncoder {
 
   private static void writeStatus(PeerMessage.StatusResponse status, WireWriter out) {
     writeFacts(status.facts(), out.stream(status.stream()).i64(status.index()));
-    out.i64(status.unhandledEntry()).u8(status.isComplete() ? 1 : 0);
+    out.i64(status.unhandledEntry()).u8(status.refund().code()).u8(status.isComplete() ? 1 : 0);
   }
 
   private static void writeFacts(List<EntryFact> facts, WireWriter out) {

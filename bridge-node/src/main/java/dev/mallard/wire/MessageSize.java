@@ -81,7 +81,7 @@ public final class MessageSize {
       case PeerMessage.AskMessage _, PeerMessage.StatusRequest _ ->
           WireFormat.MESSAGE_PREFIX_BYTES + 3 * Long.BYTES;
       case PeerMessage.FactMessage response -> factMessageBytes(response.facts());
-      case PeerMessage.StatusResponse status -> factMessageBytes(status.facts()) + Long.BYTES + 1;
+      case PeerMessage.StatusResponse status -> factMessageBytes(status.facts()) + Long.BYTES + 2;
       case PeerMessage.ContactsMessage(var contacts) ->
           WireFormat.MESSAGE_PREFIX_BYTES
               + 2

@@ -275,21 +275,37 @@ public sealed interface PeerMessage {
    *
    * @param facts as in a {@link FactMessage}, but possibly none. For a node of the same chain, a
    *     receipt includes its outcome
-   * @param unhandledEntry for a node of the same chain, the reverse stream's entry with a response
-   *     that the message's sender has failed to handle; otherwise 0
+   * @param unhandledEntry the reverse stream's entry with a response that the message's sender has
+   *     failed to handle, or 0. The destination's nodes get it only for a failed or expired message
+   * @param refund the state of a transfer's refund, which includes that of a claim
    * @param isComplete whether the responding node knows that its chain has finalized nothing else
    *     about the entry
    */
   record StatusResponse(
-      StreamId stream, long index, List<EntryFact> facts, long unhandledEntry, boolean isComplete)
+      StreamId stream,
+      long index,
+      List<EntryFact> facts,
+      long unhandledEntry,
+      EntryFact.Refund refund,
+      boolean isComplete)
       implements StreamMessage {
     public StatusResponse {
       facts = List.copyOf(facts);
     }
 
+    /** Creates a response that reports no more than a {@link FactMessage} can. */
+    public StatusResponse(StreamId stream, long index, List<EntryFact> facts, boolean isComplete) {
+      this(stream, index, facts, 0, EntryFact.Refund.NONE, isComplete);
+    }
+
     /** Returns whether both responses report the same events, complete or not. */
     public boolean agreesWith(StatusResponse other) {
-      return facts.equals(other.facts) && unhandledEntry == other.unhandledEntry;
+      return facts.equals(other.facts) && agreesOnRefund(other);
+    }
+
+    /** Returns whether both responses agree on the fields that a {@link FactMessage} lacks. */
+    public boolean agreesOnRefund(StatusResponse other) {
+      return unhandledEntry == other.unhandledEntry && refund == other.refund;
     }
 
     @Override

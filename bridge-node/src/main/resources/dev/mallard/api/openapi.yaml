@@ -825,12 +825,12 @@ components:
         * `failed`, `expired`: it has that outcome, and no automatic refund follows: it has no tokens, or `isReportedByClaim`.
           A failed message with `isRetryable` can still become `delivered`.
         * `refund-pending`: the transfer failed or expired, and the source chain has not reported its refund.
-        * `refund-needs-retry`: the source's TokenBridge could not process the refund (`untakenAnswer`). Only source nodes see
-          this; destination nodes report `refund-pending`.
+        * `refund-needs-retry`: the source's TokenBridge could not process the refund (`untakenAnswer`). Destination nodes report
+          `refund-pending` instead while too few source nodes are newer than 0.3.0.
         * `refund-delayed`: the source's TokenBridge holds the refund (`transfer.waits`).
         * `refunded`: the refund was paid.
-        * `cancelled`: the administrator cancelled the delayed payout or refund. `mallard claim` refunds it. Nodes do not track
-          claims, so the status can stay afterwards.
+        * `cancelled`: the administrator cancelled the delayed payout or refund. `mallard claim` refunds it. The status then stays,
+          and `transfer.claim` shows the refund; only a cancelled refund can instead become `refund-delayed` or `refunded`.
         * `unknown`: this node lacks a fact that decides the status; see `unknown`. It is never final.
       enum: [pending, delivered, payout-delayed, failed, expired, refund-pending, refund-needs-retry, refund-delayed, refunded, cancelled, unknown]
     Unknown:
@@ -904,7 +904,7 @@ components:
           type: boolean
           description: |
             Whether this node expects no further updates. It stays false while there is an `unknown`,
-            for a failed retryable message, for delayed tokens, and while there is an `untakenAnswer`.
+            for a failed retryable message, for delayed tokens, and while there is an `untakenAnswer`. A claim can still change a final transfer.
             It also stays false until the deciding delivery, receipt, release, cancellation or retry is in a finalized block.
             `state` and `status` show that result earlier, and change back if a reorg removes it. Nodes up to 0.3.0 do not wait for finality.
         outcome: { $ref: "#/components/schemas/Outcome" }
@@ -946,7 +946,7 @@ components:
           type: boolean
           description: |
             Present if the sender asked for the outcome of a payload that is too long for Algorand to return. The message fails,
-            and the sender's callback runs only after `mallard claim ID`. Nodes do not track claims, so the field stays afterwards.
+            and the sender's callback runs only after `mallard claim ID`. The field stays afterwards; see `transfer.claim`.
         payloadBytes: { type: integer }
         sourceTransaction: { type: string }
         deliveryTransaction: { type: string }
@@ -955,8 +955,8 @@ components:
           allOf: [{ $ref: "#/components/schemas/MessageId" }]
           description: |
             Present if the sending contract failed to handle the response: the id of the message that carried the response.
-            Any account can retry that message with the Inbox's `retry`. Only source nodes report this field, until the retry is
-            finalized. Meanwhile, destination nodes do not show the `receipt` stage of a failed or expired message.
+            Any account can retry that message with the Inbox's `retry`. The field stays until the retry is finalized.
+            Destination nodes report it only for a failed or expired message, in place of the `receipt` stage.
         sourceFamily: { type: string, examples: [algorand], description: Absent for EVM chains and ledgers. }
         destinationFamily: { type: string, examples: [algorand], description: Absent for EVM chains and ledgers. }
         display:
@@ -1081,6 +1081,13 @@ components:
           description: |
             Present once a delayed payout or refund has been released. The stages do not show when: `executed` and `receipt`
             keep the times at which the delay began.
+        claim:
+          type: string
+          enum: [delayed, refunded]
+          description: |
+            The finalized result of `mallard claim`, if `status` is `cancelled`, `failed` or `expired`. With `delayed`, the source's
+            TokenBridge holds the refund until `mallard release ID`. Absent if the node knows of no claim, or if the claim's refund
+            was cancelled too. It changes after `isFinal`, when event streams have ended, so read the message again.
     TransferPage:
       type: object
       required: [transfers]

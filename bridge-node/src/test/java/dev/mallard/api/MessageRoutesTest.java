@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.EntryFact.Refund;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
@@ -233,7 +234,9 @@ final class MessageRoutesTest {
             times,
             times.keySet(),
             Map.of(MessageStage.RECEIPT, 2_700L),
-            /* isResponseHandled= */ true);
+            /* isResponseHandled= */ true,
+            MessageOutcome.Finality.FINALIZED,
+            Refund.NONE);
     rest.view()
         .index()
         .insert(
@@ -255,6 +258,48 @@ final class MessageRoutesTest {
     JsonObject message = rest.json("/v1/messages/1-2-1");
     assertEquals("refunded", message.getString("status"));
     assertEquals(2_700, message.getJsonArray("stages").getJsonObject(0).getLong("observedMillis"));
+  }
+
+  @Test
+  void aClaimShowsBesideTheReleasedFieldsOfACancelledPayout() throws Exception {
+    Map<MessageStage, Long> times = Map.of(MessageStage.EXECUTED, 2_000L);
+    MessageOutcome claimed =
+        new MessageOutcome(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(Outcome.EXECUTED),
+            Optional.empty(),
+            Optional.of(new TransferDelay(1, TransferDelay.State.CANCELLED, 0)),
+            Optional.empty(),
+            times,
+            times.keySet(),
+            times,
+            /* isResponseHandled= */ false,
+            MessageOutcome.Finality.FINALIZED,
+            Refund.PAID);
+    rest.view()
+        .index()
+        .insert(
+            new MessageRecord(
+                FakeNodeView.OUT,
+                1,
+                1,
+                1,
+                FakeMessageIndex.SENDER,
+                FakeMessageIndex.SENDER,
+                OutboxEntry.REFUND,
+                0,
+                100,
+                Optional.of(FakeMessageIndex.TRANSFER),
+                Optional.empty(),
+                claimed,
+                TransferAccounts.NONE));
+    JsonObject message = rest.json("/v1/messages/1-2-1");
+    assertEquals("refunded", message.getJsonObject("transfer").getString("claim"));
+    assertEquals("cancelled", message.getString("status"));
+    assertEquals("failed", message.getString("state"));
+    assertEquals("Cancelled", message.getJsonObject("error").getString("name"));
+    assertEquals(true, message.getBoolean("isFinal"));
   }
 
   @Test

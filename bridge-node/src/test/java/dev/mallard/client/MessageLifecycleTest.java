@@ -356,4 +356,43 @@ final class MessageLifecycleTest {
         """);
     assertTrue(lifecycle.isSettled());
   }
+
+  @Test
+  void aClaimThatAnyNodeReportsReplacesTheAdviceToClaim() {
+    String report =
+        """
+        {"stages": [{"stage": "executed", "millis": 1}], "outcome": "executed", "status": "cancelled",
+         "error": {"name": "Cancelled"}, "transfer": {"amount": "5"}}
+        """;
+    String delayed = report.replace("\"amount", "\"claim\": \"delayed\", \"amount");
+    add("a", delayed);
+    assertEquals(
+        "  it was claimed, and the refund is delayed; see `mallard release 1-2-7`",
+        lifecycle.lines().getLast());
+
+    add("b", delayed.replace("delayed", "refunded"));
+    add("c", delayed);
+    add("d", report);
+    assertEquals("  a claim has refunded the tokens", lifecycle.lines().getLast());
+    assertEquals("cancelled", lifecycle.summary().status());
+    assertEquals("refunded", lifecycle.summary().fields().get("transfer").path("claim").asString());
+  }
+
+  @Test
+  void aDestinationNodeThatHasMissedTheRetryDoesNotHideTheRefund() {
+    String report =
+        """
+        {"stages": [{"stage": "receipt"}], "outcome": "failed", "status": "refunded", "transfer": {"amount": "5"}}
+        """;
+    String outdated =
+        report
+            .replace("receipt", "executed")
+            .replace("refunded", "refund-needs-retry\", \"untakenAnswer\": \"2-1-3");
+    JsonMapper json = JsonMapper.shared();
+    MessageLifecycle merged =
+        MessageLifecycle.of(
+            "1-2-7", Map.of("a", json.readTree(report), "b", json.readTree(outdated)));
+    assertEquals("refunded", merged.summary().status());
+    assertTrue(merged.summary().untakenAnswer().isEmpty());
+  }
 }

@@ -11,6 +11,7 @@ import dev.mallard.bundle.Blocks;
 import dev.mallard.bundle.BuiltBundle;
 import dev.mallard.certify.Validators;
 import dev.mallard.chain.ChainHistory;
+import dev.mallard.chain.EntryFact.Refund;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.OutboxCursor;
@@ -100,6 +101,27 @@ final class BackfillTest {
     run(600);
     assertComplete();
     assertEquals(0, chain.reads);
+  }
+
+  @Test
+  void aLateJoinerLearnsTheRefundsOfClaims() throws IOException {
+    chain.send(50, 3);
+    deliver(100, Outcome.EXECUTED);
+    for (long index = 1; index <= 3; index++) {
+      TransferDelay delay = new TransferDelay(index, TransferDelay.State.PAUSE, 0);
+      chain.events.add(new InboxEvent.TransferDelayed(head(200), TX, index, true, delay));
+    }
+    chain.events.add(new InboxEvent.DelayEnded(head(500), TX, 2, TransferDelay.State.CANCELLED));
+    chain.events.add(new InboxEvent.DelayEnded(head(500), TX, 3, TransferDelay.State.CANCELLED));
+    chain.events.add(InboxEvent.DelayEnded.refundPaid(head(950), TX, 3));
+    restart();
+    link.events().onLatest(List.of(InboxEvent.DelayEnded.refundPaid(head(HEAD + 1), TX, 2)), 0);
+
+    run(5);
+
+    assertEquals(Refund.DELAYED, store.messages().refund(OUT, 1));
+    assertEquals(Refund.NONE, store.messages().refund(OUT, 2), "its payment is not finalized");
+    assertEquals(Refund.PAID, store.messages().refund(OUT, 3));
   }
 
   @Test

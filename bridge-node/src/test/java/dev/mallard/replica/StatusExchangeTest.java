@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bundle.Blocks;
 import dev.mallard.certify.Validators;
+import dev.mallard.chain.EntryFact;
+import dev.mallard.chain.EntryFact.Refund;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
@@ -52,6 +54,7 @@ class StatusExchangeTest {
   private static final TransferDelay DELAY =
       new TransferDelay(5, TransferDelay.State.LIMIT, 60_000);
   private static final TransferDelay RELEASED = DELAY.ended(TransferDelay.State.RELEASED);
+  private static final TransferDelay CANCELLED = DELAY.ended(TransferDelay.State.CANCELLED);
 
   private final StakeTable source = Validators.ofSource(STREAM, 25, 25, 25, 25).table();
   private final StakeTable destination = Validators.ofDestination(STREAM, 25, 25, 25, 25).table();
@@ -299,5 +302,95 @@ class StatusExchangeTest {
     delay(stale, DELAY);
     delay(current, RELEASED);
     assertEquals(Optional.of(RELEASED), reader(source, Events.INDEXED).watch().status().delay());
+  }
+
+  @Test
+  void theDestinationShowsThatARefundNeedsARetryUntilItIsRetried() throws StoreException {
+    MessageIndex peers = peers(source, 1, Events.INDEXED);
+    finalized(peers, MessageStage.RECEIPT, Outcome.FAILED);
+    peers.write(writer -> writer.onAnswer(STREAM, 1, 7));
+    Node node = reader(destination, Events.INDEXED);
+    finalized(node.index, MessageStage.EXECUTED, Outcome.FAILED);
+    assertEquals(
+        Optional.of(new MessageId(STREAM.reverse(), 7)), node.watch().status().untakenAnswer());
+    assertFalse(node.stored().status().has(MessageStage.RECEIPT));
+
+    peers.write(writer -> writer.onAnswer(STREAM, 1, 0));
+    assertEquals(Optional.empty(), node.watch().status().untakenAnswer());
+    assertTrue(node.stored().status().has(MessageStage.RECEIPT));
+  }
+
+  @Test
+  void theDestinationAndAPrunedSiblingFollowAClaim() throws StoreException {
+    MessageIndex peers = peers(source, 1, Events.INDEXED);
+    List<Node> readers = List.of(cancelledAtDestination(), reader(source, Events.LOST));
+    assertRefund(Refund.NONE, readers);
+    delay(peers, DELAY);
+    assertRefund(Refund.DELAYED, readers);
+    delay(peers, CANCELLED);
+    assertRefund(Refund.NONE, readers);
+    delay(peers, new TransferDelay(6, TransferDelay.State.RELEASED, 0));
+    assertRefund(Refund.PAID, readers);
+
+    asked.clear();
+    assertEquals(Optional.of(CANCELLED), readers.getFirst().watch().status().delay());
+    assertEquals(List.of(), asked);
+  }
+
+  @Test
+  void nodesWithGapsProveOnlyAPaidClaim() throws StoreException {
+    MessageIndex peers = peers(source, 1, Events.LOST);
+    List<Node> readers = List.of(cancelledAtDestination());
+    delay(peers, DELAY);
+    assertRefund(Refund.NONE, readers);
+    delay(peers, RELEASED);
+    assertRefund(Refund.PAID, readers);
+  }
+
+  @Test
+  void theDestinationFollowsTheClaimOfAnOversizedTransfer() throws StoreException {
+    MessageIndex peers = peers(source, 1, Events.INDEXED);
+    finalized(peers, MessageStage.RECEIPT, Outcome.FAILED);
+    Node node = reader(destination, Events.INDEXED);
+    node.query.setAnsweredBytesMax(99);
+    finalized(node.index, MessageStage.EXECUTED, Outcome.FAILED);
+    assertTrue(node.watch().status().has(MessageStage.RECEIPT));
+    peers.write(writer -> writer.onRefund(STREAM, 1, Refund.PAID, 0));
+    assertRefund(Refund.PAID, List.of(node));
+  }
+
+  @Test
+  void olderNodesCountTowardsTheFactsButNotTheRefund() throws StoreException {
+    List<EntryFact> sent = index(source, List.of(Blocks.hash(1))).facts(STREAM, 1);
+    Node node = reader(destination, Events.INDEXED);
+    finalized(node.index, MessageStage.EXECUTED, Outcome.FAILED);
+    node.watch();
+    StatusResponse unhandled = new StatusResponse(STREAM, 1, sent, 7, Refund.NONE, true);
+    node.query.onResponse(source.replica(0), new PeerMessage.FactMessage(STREAM, 1, sent));
+    node.query.onResponse(source.replica(2), unhandled);
+    assertEquals(Optional.of(Blocks.hash(1)), node.stored().sourceTransaction());
+    assertEquals(Optional.empty(), node.stored().status().untakenAnswer());
+
+    node.query.onResponse(source.replica(1), new PeerMessage.FactMessage(STREAM, 1, sent));
+    node.query.onResponse(source.replica(3), unhandled);
+    assertTrue(node.watch().status().untakenAnswer().isPresent());
+
+    var retried = new PeerMessage.FactMessage(STREAM, 1, List.of(sent.getFirst(), sent.getFirst()));
+    node.query.onResponse(source.replica(0), retried);
+    node.query.onResponse(source.replica(1), retried);
+    assertEquals(Optional.empty(), node.stored().status().untakenAnswer());
+  }
+
+  private Node cancelledAtDestination() throws StoreException {
+    Node node = reader(destination, Events.INDEXED);
+    finalized(node.index, MessageStage.EXECUTED, Outcome.EXECUTED);
+    delay(node.index, CANCELLED);
+    return node;
+  }
+
+  private static void assertRefund(Refund expected, List<Node> readers) throws StoreException {
+    for (Node node : readers) {
+      assertEquals(expected, node.watch().status().refund(), node.self::toString);
+    }
   }
 }

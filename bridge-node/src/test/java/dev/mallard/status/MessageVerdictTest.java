@@ -78,6 +78,36 @@ final class MessageVerdictTest {
             + verdict.unknown().map(why -> " " + why.reason()).orElse(""));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          EXECUTED | CANCELLED | -                             | false | cancelled
+          EXECUTED | CANCELLED | REFUND_DELAYED                | false | cancelled delayed
+          EXECUTED | CANCELLED | REFUND_DELAYED                | true  | cancelled
+          EXECUTED | CANCELLED | REFUND_PAID                   | true  | cancelled refunded
+          FAILED   | CANCELLED | REFUND_PAID                   | false | cancelled refunded
+          FAILED   | NONE      | REFUND_PAID REPORTED_BY_CLAIM | false | failed refunded
+          FAILED   | NONE      | REFUND_PAID                   | false | refunded
+          """)
+  void aClaimLeavesTheFinalStatus(
+      Outcome outcome, MessageFacts.Delay delay, String flags, boolean hasGap, String expected) {
+    MessageVerdict verdict =
+        new MessageVerdict(
+            new MessageFacts(
+                Set.of(MessageStage.EXECUTED, MessageStage.RECEIPT),
+                Optional.of(outcome),
+                delay,
+                parse("TRANSFER " + flags, MessageFacts.Flag::valueOf)),
+            new MessageGaps(
+                Optional.of(Unknown.REMOTE_SILENT).filter(_ -> hasGap), Optional.empty()));
+    assertEquals(
+        expected,
+        verdict.status().word() + verdict.claim().map(claim -> " " + claim.word()).orElse(""));
+    assertEquals(true, verdict.isFinal());
+  }
+
   private static <T> Set<T> parse(String words, Function<String, T> constant) {
     return Arrays.stream(words.split(" ", -1))
         .filter(word -> !word.equals("-"))

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
+import dev.mallard.chain.EntryFact.Refund;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
@@ -46,11 +47,13 @@ class GoldenFramesTest {
     StreamId stream = new StreamId(new RsmId(1), new RsmId(2));
     String id = "0000000000000001" + "0000000000000002" + "0000000000000007";
     PeerMessage request = new PeerMessage.StatusRequest(stream, 7);
-    PeerMessage response = new PeerMessage.StatusResponse(stream, 7, List.of(), 9, true);
+    PeerMessage response =
+        new PeerMessage.StatusResponse(stream, 7, List.of(), 9, Refund.PAID, true);
 
     assertEquals("0000001d" + "11" + "00000018" + id, hex(request));
     assertEquals(
-        "00000027" + "12" + "00000022" + id + "00" + "0000000000000009" + "01", hex(response));
+        "00000028" + "12" + "00000023" + id + "00" + "0000000000000009" + "02" + "01",
+        hex(response));
     assertEquals(13, request.wireVersion());
     assertEquals(13, response.wireVersion());
   }

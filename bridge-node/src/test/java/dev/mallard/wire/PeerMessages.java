@@ -142,6 +142,7 @@ public final class PeerMessages {
               number(1),
               List.of(fact(), fact()).subList(0, random.nextInt(3)),
               number(0),
+              EntryFact.Refund.ofCode(random.nextInt(3)).orElseThrow(),
               random.nextBoolean());
       default ->
           new PeerMessage.FactMessage(

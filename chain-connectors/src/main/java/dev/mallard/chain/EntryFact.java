@@ -1,6 +1,7 @@
 package dev.mallard.chain;
 
 import dev.mallard.stake.Hash32;
+import java.util.Arrays;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
@@ -25,6 +26,30 @@ public record EntryFact(
     Optional<TransferDelay> delay) {
   /** The maximum size of the revert data that an Inbox records. */
   public static final int REASON_BYTES_MAX = 256;
+
+  /** The state of a transfer's refund on its source, whether a response or a claim caused it. */
+  public enum Refund {
+    /** No refund is known, or the last one was cancelled. */
+    NONE(0),
+    DELAYED(1),
+    PAID(2);
+
+    private final int code;
+
+    Refund(int code) {
+      this.code = code;
+    }
+
+    /** Returns the code that represents this state in storage and between nodes. */
+    public int code() {
+      return code;
+    }
+
+    /** Returns the state with the given code, or empty if the code is unknown. */
+    public static Optional<Refund> ofCode(int code) {
+      return Arrays.stream(values()).filter(refund -> refund.code == code).findAny();
+    }
+  }
 
   public EntryFact {
     if (reason.size() > REASON_BYTES_MAX) {

@@ -3,6 +3,7 @@ package dev.mallard.chain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.util.List;
+import java.util.OptionalLong;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -92,8 +93,24 @@ public sealed interface InboxEvent {
   /**
    * A delayed payout in the TokenBridge was released or cancelled. It may belong to any stream.
    *
+   * <p>A negative id matches no delay, and reports a paid refund; see {@link #refundPaid}.
+   *
    * @param id the id of the payout's {@link TransferDelay}
    */
   record DelayEnded(BlockHead block, Hash32 transaction, long id, TransferDelay.State end)
-      implements InboxEvent {}
+      implements InboxEvent {
+    /**
+     * Reports that the TokenBridge has refunded an outgoing entry, after a response or a claim. It
+     * is optional for a refund whose release is reported. A new event type would break exhaustive
+     * switches in plug-ins.
+     */
+    public static DelayEnded refundPaid(BlockHead block, Hash32 transaction, long index) {
+      return new DelayEnded(block, transaction, -index, TransferDelay.State.RELEASED);
+    }
+
+    /** Returns the outgoing entry, if this event is a {@link #refundPaid}. */
+    public OptionalLong refundedIndex() {
+      return id < 0 ? OptionalLong.of(-id) : OptionalLong.empty();
+    }
+  }
 }

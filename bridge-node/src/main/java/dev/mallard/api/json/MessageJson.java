@@ -96,7 +96,8 @@ public record MessageJson(
             .transfer()
             .map(sent ->
                 TransferJson.of(sent, message.accounts(), message.stream(), traits)
-                    .withDelay(message, traits));
+                    .withProgress(
+                        message, verdict.claim().map(MessageVerdict.Claim::word), traits));
     return new MessageJson(
         message.id(),
         message.stream().toString(),

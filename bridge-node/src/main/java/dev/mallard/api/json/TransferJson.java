@@ -27,6 +27,7 @@ public record TransferJson(
     boolean hasCall,
     Optional<Delay> waits,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean wasDelayed,
+    Optional<String> claim,
     Optional<BridgeAddress> ticket,
     Optional<Display> display) {
   record Token(long homeChain, BridgeAddress homeToken, Optional<String> asset) {}
@@ -67,18 +68,32 @@ public record TransferJson(
         transfer.hasCall() && !destination.capabilities().hasLongAccounts(),
         Optional.empty(),
         /* wasDelayed= */ false,
+        Optional.empty(),
         Optional.of(transfer.refundTo()).filter(_ -> source.capabilities().hasLongAccounts()),
         sender.or(() -> owner).or(() -> recipient).map(_ -> new Display(sender, recipient, owner)));
   }
 
-  /** Adds the message's open delay, or the fact that a delayed payout was released. */
-  TransferJson withDelay(MessageRecord message, BridgeTraits traits) {
+  /**
+   * Adds the message's open delay, or the fact that a delayed payout was released, and its claim.
+   */
+  TransferJson withProgress(
+      MessageRecord message, Optional<String> claimResult, BridgeTraits traits) {
     Optional<Delay> open =
         message.delayedOn().map(chain -> delay(message, chain, traits.of(chain)));
     boolean isReleased =
         message.status().delay().filter(d -> d.state() == TransferDelay.State.RELEASED).isPresent();
     return new TransferJson(
-        token, amount, sender, recipient, refundTo, hasCall, open, isReleased, ticket, display);
+        token,
+        amount,
+        sender,
+        recipient,
+        refundTo,
+        hasCall,
+        open,
+        isReleased,
+        claimResult,
+        ticket,
+        display);
   }
 
   private Delay delay(MessageRecord message, RsmId chain, ChainTraits traits) {

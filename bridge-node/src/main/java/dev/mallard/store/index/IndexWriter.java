@@ -120,6 +120,15 @@ public interface IndexWriter {
   default void onAnswer(StreamId stream, long index, long entry) {}
 
   /**
+   * Records the state of a message's refund in finalized blocks of its source chain. The last
+   * report wins, but a payment is permanent.
+   *
+   * @param unhandledEntry for an incoming message, the entry of a response that needs a retry, or 0
+   */
+  default void onRefund(
+      StreamId stream, long index, EntryFact.Refund refund, long unhandledEntry) {}
+
+  /**
    * Records that the stream's Inbox was rewound to {@code count} entries, and deletes the recorded
    * delivery progress and outcomes of all later entries ([EPOCH-9]).
    *

@@ -80,6 +80,11 @@ public interface MessageIndex extends IndexWriter {
    */
   record FinalReceipt(EntryFact fact, OptionalLong response) {}
 
+  /** Returns the finalized state of an outgoing transfer's refund. */
+  default EntryFact.Refund refund(StreamId stream, long index) throws StoreException {
+    return EntryFact.Refund.NONE;
+  }
+
   /** Returns an outgoing entry's finalized receipt, even if {@link #facts} withholds it. */
   default Optional<FinalReceipt> finalReceipt(StreamId stream, long index) throws StoreException {
     return Optional.empty();

@@ -1,5 +1,6 @@
 package dev.mallard.store.index;
 
+import dev.mallard.chain.EntryFact.Refund;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TransferDelay;
@@ -27,6 +28,7 @@ import org.apache.tuweni.bytes.Bytes;
  * @param isResponseHandled whether a finalized local block shows that the sending application has
  *     handled the response
  * @param finality whether a reorg of the local chain can still change the result
+ * @param refund the finalized state of a transfer's refund, which includes that of a claim
  */
 public record MessageOutcome(
     Optional<Hash32> deliveryTransaction,
@@ -39,7 +41,8 @@ public record MessageOutcome(
     Set<MessageStage> blockStages,
     Map<MessageStage, Long> observed,
     boolean isResponseHandled,
-    Finality finality) {
+    Finality finality,
+    Refund refund) {
   /** The state of a message for which no stage is known. */
   public static final MessageOutcome UNKNOWN = reached(Map.of());
 
@@ -56,32 +59,6 @@ public record MessageOutcome(
     times = Map.copyOf(times);
     blockStages = Set.copyOf(blockStages);
     observed = Map.copyOf(observed);
-  }
-
-  /** Creates a state that no reorg can change. */
-  public MessageOutcome(
-      Optional<Hash32> deliveryTransaction,
-      Optional<Hash32> receiptTransaction,
-      Optional<Outcome> outcome,
-      Optional<Bytes> reason,
-      Optional<TransferDelay> delay,
-      Optional<MessageId> untakenAnswer,
-      Map<MessageStage, Long> times,
-      Set<MessageStage> blockStages,
-      Map<MessageStage, Long> observed,
-      boolean isResponseHandled) {
-    this(
-        deliveryTransaction,
-        receiptTransaction,
-        outcome,
-        reason,
-        delay,
-        untakenAnswer,
-        times,
-        blockStages,
-        observed,
-        isResponseHandled,
-        Finality.FINALIZED);
   }
 
   /** Creates a state in which only {@link MessageStage#SENT} has a block's timestamp. */
@@ -104,7 +81,8 @@ public record MessageOutcome(
         Set.of(MessageStage.SENT),
         times,
         false,
-        Finality.FINALIZED);
+        Finality.FINALIZED,
+        Refund.NONE);
   }
 
   /**

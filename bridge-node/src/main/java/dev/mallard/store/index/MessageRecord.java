@@ -1,5 +1,6 @@
 package dev.mallard.store.index;
 
+import dev.mallard.chain.EntryFact.Refund;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TokenTransfer;
@@ -130,5 +131,14 @@ public record MessageRecord(
     return status.delay().filter(TransferDelay::isOpen).isEmpty()
         ? Optional.empty()
         : status.outcome().map(o -> status.isExecuted() ? stream.destination() : stream.source());
+  }
+
+  /** Returns whether the delayed tokens were cancelled, and no refund is known to be paid. */
+  public boolean awaitsClaim() {
+    return status.refund() != Refund.PAID
+        && status
+            .delay()
+            .filter(delay -> delay.state() == TransferDelay.State.CANCELLED)
+            .isPresent();
   }
 }

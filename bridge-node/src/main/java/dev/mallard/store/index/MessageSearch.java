@@ -1,6 +1,7 @@
 package dev.mallard.store.index;
 
 import dev.mallard.chain.EntryFact;
+import dev.mallard.chain.EntryFact.Refund;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
@@ -215,6 +216,16 @@ final class MessageSearch {
         isSource
             ? receipt.filter(_ -> needsReceipt && !blockStages.contains(MessageStage.RECEIPT))
             : executed.filter(_ -> !blockStages.contains(MessageStage.EXECUTED));
+    Optional<MessageId> unhandled = Optional.empty();
+    if (receipt.isPresent()) {
+      unhandled = unhandledResponse(stream, index, stages);
+    } else if (!isSource && outcome.isPresent() && !isExecuted) {
+      // The source's nodes withhold the receipt until the retry, so a receipt supersedes this note.
+      unhandled =
+          Optional.of(stages.refundNote(stream, index).unhandledEntry())
+              .filter(entry -> entry != 0)
+              .map(entry -> new MessageId(stream.reverse(), entry));
+    }
     return stored
         .withTransfer(stored.transfer(), stages.accounts(stored))
         .with(
@@ -225,13 +236,34 @@ final class MessageSearch {
                 outcome,
                 stages.current(stream, StageTable.REASON, index).map(StageRange::note),
                 delay,
-                receipt.isEmpty() ? Optional.empty() : unhandledResponse(stream, index, stages),
+                unhandled,
                 times,
                 blockStages,
                 observed,
                 isResponseHandled(stream, index, stages)
                     || wasHandledBeforeUpgrade(stream, index, stages),
-                finality(stored, unfinalized, delay, stages)));
+                finality(stored, unfinalized, delay, stages),
+                stored.transfer().isPresent() ? refund(stream, index, stages) : Refund.NONE));
+  }
+
+  /**
+   * Returns the finalized state of a refund. On the source, any local delay is that of a refund.
+   */
+  Refund refund(StreamId stream, long index, StageTable stages) throws StoreException {
+    Refund noted = stages.refundNote(stream, index).refund();
+    if (noted == Refund.PAID || !stream.source().equals(local)) {
+      return noted;
+    }
+    return stages
+        .find(stream, StageTable.FINAL_DELAY, index)
+        .flatMap(StageRange::delay)
+        .map(delay ->
+            switch (delay.state()) {
+              case LIMIT, PAUSE -> Refund.DELAYED;
+              case RELEASED -> Refund.PAID;
+              case CANCELLED -> Refund.NONE;
+            })
+        .orElse(noted);
   }
 
   /**

@@ -177,6 +177,12 @@ public final class RocksMessageIndex extends UpdateWriter implements MessageInde
   }
 
   @Override
+  public EntryFact.Refund refund(StreamId stream, long index) throws StoreException {
+    return database.atSnapshot(
+        snapshot -> search.apply(snapshot).refund(stream, index, new StageTable(snapshot)));
+  }
+
+  @Override
   public Optional<FinalReceipt> finalReceipt(StreamId stream, long index) throws StoreException {
     return database.atSnapshot(snapshot -> search.apply(snapshot).finalReceipt(stream, index));
   }

@@ -4,6 +4,7 @@ import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.coverage.CoverageTable;
+import dev.mallard.store.index.rows.RefundNote;
 import dev.mallard.store.kv.RecordStore;
 import dev.mallard.store.kv.StoreDatabase;
 import dev.mallard.store.kv.StoreException;
@@ -75,8 +76,11 @@ final class StageTable {
    */
   static final int UNFINALIZED_RETRY = 20;
 
+  /** The record kind for paid refunds, and for the state of a refund that other nodes report. */
+  static final int REFUND = 21;
+
   /** The number of record kinds, which are numbered from 1. */
-  static final int KINDS = UNFINALIZED_RETRY;
+  static final int KINDS = REFUND;
 
   /** The maximum number of records that one scan loads into the cache. */
   private static final int CHUNK = 64;
@@ -153,6 +157,12 @@ final class StageTable {
   /** Returns a message's revert data or unhandled response, unless its block is unfinalized. */
   Optional<StageRange> finalized(StreamId stream, int kind, long index) throws StoreException {
     return current(stream, kind, index).filter(range -> range.unfinalizedBlock(kind) == 0);
+  }
+
+  RefundNote refundNote(StreamId stream, long index) throws StoreException {
+    return find(stream, REFUND, index)
+        .map(row -> RefundNote.decode(row.note()))
+        .orElse(RefundNote.NONE);
   }
 
   Optional<Bytes> finalReason(StreamId stream, long index) throws StoreException {

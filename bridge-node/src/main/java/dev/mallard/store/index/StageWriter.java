@@ -9,6 +9,7 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.coverage.Ranges;
 import dev.mallard.store.index.rows.DelayTable;
 import dev.mallard.store.index.rows.IndexBatch;
+import dev.mallard.store.index.rows.RefundNote;
 import dev.mallard.store.index.rows.RowSweep;
 import dev.mallard.store.kv.RecordWriter;
 import dev.mallard.store.kv.StoreDatabase;
@@ -147,6 +148,8 @@ final class StageWriter implements IndexBatch.Participant {
     }
     if (kind == StageTable.UNHANDLED_RESPONSE) {
       putResponse(stream, single);
+    } else if (kind == StageTable.REFUND) {
+      putRefund(stream, single);
     } else if (kind != StageTable.RETRIED
         || single.isFinalRetry()
         || find(stream, kind, single.first()).filter(StageRange::isFinalRetry).isEmpty()) {
@@ -156,6 +159,17 @@ final class StageWriter implements IndexBatch.Participant {
 
   private boolean hasFinalized(StreamId stream, int kind, long index) throws StoreException {
     return find(stream, kind, index).filter(old -> old.unfinalizedBlock(kind) == 0).isPresent();
+  }
+
+  /** A payment is permanent, and a message without a refund needs no record. */
+  private void putRefund(StreamId stream, StageRange single) throws StoreException {
+    RefundNote stored =
+        find(stream, StageTable.REFUND, single.first())
+            .map(row -> RefundNote.decode(row.note()))
+            .orElse(RefundNote.NONE);
+    if (stored.refund() != EntryFact.Refund.PAID && !stored.encode().equals(single.note())) {
+      putSingle(stream, StageTable.REFUND, single);
+    }
   }
 
   /** Marks a response as unhandled, or permanently as handled. */

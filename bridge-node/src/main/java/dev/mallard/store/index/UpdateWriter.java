@@ -8,6 +8,7 @@ import dev.mallard.chain.TransferDelay;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.rows.DelayTable;
+import dev.mallard.store.index.rows.RefundNote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -191,6 +192,14 @@ abstract class UpdateWriter implements IndexWriter {
         stream,
         StageTable.UNHANDLED_RESPONSE,
         StageRange.note(index, Bytes.ofUnsignedLong(entry), unfinalizedBlock));
+  }
+
+  @Override
+  public void onRefund(StreamId stream, long index, EntryFact.Refund refund, long unhandledEntry) {
+    enqueueNote(
+        stream,
+        StageTable.REFUND,
+        StageRange.note(index, new RefundNote(refund, unhandledEntry).encode()));
   }
 
   @Override

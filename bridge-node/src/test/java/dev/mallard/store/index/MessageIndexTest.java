@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.EntryFact.Refund;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.stake.Hash32;
@@ -218,7 +219,8 @@ class MessageIndexTest {
                 Set.of(MessageStage.SENT),
                 times,
                 false,
-                MessageOutcome.Finality.UNRECORDED),
+                MessageOutcome.Finality.UNRECORDED,
+                Refund.NONE),
             TransferAccounts.NONE),
         first);
     assertEquals(

@@ -110,12 +110,14 @@ abstract class TransferScenario extends OperationScenario {
                 + delayed.index()
                 + " "
                 + delayed.delay().state());
+      } else if (event instanceof InboxEvent.DelayEnded paid && paid.refundedIndex().isPresent()) {
+        histories.put(paid.id(), "refund " + paid.refundedIndex().getAsLong() + " paid");
       } else if (event instanceof InboxEvent.DelayEnded ended) {
         histories.merge(ended.id(), " " + ended.end(), String::concat);
       }
     }
     assertEquals(
-        List.of("arrival 1 LIMIT CANCELLED", "refund 1 LIMIT RELEASED"),
+        List.of("arrival 1 LIMIT CANCELLED", "refund 1 LIMIT RELEASED", "refund 1 paid"),
         List.copyOf(histories.values()));
   }
 

@@ -301,8 +301,7 @@ final class ValidatorAttacks {
     connection.send(batchOf(i -> new PeerMessage.FactMessage(in, 1L + i, failure.apply(i))));
     connection.send(
         batchOf(i ->
-            new PeerMessage.StatusResponse(
-                in, 1L + i, failure.apply(i), 0, /* isComplete= */ true)));
+            new PeerMessage.StatusResponse(in, 1L + i, failure.apply(i), /* isComplete= */ true)));
   }
 
   /**

@@ -13,10 +13,17 @@ import tools.jackson.databind.JsonNode;
 /**
  * The report that {@code openapi.yaml} requires for a message with the given facts. Each comparison
  * returns the differences in words.
+ *
+ * @param hasCurrentSource whether the source's nodes are known to be newer than 0.3.0, which tells
+ *     the destination of neither claims nor unhandled responses
  */
-record Expectation(Facts facts, boolean isAtSource) {
+record Expectation(Facts facts, boolean isAtSource, boolean hasCurrentSource) {
   /** The statuses on which a client stops waiting, whatever {@code isFinal} says. */
   private static final Set<String> ENDS = Set.of("delivered", "refunded", "cancelled", "expired");
+
+  Expectation(Facts facts, boolean isAtSource) {
+    this(facts, isAtSource, isAtSource);
+  }
 
   /** Compares a response with everything that a node must know once no entry is in flight. */
   List<String> complete(JsonNode message) {
@@ -24,7 +31,20 @@ record Expectation(Facts facts, boolean isAtSource) {
       return List.of("the message is missing");
     }
     List<String> found = new ArrayList<>(releasedFields(message));
-    expect(found, message, "/status", status());
+    boolean mayNotKnow = !isAtSource && !hasCurrentSource;
+    boolean showsRetry =
+        facts.untakenAnswer != null
+            && (isAtSource || facts.outcome != Outcome.EXECUTED)
+            && (!mayNotKnow || message.has("untakenAnswer"));
+    expect(found, message, "/untakenAnswer", showsRetry ? facts.untakenAnswer : "");
+    expect(
+        found,
+        message,
+        "/status",
+        showsRetry && facts.isTransfer ? "refund-needs-retry" : status());
+    if (!mayNotKnow || message.path("transfer").has("claim")) {
+      expect(found, message, "/transfer/claim", claim());
+    }
     expect(found, message, "/unknown/reason", "");
     expectStage(found, message, "sent", "/sourceTransaction", List.of(facts.sent));
     expectStage(found, message, "executed", "/deliveryTransaction", List.of(facts.executed));
@@ -47,11 +67,6 @@ record Expectation(Facts facts, boolean isAtSource) {
     expect(found, message, "/outcome", outcome());
     expect(found, message, "/isFinal", isFinal());
     expect(found, message, "/isRetryable", facts.isRetryable() ? true : "");
-    expect(
-        found,
-        message,
-        "/untakenAnswer",
-        isAtSource && facts.untakenAnswer != null ? facts.untakenAnswer : "");
     if (facts.isCancelled()) {
       expect(found, message, "/error/name", "Cancelled");
       return found;
@@ -84,6 +99,9 @@ record Expectation(Facts facts, boolean isAtSource) {
     if (message.has("status") && (isFinal || ENDS.contains(message.path("status").asString()))) {
       expect(found, message, "/status", status());
     }
+    if (message.at("/transfer/claim").asString("").equals("refunded")) {
+      expect(found, message, "/transfer/claim", claim());
+    }
     if (isFinal) {
       expect(found, message, "/isFinal", isFinal());
       expect(found, message, "/outcome", outcome());
@@ -95,9 +113,7 @@ record Expectation(Facts facts, boolean isAtSource) {
     return found;
   }
 
-  /**
-   * Returns whether the message has ended. Nodes do not track claims, so a cancellation is an end.
-   */
+  /** Returns whether the message has ended. A cancellation is an end, even before its claim. */
   boolean isFinal() {
     return facts.outcome != null
         && (facts.isCancelled() || !facts.isOpen())
@@ -108,6 +124,17 @@ record Expectation(Facts facts, boolean isAtSource) {
   private boolean needsReceipt() {
     return !facts.receipts.isEmpty()
         && (isAtSource || (facts.has(OutboxEntry.RECEIPT) && facts.untakenAnswer == null));
+  }
+
+  private String claim() {
+    if (!facts.isCancelled()) {
+      return "";
+    }
+    return switch (facts.refund.state) {
+      case NONE, CANCELLED -> "";
+      case DELAYED -> "delayed";
+      case PAID -> "refunded";
+    };
   }
 
   private String outcome() {

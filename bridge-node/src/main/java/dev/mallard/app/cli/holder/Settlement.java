@@ -42,7 +42,9 @@ record Settlement(
       return NONE;
     }
     Capabilities inbox = family.get().traits().capabilities();
-    if (source.isEmpty() && reported.payloadBytes() > inbox.answeredBytesMax()) {
+    if (source.isEmpty()
+        && reported.payloadBytes() > inbox.answeredBytesMax()
+        && !reported.hasRefund()) {
       String unchecked =
           ("its payload is too long for an answer, so its sender may need `mallard claim " + id)
               + ("`: to check that, give the file of chain "

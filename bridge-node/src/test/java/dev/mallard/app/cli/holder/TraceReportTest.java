@@ -184,6 +184,7 @@ final class TraceReportTest {
             Optional.empty(),
             false,
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
     Lookup<Arrival> arrival = new Lookup.Found<>(new Arrival(MARK, outcome, ""));
     return new TraceReport(

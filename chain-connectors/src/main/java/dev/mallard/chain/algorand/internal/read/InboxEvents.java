@@ -52,7 +52,7 @@ public final class InboxEvents {
     List<InboxEvent> events = new ArrayList<>();
     // Delays come first, so that a delayed transfer never shows as paid.
     for (PayoutLog log : block.payouts()) {
-      log.translate(blocks.tokenBridge(), remote, block).ifPresent(events::add);
+      events.addAll(log.translate(blocks.tokenBridge(), remote, block.head()));
     }
     block.events().forEach(logged -> events.addAll(translate(remote, block.head(), logged)));
     return events;

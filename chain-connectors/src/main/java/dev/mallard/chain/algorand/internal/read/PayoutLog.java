@@ -1,24 +1,26 @@
 package dev.mallard.chain.algorand.internal.read;
 
+import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.chain.algorand.internal.algod.Block;
-import dev.mallard.chain.algorand.internal.app.AppEvent;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.token.PayoutDelays;
+import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.chain.algorand.internal.token.TokenEvent;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
  * A log that looks like a payout event. Any application can write one, so it is decoded only if it
  * is the TokenBridge's.
+ *
+ * @param isRelease whether a call of {@code release} wrote it
  */
-public record PayoutLog(Hash32 transaction, long application, Bytes log) {
+public record PayoutLog(Hash32 transaction, long application, Bytes log, boolean isRelease) {
   private static final List<Bytes> SELECTORS =
       List.of(
           TokenEvent.DELAYED.selector(),
@@ -36,7 +38,13 @@ public record PayoutLog(Hash32 transaction, long application, Bytes log) {
         .flatMap(call ->
             call.logs().stream()
                 .filter(PayoutLog::hasSelector)
-                .map(log -> new PayoutLog(id, call.applicationId(), log.copy())));
+                .map(log ->
+                    new PayoutLog(
+                        id, call.applicationId(), log.copy(), callsRelease(call.arguments()))));
+  }
+
+  private static boolean callsRelease(List<Bytes> arguments) {
+    return !arguments.isEmpty() && arguments.getFirst().equals(TokenClient.RELEASE.selector());
   }
 
   private static boolean hasSelector(Bytes log) {
@@ -44,48 +52,49 @@ public record PayoutLog(Hash32 transaction, long application, Bytes log) {
         .anyMatch(selector -> log.commonPrefixLength(selector) == selector.size());
   }
 
-  /** Returns the start or end of a delay on the connection with a chain. */
-  Optional<InboxEvent> translate(long tokenBridge, RsmId remote, BridgeBlock block) {
+  /**
+   * Returns the start or end of a delay, and a refund's payment, on the connection with a chain.
+   */
+  List<InboxEvent> translate(long tokenBridge, RsmId remote, BlockHead block) {
     return application == tokenBridge
         ? TokenEvent.decode(log)
             .filter(event -> event.chain().equals(remote))
-            .flatMap(event -> translate(event, block))
-        : Optional.empty();
+            .map(event -> translate(event, block))
+            .orElse(List.of())
+        : List.of();
   }
 
-  private Optional<InboxEvent> translate(TokenEvent event, BridgeBlock block) {
+  private List<InboxEvent> translate(TokenEvent event, BlockHead block) {
     long index = event.index();
     return switch (event) {
-      case TokenEvent.Delayed delayed when !delayed.isRefund() || isAnswered(event, block) ->
-          Optional.of(
+      // A release can log an unfunded refund's delay again. Nodes of 0.3.0 ignore that log, and
+      // peers accept only equal reports.
+      case TokenEvent.Delayed delayed when !isRelease ->
+          List.of(
               new InboxEvent.TransferDelayed(
-                  block.head(),
+                  block,
                   transaction,
                   index,
                   delayed.isRefund(),
                   PayoutDelays.of(index, delayed.isRefund(), delayed.readyAt())));
-      case TokenEvent.Paid paid ->
-          ended(block, PayoutDelays.id(index, paid.isRefund()), TransferDelay.State.RELEASED);
+      case TokenEvent.Paid paid -> {
+        InboxEvent end =
+            ended(block, PayoutDelays.id(index, paid.isRefund()), TransferDelay.State.RELEASED);
+        yield paid.isRefund()
+            ? List.of(end, InboxEvent.DelayEnded.refundPaid(block, transaction, index))
+            : List.of(end);
+      }
       case TokenEvent.Cancelled cancelled ->
-          ended(block, PayoutDelays.id(index, cancelled.isRefund()), TransferDelay.State.CANCELLED);
-      default -> Optional.empty();
+          List.of(
+              ended(
+                  block,
+                  PayoutDelays.id(index, cancelled.isRefund()),
+                  TransferDelay.State.CANCELLED));
+      default -> List.of();
     };
   }
 
-  private Optional<InboxEvent> ended(BridgeBlock block, long id, TransferDelay.State end) {
-    return Optional.of(new InboxEvent.DelayEnded(block.head(), transaction, id, end));
-  }
-
-  /**
-   * A message has one delay. That of a claim's refund would replace its cancelled payout, and later
-   * show it as paid.
-   */
-  private boolean isAnswered(TokenEvent refund, BridgeBlock block) {
-    return block.events().stream()
-        .anyMatch(logged ->
-            logged.transaction().equals(transaction)
-                && logged.event() instanceof AppEvent.AnswerReceived answer
-                && answer.destination().equals(refund.chain())
-                && answer.index() == refund.index());
+  private InboxEvent ended(BlockHead block, long id, TransferDelay.State end) {
+    return new InboxEvent.DelayEnded(block, transaction, id, end);
   }
 }

@@ -35,7 +35,7 @@ public record TokenClient(long id) {
       AbiMethod.of("register_home(pay,uint64,uint64)void");
   private static final AbiMethod SET_LIMIT =
       AbiMethod.of("set_limit(uint64,byte[20],uint64,uint64,uint64)void");
-  private static final AbiMethod RELEASE = AbiMethod.of("release(byte[20],address)void");
+  public static final AbiMethod RELEASE = AbiMethod.of("release(byte[20],address)void");
   private static final AbiMethod CANCEL = AbiMethod.of("cancel(byte[20])void");
   private static final AbiMethod HOLD_PAYOUTS = AbiMethod.of("hold_payouts(uint64)void");
   private static final AbiMethod END_HOLD = AbiMethod.of("end_hold(uint64)void");

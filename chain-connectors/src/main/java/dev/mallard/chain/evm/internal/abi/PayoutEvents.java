@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Requests and decodes the TokenBridge's events about delayed payouts (TokenPayouts.sol).
+ * Requests and decodes the TokenBridge's events about delayed payouts and paid refunds.
  *
  * @param bridge the TokenBridge's address
  */
@@ -22,7 +22,8 @@ public record PayoutEvents(BridgeAddress bridge) {
   private static final Hash32 DELAYED = BridgeAbi.topic(TokenBridge.TRANSFERDELAYED_EVENT);
   private static final Hash32 RELEASED = BridgeAbi.topic(TokenBridge.DELAYEDRELEASED_EVENT);
   private static final Hash32 CANCELLED = BridgeAbi.topic(TokenBridge.DELAYEDCANCELLED_EVENT);
-  private static final List<Hash32> EVENTS = List.of(DELAYED, RELEASED, CANCELLED);
+  private static final Hash32 REFUNDED = BridgeAbi.topic(TokenBridge.TRANSFERREFUNDED_EVENT);
+  private static final List<Hash32> EVENTS = List.of(DELAYED, RELEASED, CANCELLED, REFUNDED);
 
   /**
    * Returns the log query for blocks {@code from..to}. It covers all streams, because the events
@@ -33,19 +34,35 @@ public record PayoutEvents(BridgeAddress bridge) {
   }
 
   /**
-   * Parses the response to {@link #call}. Returns the logs of the delayed payouts that concern one
-   * remote chain, and those of all released or cancelled payouts, which do not name a chain.
+   * Parses the response to {@link #call}. Returns the logs of the delays and refunds that concern
+   * one remote chain, and those of all released or cancelled payouts, which do not name a chain.
    *
    * @param other the remote chain's id as a topic
    */
   public List<LogRecord> read(RpcResponse response, Hash32 other) throws EndpointFaultException {
     return LogRecord.read(response, bridge, EVENTS).stream()
-        .filter(log -> !isDelay(log) || log.topics().get(1).equals(other))
+        .filter(log -> !(isDelay(log) || isPaidRefund(log)) || log.topics().get(1).equals(other))
+        .filter(log -> !isPaidRefund(log) || hasValidIndex(log))
         .toList();
   }
 
   public static boolean isPayoutEvent(LogRecord log) {
     return EVENTS.contains(log.topics().getFirst());
+  }
+
+  private static boolean isPaidRefund(LogRecord log) {
+    return log.topics().getFirst().equals(REFUNDED);
+  }
+
+  /**
+   * Older contracts refund any index that a Byzantine chain names; the endpoint is not at fault.
+   */
+  private static boolean hasValidIndex(LogRecord log) {
+    try {
+      return log.entryIndex() > 0;
+    } catch (EndpointFaultException outOfRange) {
+      return false;
+    }
   }
 
   private static boolean isDelay(LogRecord log) {
@@ -61,6 +78,9 @@ public record PayoutEvents(BridgeAddress bridge) {
    */
   public static InboxEvent decode(LogRecord log, BlockHead head, List<LogRecord> next)
       throws EndpointFaultException {
+    if (isPaidRefund(log)) {
+      return InboxEvent.DelayEnded.refundPaid(head, log.transaction(), log.entryIndex());
+    }
     if (!isDelay(log)) {
       TransferDelay.State end =
           log.topics().getFirst().equals(RELEASED)

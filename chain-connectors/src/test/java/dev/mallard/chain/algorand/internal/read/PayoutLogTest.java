@@ -17,9 +17,8 @@ import org.junit.jupiter.api.Test;
 final class PayoutLogTest {
   private static final long BRIDGE = 7;
   private static final RsmId REMOTE = new RsmId(2);
-  private static final BridgeBlock BLOCK =
-      new BridgeBlock(
-          new BlockHead(new BlockRef(1, Hash32.ZERO), Hash32.ZERO, 1), true, List.of(), List.of());
+  private static final BlockHead BLOCK =
+      new BlockHead(new BlockRef(1, Hash32.ZERO), Hash32.ZERO, 1);
 
   private static Bytes delayed(long chain, boolean isRefund) {
     return Bytes.concatenate(
@@ -31,7 +30,8 @@ final class PayoutLogTest {
   }
 
   private static Optional<InboxEvent> event(long application, Bytes log) {
-    return new PayoutLog(Hash32.ZERO, application, log).translate(BRIDGE, REMOTE, BLOCK);
+    return new PayoutLog(Hash32.ZERO, application, log, /* isRelease= */ false)
+        .translate(BRIDGE, REMOTE, BLOCK).stream().reduce((_, last) -> last);
   }
 
   @Test
@@ -49,7 +49,27 @@ final class PayoutLogTest {
   }
 
   @Test
-  void theRefundOfAClaimDoesNotReplaceTheCancellation() {
-    assertEquals(Optional.empty(), event(BRIDGE, delayed(2, true)));
+  void theDelayedRefundOfAClaimIsReported() {
+    var delayed = (InboxEvent.TransferDelayed) event(BRIDGE, delayed(2, true)).orElseThrow();
+    assertEquals(true, delayed.isRefund());
+  }
+
+  @Test
+  void aDelayThatAReleaseRepeatsIsIgnored() {
+    PayoutLog log = new PayoutLog(Hash32.ZERO, BRIDGE, delayed(2, true), /* isRelease= */ true);
+    assertEquals(List.of(), log.translate(BRIDGE, REMOTE, BLOCK));
+  }
+
+  @Test
+  void aPaidRefundNamesItsTransfer() {
+    Bytes paid =
+        Bytes.concatenate(
+            TokenEvent.PAID.selector(),
+            Bytes.ofUnsignedLong(2),
+            Bytes.ofUnsignedLong(5),
+            Bytes.of(0x80),
+            Bytes.repeat((byte) 1, 48));
+    assertEquals(
+        Optional.of(InboxEvent.DelayEnded.refundPaid(BLOCK, Hash32.ZERO, 5)), event(BRIDGE, paid));
   }
 }

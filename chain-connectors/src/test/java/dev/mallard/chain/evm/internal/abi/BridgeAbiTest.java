@@ -48,6 +48,9 @@ final class BridgeAbiTest {
     assertTopic(
         "DelayedCancelled(uint256,address,address,uint256)",
         BridgeAbi.topic(TokenBridge.DELAYEDCANCELLED_EVENT));
+    assertTopic(
+        "TransferRefunded(uint64,uint64,address,address,uint256)",
+        BridgeAbi.topic(TokenBridge.TRANSFERREFUNDED_EVENT));
   }
 
   @Test

@@ -111,4 +111,11 @@ final class PayoutEventsTest {
         new InboxEvent.DelayEnded(BLOCK, Hash32.ZERO, 3, TransferDelay.State.CANCELLED),
         decode(log(4, topic(TokenBridge.DELAYEDCANCELLED_EVENT), 3, 99, 1, 1)));
   }
+
+  @Test
+  void aPaidRefundNamesItsTransfer() throws Exception {
+    LogRecord paid = log(4, topic(TokenBridge.TRANSFERREFUNDED_EVENT), 2, 7, 1, 1);
+    assertEquals(InboxEvent.DelayEnded.refundPaid(BLOCK, Hash32.ZERO, 7), decode(paid));
+    assertEquals(true, PayoutEvents.isPayoutEvent(paid));
+  }
 }
