@@ -193,8 +193,13 @@ final class Auditor implements AutoCloseable {
 
   private void compare(String check, List<Response> responses, Findings found) throws IOException {
     check(responses);
-    responses.forEach(
-        response -> found.add(check, response, response.expected().complete(response.json())));
+    for (Response response : responses) {
+      var source = response.facts().id.stream().source();
+      boolean hasCurrentSource = running().stream().anyMatch(node -> node.chain().equals(source));
+      Expectation expected =
+          new Expectation(response.facts(), response.expected().isAtSource(), hasCurrentSource);
+      found.add(check, response, expected.complete(response.json()));
+    }
   }
 
   private void checkSearches(String phase, TestNode node, Findings found) throws IOException {
