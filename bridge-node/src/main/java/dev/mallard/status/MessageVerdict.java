@@ -49,8 +49,9 @@ public record MessageVerdict(MessageFacts facts, MessageGaps gaps) {
     if (facts.has(Flag.REFUND_PAID)) {
       return Optional.of(Claim.REFUNDED);
     }
-    // A gap may hide the refund's release or cancellation.
-    return facts.has(Flag.REFUND_DELAYED) && gaps.source().isEmpty()
+    // A gap may hide the refund's release or cancellation. While a refund's cancellation is not
+    // finalized, the finalized delay is still that of the cancelled refund.
+    return facts.has(Flag.REFUND_DELAYED) && gaps.source().isEmpty() && !facts.has(Flag.UNFINALIZED)
         ? Optional.of(Claim.DELAYED)
         : Optional.empty();
   }

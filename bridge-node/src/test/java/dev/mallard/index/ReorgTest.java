@@ -96,6 +96,15 @@ final class ReorgTest {
   }
 
   @Test
+  void aRefundWhoseCancellationIsNotFinalizedShowsNoClaim() throws IOException {
+    finalizeTo(1, new InboxEvent.TransferDelayed(head(1), TX, 1, true, DELAY), response(1, true));
+    see(end(2, CANCELLED));
+
+    assertEquals("cancelled", status(OUT, 1));
+    assertEquals(Optional.empty(), node.report(OUT, 1).verdict().claim());
+  }
+
+  @Test
   void aDeliveryThatMovesToALaterBlockStaysVisible() throws IOException {
     see(delivery(1, 2, Outcome.FAILED));
     see(delivery(2, 2, Outcome.EXECUTED));
