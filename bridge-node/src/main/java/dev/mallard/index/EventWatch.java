@@ -81,6 +81,9 @@ public final class EventWatch {
         || event instanceof InboxEvent.TransferDelayed
         || (event instanceof InboxEvent.AnswerReceived answer && !answer.handled())) {
       watch();
+    } else if (event instanceof InboxEvent.Retried) {
+      // The index would retract the retry if the follower skipped its finalized block.
+      isSweepWanted = true;
     }
   }
 

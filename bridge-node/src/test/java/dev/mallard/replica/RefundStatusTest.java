@@ -165,6 +165,23 @@ class RefundStatusTest {
     waitFor("the retry is indexed", () -> index.facts(OUT, 1).size() == 2);
   }
 
+  /** Like a plug-in of 0.3.0, this connector has no history, so it starts without sweeps. */
+  @Test
+  void aRetryThatWasSeenBesideADeliveryIsReadOnceItIsFinalized() throws Exception {
+    chain.block++;
+    chain.accepted = 1;
+    chain.settled = 1;
+    chain.mined.add(new InboxEvent.Retried(chain.heads().latest(), Blocks.hash(2), 1));
+    pollAfter(1);
+    assertEquals(List.of(), index.facts(IN, 1));
+
+    pollAfter(FINALITY_BLOCKS);
+    elapsed = elapsed.plusMinutes(2);
+    pollAfter(1);
+
+    assertEquals(1, index.facts(IN, 1).size());
+  }
+
   @Test
   void aSweepRecordsADelayTogetherWithTheOutcome() throws Exception {
     failAndWaitTwoDays();
