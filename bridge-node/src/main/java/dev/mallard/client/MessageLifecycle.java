@@ -79,6 +79,7 @@ public final class MessageLifecycle {
   private boolean isSystem;
   private MessageFacts facts = MessageFacts.NONE;
   private Optional<Unknown> gap = Optional.empty();
+  private boolean isReportedFinal;
   private boolean isRefundObserved;
   private boolean isReceiptObserved;
   private Optional<String> untakenAnswer = Optional.empty();
@@ -238,6 +239,7 @@ public final class MessageLifecycle {
       values.remove("reason");
     }
     facts = facts.merge(reported);
+    isReportedFinal |= message.path("isFinal").asBoolean(true);
     if (reported.outcome().equals(facts.outcome())) {
       addFields(RESULT_FIELDS, message);
     }
@@ -398,6 +400,10 @@ public final class MessageLifecycle {
     lines.add("message " + id + ": " + state());
     MessageVerdict verdict = verdict();
     lines.add(statusLine(verdict));
+    // Only the nodes know whether the result's block is finalized.
+    if (verdict.isFinal() && !isReportedFinal) {
+      lines.add("  no node reports this result as final yet");
+    }
     TextTable table = new TextTable(List.of("  stage", "at", "after", "clock", "first seen by"));
     long begin = stages.values().stream().mapToLong(Reached::millis).findFirst().orElse(0);
     stages.forEach((stageIndex, reached) ->

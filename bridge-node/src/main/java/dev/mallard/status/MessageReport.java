@@ -71,7 +71,7 @@ public record MessageReport(MessageRecord message, MessageVerdict verdict, Wait 
           + "; then any account can release the tokens";
     }
     if (!isRefund) {
-      return "its payout is delayed until a pause ends; then any account can release the tokens";
+      return "its payout was delayed by a pause; any account can release the tokens after the pause";
     }
     return source.pauseDelaysPayouts()
         ? "its refund is delayed by a pause, or because the refund address could not receive it;"

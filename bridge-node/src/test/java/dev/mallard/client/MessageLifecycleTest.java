@@ -94,6 +94,19 @@ final class MessageLifecycleTest {
   }
 
   @Test
+  void aResultHasACaveatUntilANodeReportsItAsFinal() {
+    String delivered =
+        """
+        {"stages": [{"stage": "executed", "millis": 1}], "outcome": "executed", "isFinal": false}
+        """;
+    add("a", delivered);
+    String caveat = "  no node reports this result as final yet";
+    assertEquals(caveat, lifecycle.lines().get(2));
+    add("b", delivered.replace("false", "true"));
+    assertFalse(lifecycle.lines().contains(caveat));
+  }
+
+  @Test
   void aWaitIsShownOnceAndNotAfterItHasEnded() {
     String held =
         """

@@ -59,7 +59,7 @@ public record MessageJson(
   private static final Failure CANCELLED =
       new Failure(
           "Cancelled",
-          "the delayed payout was cancelled because the transfer was forged",
+          "the delayed payout was cancelled, as happens when a forgery is suspected",
           Optional.empty());
 
   record Failure(String name, String text, Optional<Bytes> data) {}
