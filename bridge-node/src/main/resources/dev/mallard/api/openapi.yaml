@@ -804,7 +804,7 @@ components:
           Once the delay ends, any account can release the tokens. The state then becomes `executed`, or `receipt` if the
           receipt has arrived.
         * `failed`: the Inbox accepted it and its recipient reverted, ran out of gas or has no code. Or its delayed payout
-          was cancelled as forged; `error.name` is then `Cancelled`.
+          was cancelled; `error.name` is then `Cancelled`.
         * `expired`: the Inbox accepted it after its deadline; the recipient was not called.
         * `receipt`: the outcome is also known on the source chain; see `outcome`. The tokens of a failed transfer have been
           refunded, unless `transfer.waits` reports a delay, or there is an `untakenAnswer` or `isReportedByClaim`.

@@ -15,6 +15,7 @@ import dev.mallard.chain.TransferDelay;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.BridgeStore;
+import dev.mallard.store.FamilySize;
 import dev.mallard.store.StoreFixtures;
 import dev.mallard.store.index.coverage.Ranges;
 import dev.mallard.store.kv.StoreException;
@@ -109,6 +110,42 @@ class IndexHistoryTest {
       counts.forEach((stream, count) ->
           assertEquals(Ranges.NONE, index.coverage(stream).missingEntries(count)));
     }
+  }
+
+  @Test
+  void theRowsOfDelaysResponsesAndBackfilledMessagesArePrunedToo() throws StoreException {
+    reopen(20);
+    long early = rowsAfterDelayedRefunds(1, 100);
+    long late = rowsAfterDelayedRefunds(101, 600);
+    // A leak adds at least one row for every second message. The sweeps lag by a few rows.
+    assertTrue(late - early < 50, early + " rows grew to " + late);
+  }
+
+  private long rowsAfterDelayedRefunds(long first, long last) throws StoreException {
+    for (long next = first; next <= last; next++) {
+      long at = next;
+      if (at % 2 == 0) {
+        live(OUT, at, at, at);
+      } else {
+        write(older(OUT, at, at, at));
+      }
+      write(w -> {
+        for (boolean isFinal : List.of(false, true)) {
+          w.inBlock(at)
+              .onDelay(OUT, at, new TransferDelay(at, TransferDelay.State.PAUSE, 0), isFinal);
+          w.inBlock(at).onDelayEnded(IN, at, TransferDelay.State.RELEASED, isFinal);
+        }
+        w.onAnswer(OUT, at, at);
+        w.onAnswer(OUT, at, 0);
+        w.onRefund(OUT, at, EntryFact.Refund.PAID, 0);
+        w.onFinal(OUT, at, FAILED, MessageStage.RECEIPT, hash(10_000 + at), at);
+        w.onBlocksRead(IN, at, at);
+      });
+    }
+    close();
+    long rows = FamilySize.readAll(folder).values().stream().mapToLong(FamilySize::rows).sum();
+    open(20);
+    return rows;
   }
 
   @Test
