@@ -1,8 +1,10 @@
 # shellcheck shell=bash
 # Functions shared by the scripts in this folder, which run from the repository root.
 
-install_npm_tools() {
-  [ config/node_modules/.package-lock.json -nt config/package-lock.json ] || (cd config && npm ci)
+# Installs the npm packages that the folder $1 pins, unless it has them.
+install_npm_packages() {
+  local script=$PWD/.mvn/npm-ci.mjs
+  [ "$1/node_modules/.package-lock.json" -nt "$1/package-lock.json" ] || (cd "$1" && node "$script")
 }
 
 # Sets JAVA_HOME as ./mvnw does.

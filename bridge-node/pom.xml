@@ -216,10 +216,9 @@
             </goals>
             <configuration>
               <skip>${web-npm.isDone}</skip>
-              <executable>npm</executable>
+              <executable>node</executable>
               <arguments>
-                <argument>ci</argument>
-                <argument>--ignore-scripts</argument>
+                <argument>${maven.multiModuleProjectDirectory}/.mvn/npm-ci.mjs</argument>
                 <!-- The browser is only for tests, which get it themselves. -->
                 <argument>--omit=dev</argument>
               </arguments>

@@ -219,10 +219,9 @@
             </goals>
             <configuration>
               <skip>${npm.isDone}</skip>
-              <executable>npm</executable>
+              <executable>node</executable>
               <arguments>
-                <argument>ci</argument>
-                <argument>--ignore-scripts</argument>
+                <argument>${maven.multiModuleProjectDirectory}/.mvn/npm-ci.mjs</argument>
               </arguments>
             </configuration>
           </execution>

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.testnet.localnet.process.Checkout;
+import dev.mallard.testnet.localnet.toolchain.Downloads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ final class BrowserTests {
   BrowserTests(Path temp) throws IOException, InterruptedException {
     log = temp.resolve("log");
     if (!Files.exists(web.resolve("node_modules/playwright-core"))) {
-      run(Map.of(), "npm", "ci", "--ignore-scripts");
+      run(Map.of(), Downloads.npmCi().toArray(String[]::new));
     }
     run(Map.of(), "node", "test/browser.mjs");
   }

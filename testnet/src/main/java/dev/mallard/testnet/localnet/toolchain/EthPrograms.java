@@ -49,7 +49,7 @@ public record EthPrograms(Path geth, List<String> lodestar) {
         "installing Lodestar",
         Stream.of(".npmrc", "package.json", "package-lock.json").map(sources::resolve).toList(),
         List.of(
-            List.of("npm", "ci"),
+            Downloads.npmCi(),
             List.of("npm", "rebuild", "--ignore-scripts=false", "@chainsafe/blst", "snappy")),
         "it needs Node 20 with its headers, Python 3 with setuptools, make and a C++ compiler");
   }

@@ -148,7 +148,8 @@ public final class GoProgram {
             "-o",
             draft.toString(),
             recipe.main());
-    if (!build.run(command, sources, log, written -> ", " + lines(written) + " packages")) {
+    if (!build.run(Downloads.goModules(recipe.main()), sources, log, _ -> ", downloading")
+        || !build.run(command, sources, log, written -> ", " + lines(written) + " packages")) {
       throw new StartFailedException(
           recipe.title()
               + " could not be built; "
