@@ -10,6 +10,7 @@ import dev.mallard.testnet.bench.cluster.Sink;
 import dev.mallard.testnet.bench.cluster.SourceLimit;
 import dev.mallard.testnet.bench.network.Hosts;
 import dev.mallard.testnet.localnet.process.Await;
+import dev.mallard.testnet.localnet.state.NetworkState.Running;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -208,6 +209,11 @@ public final class KafkaContender implements Contender {
           Map.ofEntries(
               Map.entry("bootstrap.servers", brokers.addresses()),
               Map.entry("acks", "all"),
+              // If a new partition refuses an idempotent producer's first batch and accepts its
+              // second,
+              // the first is retried until it times out (KAFKA-15591). The sinks need no order, and
+              // ignore duplicates.
+              Map.entry("enable.idempotence", false),
               Map.entry("request.timeout.ms", timeoutMillis),
               Map.entry("delivery.timeout.ms", timeoutMillis + 1_000),
               Map.entry("max.block.ms", timeoutMillis),
