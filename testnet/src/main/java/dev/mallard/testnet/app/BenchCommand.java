@@ -5,6 +5,7 @@ import dev.mallard.testnet.bench.Bench;
 import dev.mallard.testnet.bench.BenchPlan;
 import dev.mallard.testnet.bench.Protocol;
 import dev.mallard.testnet.bench.Topic;
+import dev.mallard.testnet.bench.chains.ChainsRound;
 import dev.mallard.testnet.bench.network.Network;
 import dev.mallard.testnet.bench.parts.PartsBench;
 import dev.mallard.testnet.bench.report.BenchComparison;
@@ -36,6 +37,7 @@ import picocli.CommandLine.Parameters;
     subcommands = {
       BenchCommand.Quick.class,
       BenchCommand.Full.class,
+      PackagesBenchCommand.class,
       ScaleCommand.class,
       SoakCommand.class,
       IndexBenchCommand.class,
@@ -111,9 +113,10 @@ final class BenchCommand {
       checkWritable("--json", json);
       checkWritable("--html", html);
       require(!resumes || json != null, "--resume needs --json FILE");
+      BenchPlan chosen = parseOrUsageError(plan);
       Bench bench =
           new Bench(
-              parseOrUsageError(plan),
+              chosen,
               requireInRange("--warm-ups", warmUps, 0, ROUNDS_MAX),
               out(),
               this::write,
@@ -123,9 +126,19 @@ final class BenchCommand {
         parseOrUsageError(() -> bench.resume(saved));
       }
       BenchReport report =
-          bench.run(includesLatency -> EndToEndBench.measure(out(), err(), includesLatency));
+          bench.run(includesLatency -> measureChains(chosen.transfers(), includesLatency));
       BenchText.print(report, out());
       return exitCode(report.failures().isEmpty());
+    }
+
+    private BenchReport.RealPath measureChains(int transfers, boolean includesLatency)
+        throws IOException {
+      NetworkShutdownHook hook = new NetworkShutdownHook(err());
+      try {
+        return ChainsRound.ofCheckout(transfers, includesLatency, this::println, hook::guard);
+      } finally {
+        hook.release();
+      }
     }
 
     private void write(BenchReport report) throws IOException {
@@ -143,7 +156,8 @@ final class BenchCommand {
       name = "quick",
       description =
           "Benchmark two clusters of four replicas with small and large messages, then two real"
-              + " chains end to end. Takes about ten minutes. Exits with 1 if a measurement fails.")
+              + " chains end to end. Takes under five minutes, with short warm-ups and samples;"
+              + " --rounds or --warm-ups gives them their full length. Exits with 1 if a measurement fails.")
   static final class Quick extends Run {
 
     private static final int REPLICAS_MAX = 30;
@@ -197,9 +211,12 @@ final class BenchCommand {
       for (int size : bytes) {
         requireInRange("--bytes", size, Bench.MESSAGE_BYTES_MIN, Bench.MESSAGE_BYTES_MAX);
       }
-      return run(() ->
-          BenchPlan.quick(
-              bytes, replicas, networkOptions.network(), selection(List.of(), List.of())));
+      return run(() -> {
+        BenchPlan plan =
+            BenchPlan.quick(
+                bytes, replicas, networkOptions.network(), selection(List.of(), List.of()));
+        return isGiven("--rounds") || isGiven("--warm-ups") ? plan : plan.shortened();
+      });
     }
   }
 
@@ -287,8 +304,8 @@ final class BenchCommand {
   @Command(
       name = "parts",
       description =
-          "Run microbenchmarks: encode, decode, hashChain, keccak, sign, recover, quack, schedule,"
-              + " journal. Each takes about ten seconds.")
+          "Run microbenchmarks: encode, decode, hashChain, keccak, keccakPermutation, sign,"
+              + " recover, quack, schedule, journal. Each takes about half a minute.")
   static final class Parts extends DevCommand {
     @Parameters(
         arity = "0..1",
@@ -301,7 +318,7 @@ final class BenchCommand {
     public Integer call() throws IOException {
       // The launcher gives this JVM the memory of two clusters of four.
       JvmOptions.ofThisJvm(8).notice("the microbenchmarks").ifPresent(this::println);
-      PartsBench.run(part);
+      PartsBench.run(part, out());
       return ExitCode.OK;
     }
   }

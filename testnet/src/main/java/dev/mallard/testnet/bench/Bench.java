@@ -33,6 +33,10 @@ public final class Bench {
   public static final int MESSAGE_BYTES_MAX = Batches.MESSAGE_BYTES_MAX;
 
   private static final int WARM_UP_REPLICAS = 4;
+
+  /** The warm-up runs of a short plan: one with large messages and one with small. */
+  private static final int SHORT_WARM_UPS = 2;
+
   private static final String CHAINS_ROUND = "two real chains, round ";
 
   /** The share of the time below which the JIT compiler counts as idle. */
@@ -104,7 +108,9 @@ public final class Bench {
   /** Takes all measurements. One that fails is recorded in the report, and the others continue. */
   public BenchReport run(Chains chains) throws IOException, InterruptedException {
     return run(
-        replicas -> new WorkerProcess(replicas, line -> println("replicas' JVM: " + line)), chains);
+        replicas ->
+            new WorkerProcess(replicas, plan.isShort(), line -> println("replicas' JVM: " + line)),
+        chains);
   }
 
   BenchReport run(Meters meters, Chains chains) throws IOException, InterruptedException {
@@ -122,7 +128,7 @@ public final class Bench {
     showProgress("");
     for (int round = results.chainRounds() + 1; round <= plan.chainRounds(); round++) {
       try {
-        results.add(chains.measure(results.chainRounds() == 0));
+        results.add(chains.measure(results.chainRounds() == 0 && !plan.isShort()));
         results.onRetried(CHAINS_ROUND);
       } catch (IOException failed) {
         if (ShutdownHook.isShuttingDown()) {
@@ -215,8 +221,9 @@ public final class Bench {
             .mapToInt(cell -> cell.scenario().messageBytes())
             .max()
             .orElseThrow();
+    int runsMax = plan.isShort() ? Math.min(runsMin, SHORT_WARM_UPS) : warmUpsMax;
     int idleRuns = 0;
-    for (int run = 0; run < warmUpsMax && (run < runsMin || idleRuns < 2); run++) {
+    for (int run = 0; run < runsMax && (run < runsMin || idleRuns < 2); run++) {
       showProgress("warming up: " + next.protocol().contender().title() + ", run " + (run + 1));
       BenchScenario scenario =
           BenchScenario.of(

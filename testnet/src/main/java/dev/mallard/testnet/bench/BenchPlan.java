@@ -1,5 +1,6 @@
 package dev.mallard.testnet.bench;
 
+import dev.mallard.testnet.bench.chains.ChainsRound;
 import dev.mallard.testnet.bench.network.Network;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,10 +17,12 @@ import java.util.TreeMap;
 /** The measurements that a run takes, and their order. */
 public final class BenchPlan {
   private static final int FULL_ROUNDS = 3;
+  private static final int SHORT_TRANSFERS = 1_000;
 
   private final List<Experiment> experiments;
   private final Selection selection;
   private final int defaultRounds;
+  private final boolean isShort;
 
   private final Set<Cell> cells = new LinkedHashSet<>();
   private final Set<Cell> headlines = new HashSet<>();
@@ -44,7 +47,9 @@ public final class BenchPlan {
     }
   }
 
-  private BenchPlan(List<Experiment> experiments, Selection selection, int defaultRounds) {
+  private BenchPlan(
+      List<Experiment> experiments, Selection selection, int defaultRounds, boolean isShort) {
+    this.isShort = isShort;
     this.experiments = experiments;
     this.selection = selection;
     this.defaultRounds = defaultRounds;
@@ -89,7 +94,8 @@ public final class BenchPlan {
             List.of(),
             chosen.rounds(),
             chosen.skipsChains()),
-        1);
+        1,
+        /* isShort= */ false);
   }
 
   /**
@@ -99,7 +105,7 @@ public final class BenchPlan {
    *     cluster size
    */
   public static BenchPlan full(Selection selection) {
-    BenchPlan plan = new BenchPlan(Experiment.full(), selection, FULL_ROUNDS);
+    BenchPlan plan = new BenchPlan(Experiment.full(), selection, FULL_ROUNDS, /* isShort= */ false);
     for (int replicas : selection.replicas()) {
       if (!plan.tasks().containsKey(replicas)) {
         throw new IllegalArgumentException(
@@ -107,6 +113,40 @@ public final class BenchPlan {
       }
     }
     return plan;
+  }
+
+  /** Returns the same measurements with short warm-ups, samples and bursts. */
+  public BenchPlan shortened() {
+    return new BenchPlan(experiments, selection, defaultRounds, /* isShort= */ true);
+  }
+
+  boolean isShort() {
+    return isShort;
+  }
+
+  /** Returns the transfers each way in a burst on real chains. */
+  public int transfers() {
+    return isShort ? SHORT_TRANSFERS : ChainsRound.TRANSFERS;
+  }
+
+  /** Returns the report's notes on what a short plan gives up. */
+  List<String> shortcuts() {
+    List<String> notes = new ArrayList<>();
+    if (isShort) {
+      notes.add("SHORTENED first round: pass --rounds 3 in a new run for full lengths and ranges");
+      notes.add(
+          "given up: warm-up until the JIT compiler is idle, which understates Mallard more than the baselines");
+      notes.add("given up: half of each sample's length on loopback, which adds noise");
+      if (chainRounds() > 0) {
+        notes.add(
+            "given up: the latency of single transfers, and bursts of "
+                + ChainsRound.TRANSFERS
+                + "; with "
+                + SHORT_TRANSFERS
+                + ", nodes are colder and finality takes more of the time");
+      }
+    }
+    return notes;
   }
 
   private void select(Topic topic, Cell cell, String title) {

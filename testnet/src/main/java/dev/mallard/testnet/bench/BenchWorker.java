@@ -24,6 +24,9 @@ final class BenchWorker {
   /** The prefix that distinguishes a reading from the JVM's other output. */
   static final String READING = "reading ";
 
+  /** The argument that halves the samples of throughput on loopback. */
+  static final String SHORT = "--short";
+
   static final JsonMapper JSON = JsonMapper.builder().build();
   static final int SERIES_STEP_MILLIS = 200;
 
@@ -81,6 +84,7 @@ final class BenchWorker {
   }
 
   public static void main(String[] arguments) throws IOException {
+    boolean isShort = List.of(arguments).contains(SHORT);
     PrintStream out =
         new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
     BufferedReader in =
@@ -94,7 +98,7 @@ final class BenchWorker {
             bug.printStackTrace(out);
             reply(failure(bug), out);
           })
-          .start(() -> reply(measure(job), out));
+          .start(() -> reply(measure(job, isShort), out));
     }
     System.exit(0);
   }
@@ -103,12 +107,13 @@ final class BenchWorker {
     out.println(READING + JSON.writeValueAsString(reading));
   }
 
-  private static Meter.Reading measure(Job job) {
+  private static Meter.Reading measure(Job job, boolean isShort) {
     // No protocol inherits the garbage of the previous one, or the heap that it made the JVM grow.
     Runtime.getRuntime().gc();
     String jvm = JvmOptions.ofThisJvm(2 * job.stakes().size()).describe();
     Measurement measurement =
-        new Measurement(job.protocol().contender(), job.scenario(), millis(job), job.offered());
+        new Measurement(
+            job.protocol().contender(), job.scenario(), millis(job, isShort), job.offered());
     try {
       return switch (job.kind()) {
         case THROUGHPUT -> new Meter.Reading(Optional.of(measurement.run()), List.of(), jvm, "");
@@ -126,7 +131,7 @@ final class BenchWorker {
     }
   }
 
-  private static int millis(Job job) {
+  private static int millis(Job job, boolean isShort) {
     if (job.kind() != Cell.Kind.THROUGHPUT) {
       return SERIES_STEPS * SERIES_STEP_MILLIS;
     }
@@ -138,9 +143,11 @@ final class BenchWorker {
       return isEven ? MILLIS_SLOW / 2 : MILLIS_SLOW;
     }
     // Large clusters deliver fewer bundles a second, and take longer to fill their queues.
-    return job.protocol().contender().isSlowToSettle()
-        ? MILLIS_WHOLE_RUN
-        : MILLIS * Math.ceilDiv(job.stakes().size(), 10);
+    int millis =
+        job.protocol().contender().isSlowToSettle()
+            ? MILLIS_WHOLE_RUN
+            : MILLIS * Math.ceilDiv(job.stakes().size(), 10);
+    return isShort ? millis / 2 : millis;
   }
 
   private static Meter.Reading failure(Throwable failure) {

@@ -36,6 +36,7 @@ final class Results {
   Results(BenchPlan plan, String machine) {
     this.experiments = plan.experiments();
     this.machine = machine;
+    notes.addAll(plan.shortcuts());
     experiments.stream()
         .filter(plan::isSelected)
         .forEach(experiment -> titles.add(experiment.title()));

@@ -45,9 +45,10 @@ final class WorkerProcess implements Meter {
   /**
    * Starts a JVM for two clusters of the given size.
    *
+   * @param isShort whether samples on loopback take half the time
    * @param output receives each line that is not a reading, such as JVM warnings and stack traces
    */
-  WorkerProcess(int replicas, Consumer<String> output) throws IOException {
+  WorkerProcess(int replicas, boolean isShort, Consumer<String> output) throws IOException {
     this.output = output;
     this.temporary =
         Files.createTempDirectory(
@@ -60,6 +61,9 @@ final class WorkerProcess implements Meter {
         .filter(option -> !option.isEmpty())
         .forEach(command::add);
     command.add(BenchWorker.class.getName());
+    if (isShort) {
+      command.add(BenchWorker.SHORT);
+    }
     this.process = new ProcessBuilder(command).redirectErrorStream(true).start();
     this.exit = new ShutdownHook(this::stop);
   }

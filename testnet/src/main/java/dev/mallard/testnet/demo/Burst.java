@@ -22,7 +22,7 @@ public final class Burst {
    * The poll interval. It is long because polls compete with the transfers for the chains'
    * capacity.
    */
-  static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(2);
   private static final double MILLIS = 1000.0;

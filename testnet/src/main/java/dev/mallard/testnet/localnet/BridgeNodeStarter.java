@@ -2,6 +2,7 @@ package dev.mallard.testnet.localnet;
 
 import dev.mallard.client.NodeApi;
 import dev.mallard.testnet.localnet.node.JvmOptions;
+import dev.mallard.testnet.localnet.node.NodeProgram;
 import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.process.Progress;
 import dev.mallard.testnet.localnet.process.StartFailedException;
@@ -26,14 +27,14 @@ final class BridgeNodeStarter {
   private static final int STARTING_MAX = 4;
 
   private final LocalNetwork network;
-  private final String main;
+  private final NodeProgram program;
   private final Progress progress;
   private final Duration timeout;
   private final List<Node> started = new ArrayList<>();
   private int shownReady = -1;
 
-  BridgeNodeStarter(LocalNetwork network, String main, Progress progress) {
-    this.main = main;
+  BridgeNodeStarter(LocalNetwork network, NodeProgram program, Progress progress) {
+    this.program = program;
     this.network = network;
     this.progress = progress;
     this.timeout = network.scaled(Duration.ofSeconds(60 + 5L * network.state().nodes().size()));
@@ -48,14 +49,14 @@ final class BridgeNodeStarter {
     }
     progress.onStep(
         "starting " + sides.stream().mapToInt(side -> side.nodes().size()).sum() + " bridge nodes");
-    if (started.isEmpty()) {
+    if (started.isEmpty() && program instanceof NodeProgram.MainClass(String main)) {
       JvmOptions.ofNode(main).notice("the nodes").ifPresent(progress::onStep);
     }
     for (Side side : sides) {
       int sideIndex = network.state().sides().indexOf(side);
       for (Node node : side.nodes()) {
         await(NodeApi::isLive, pending -> pending < STARTING_MAX);
-        network.restartNode(sideIndex, node.index(), main);
+        network.restartNode(sideIndex, node.index(), program);
         started.add(network.state().node(node.name()));
       }
     }

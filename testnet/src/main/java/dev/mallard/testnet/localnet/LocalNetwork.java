@@ -8,7 +8,7 @@ import dev.mallard.testnet.localnet.chain.BftChain;
 import dev.mallard.testnet.localnet.chain.EtcdChain;
 import dev.mallard.testnet.localnet.node.JavaCommand;
 import dev.mallard.testnet.localnet.node.NodeFiles;
-import dev.mallard.testnet.localnet.node.NodeLauncher;
+import dev.mallard.testnet.localnet.node.NodeProgram;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.process.ChildProcess;
@@ -229,10 +229,16 @@ public final class LocalNetwork implements AutoCloseable {
    *
    * @param main the name of a class on this program's class path that accepts a node's arguments
    */
-  public synchronized void restartNode(int side, int index, String main) throws IOException {
+  public void restartNode(int side, int index, String main) throws IOException {
+    restartNode(side, index, new NodeProgram.MainClass(main));
+  }
+
+  /** Restarts a bridge node with another program, stopping it first if it is running. */
+  public synchronized void restartNode(int side, int index, NodeProgram program)
+      throws IOException {
     Node node = side(side).nodes().get(index);
     node.process().stop();
-    ChildProcess process = NodeLauncher.start(main, node.name(), Path.of(node.config()), folder);
+    ChildProcess process = program.start(node.name(), Path.of(node.config()), folder);
     onStarted(process);
     saveSide(side, side(side).withNode(index, node.withProcess(process)));
   }

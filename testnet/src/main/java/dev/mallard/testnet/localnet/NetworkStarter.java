@@ -9,6 +9,7 @@ import dev.mallard.testnet.localnet.chain.ContractChain;
 import dev.mallard.testnet.localnet.chain.LocalChain;
 import dev.mallard.testnet.localnet.node.JavaCommand;
 import dev.mallard.testnet.localnet.node.NodeFiles;
+import dev.mallard.testnet.localnet.node.NodeProgram;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.Action;
 import dev.mallard.testnet.localnet.process.FreePorts;
@@ -76,10 +77,17 @@ public final class NetworkStarter {
   public static LocalNetwork start(
       NetworkPlan plan, String main, Progress progress, Consumer<LocalNetwork> onCreated)
       throws IOException {
+    return start(plan, new NodeProgram.MainClass(main), progress, onCreated);
+  }
+
+  /** Starts a network whose nodes run the given program. This process deploys the contracts. */
+  public static LocalNetwork start(
+      NetworkPlan plan, NodeProgram program, Progress progress, Consumer<LocalNetwork> onCreated)
+      throws IOException {
     NetworkStarter starter = new NetworkStarter(plan, progress);
     onCreated.accept(starter.network);
     try {
-      starter.run(main);
+      starter.run(program);
       return starter.network;
     } catch (IOException | RuntimeException failure) {
       starter.network.close();
@@ -87,7 +95,7 @@ public final class NetworkStarter {
     }
   }
 
-  private void run(String main) throws IOException {
+  private void run(NodeProgram program) throws IOException {
     if (plan.chains().contains(ChainFamily.ALGORAND)) {
       AlgodChain.requirePrograms();
     }
@@ -108,7 +116,7 @@ public final class NetworkStarter {
       algorand.connect();
       awaitFinality();
     }
-    BridgeNodeStarter nodes = new BridgeNodeStarter(network, main, progress);
+    BridgeNodeStarter nodes = new BridgeNodeStarter(network, program, progress);
     // The bridge nodes of an etcd ledger start first, because they begin its first epoch. All other
     // nodes start only after their chains have been connected.
     Map<Boolean, List<Side>> sidesByEarlyStart =

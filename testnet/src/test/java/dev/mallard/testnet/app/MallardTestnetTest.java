@@ -120,6 +120,9 @@ final class MallardTestnetTest {
           demo --chains cometbft,evm --halt 2      | omit it with cometbft
           demo --chains evm,cometbft --stakes 1/999999999999 | a stake of at most
           bench soak --messages 5                  | --messages 5 is not between
+          bench packages absent.tar.gz             | there is no package absent.tar.gz
+          bench packages . --parts pigeon          | sustained
+          bench packages . --windows 0             | --windows 0 is not between
           bench quick --rounds 0                   | --rounds 0 is not between
           bench quick --nic fast                   | --nic fast is not a rate
           bench quick --protocols pigeon           | all-to-all

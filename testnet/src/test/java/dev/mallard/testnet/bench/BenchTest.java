@@ -317,6 +317,28 @@ final class BenchTest {
   }
 
   @Test
+  void aShortRunBoundsItsWarmUpsAndSaysWhatItGaveUp() throws Exception {
+    BenchPlan plan =
+        BenchPlan.quick(
+            List.of(100, 1_000_000),
+            4,
+            new Network.Loopback(),
+            new BenchPlan.Selection(List.of(), List.of(), List.of(), OptionalInt.empty(), false));
+    AtomicLong runs = new AtomicLong();
+    BenchReport report =
+        bench(plan.shortened())
+            .run(
+                _ -> (_, _) -> reading((double) runs.incrementAndGet()),
+                includesLatency ->
+                    new BenchReport.RealPath(1, 2, 1, 1, includesLatency ? 700 : 0, 0));
+    // Nine protocols at two sizes, and two warm-ups for each of Mallard's five.
+    assertEquals(9 * 2 + 2 * 5, runs.get());
+    assertPrints(report, "isolated transfers: not measured");
+    assertPrints(report, "given up: the latency of single transfers");
+    assertEquals(List.of(), plan.shortcuts());
+  }
+
+  @Test
   void aFailureOnRealChainsIsReported() throws Exception {
     BenchPlan plan =
         BenchPlan.full(
@@ -403,7 +425,7 @@ final class BenchTest {
   @Tag("long")
   void aWorkerMeasuresWithTheShippedOptionsAndReportsFailures() throws Exception {
     List<String> output = new ArrayList<>();
-    try (Meter worker = new WorkerProcess(4, output::add)) {
+    try (Meter worker = new WorkerProcess(4, false, output::add)) {
       Meter.Reading reading =
           worker.measure(
               new Cell(

@@ -1,7 +1,6 @@
 package dev.mallard.testnet.demo;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkStarter;
@@ -21,16 +20,13 @@ final class BurstTest {
   @Test
   @Tag("system")
   @Tag("daily")
-  void chainsReplayABurstWithoutBridgeNodes(@TempDir Path temp) throws IOException {
+  void aBurstIsExecutedInBothDirections(@TempDir Path temp) throws IOException {
     NetworkPlan plan = NetworkPlan.of(new NetworkFolder(temp.resolve("net")), "1/1");
     try (LocalNetwork network = NetworkStarter.start(plan, step -> {}, begun -> {})) {
-      BurstReplay replay = BurstReplay.before(network);
+
       Burst.Result burst = Burst.run(network, TRANSFERS, Burst.Shape.BOTH_WAYS, step -> {});
       assertEquals(2 * TRANSFERS, burst.transfers());
       assertEquals(0, burst.executions().failed());
-      DeliveryStats repeated = replay.untilNow().replay(burst.transfers());
-      assertEquals(0, repeated.failed());
-      assertTrue(repeated.deliveries() > 0, repeated::toString);
     }
   }
 

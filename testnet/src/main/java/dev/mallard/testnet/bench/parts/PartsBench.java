@@ -31,12 +31,15 @@ import dev.mallard.store.kv.StoreLimits;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
@@ -47,12 +50,14 @@ import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.NoBenchmarksException;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
@@ -62,13 +67,14 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
-@Fork(1)
-@Warmup(iterations = 3, time = 1)
+@Fork(3)
+@Warmup(iterations = 5, time = 1)
 @Measurement(iterations = 5, time = 1)
 public class PartsBench {
   private static final int TRANSFERS = 50;
   private static final int TRANSFER_BYTES = 160;
   private static final int REPLICAS = 4;
+  private static final int PAYLOAD_PERMUTATIONS = 61;
   private static final StreamId STREAM = new StreamId(new RsmId(1), new RsmId(2));
 
   private static final Signature SIGNATURE = new Signature(Bytes.wrap(new byte[Signature.BYTES]));
@@ -92,14 +98,25 @@ public class PartsBench {
   private long sequence;
 
   /** Runs the benchmarks whose name contains a match for {@code part}, and prints the results. */
-  public static void run(String part) throws IOException {
+  public static void run(String part, PrintWriter out) throws IOException {
     try {
-      var _ =
+      Collection<RunResult> results =
           new Runner(
                   new OptionsBuilder()
                       .include(PartsBench.class.getSimpleName() + "\\..*" + part)
                       .build())
               .run();
+      out.println("\nA busy host only adds time, so use the fastest iteration for a lower bound.");
+      for (RunResult result : results) {
+        var iterations = result.getPrimaryResult().getStatistics();
+        out.printf(
+            Locale.ROOT,
+            "%-18s fastest %9.3f µs, median %9.3f µs%n",
+            result.getPrimaryResult().getLabel(),
+            iterations.getMin(),
+            iterations.getPercentile(50));
+      }
+      out.flush();
     } catch (NoBenchmarksException none) {
       throw new IOException(
           "no benchmark's name contains '" + part + "': see `mallard bench parts --help`", none);
@@ -175,6 +192,13 @@ public class PartsBench {
   @Benchmark
   public Hash32 keccak() {
     return KeccakAccumulator.keccak(payload);
+  }
+
+  /** Gives the cost of one Keccak permutation, with the absorption of its 136 bytes. */
+  @Benchmark
+  @OperationsPerInvocation(PAYLOAD_PERMUTATIONS)
+  public Hash32 keccakPermutation() {
+    return keccak();
   }
 
   /** Signs a digest, as for an attestation or an ack ([CERT-1]). */

@@ -26,7 +26,11 @@ public final class BenchFile {
 
   /** Writes the report, replacing any existing file. */
   public static void write(BenchReport report, Path file) throws IOException {
-    String text = JSON.writeValueAsString(report) + "\n";
+    save(JSON.writeValueAsString(report) + "\n", file);
+  }
+
+  /** Replaces the text of a report's file. */
+  public static void save(String text, Path file) throws IOException {
     if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
       // An interruption must not destroy the measurements that are already saved.
       AtomicFile.write(file, text);

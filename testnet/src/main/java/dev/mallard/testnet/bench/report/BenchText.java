@@ -76,7 +76,7 @@ public final class BenchText {
   /**
    * Pads a line's cells to the width of their columns, and omits columns that have only a heading.
    */
-  private static String aligned(List<String> cells, List<List<String>> table) {
+  public static String aligned(List<String> cells, List<List<String>> table) {
     StringBuilder line = new StringBuilder();
     for (int i = 0; i < cells.size(); i++) {
       int column = i;
@@ -90,7 +90,8 @@ public final class BenchText {
     return line.toString();
   }
 
-  private static void section(String title, List<String> lines, PrintWriter out) {
+  /** Prints indented lines under a title, or nothing if there are none. */
+  public static void section(String title, List<String> lines, PrintWriter out) {
     if (!lines.isEmpty()) {
       out.printf(Locale.ROOT, "%n%s%n", title);
       lines.forEach(line -> out.println("  " + line));

@@ -26,7 +26,8 @@ public record Spread(double median, double min, double max) {
     return number(min) + "-" + number(max);
   }
 
-  static String number(double value) {
+  /** Formats a number with at least three digits. */
+  public static String number(double value) {
     return String.format(Locale.ROOT, value < 10 ? "%.2f" : value < 100 ? "%.1f" : "%,.0f", value);
   }
 }

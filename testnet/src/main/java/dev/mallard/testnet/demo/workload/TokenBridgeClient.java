@@ -2,6 +2,7 @@ package dev.mallard.testnet.demo.workload;
 
 import static dev.mallard.evm.client.ContractViews.callView;
 
+import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.stake.BridgeAddress;
@@ -99,6 +100,18 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
    */
   public String sendMany(DemoTransferRequest request, int count, Runnable afterEach)
       throws IOException {
+    TransactionTemplate call = transaction(request);
+    String last = "";
+    for (int i = 0; i < count; i++) {
+      last =
+          users.get(request.route().from()).send(call.to(), call.value(), call.data(), call.gas());
+      afterEach.run();
+    }
+    return last;
+  }
+
+  /** Quotes a transfer's fee, and returns the transaction that sends it. */
+  public TransactionTemplate transaction(DemoTransferRequest request) throws IOException {
     ChainUser user = users.get(request.route().from());
     TokenBridge bridge = user.bridge();
     BigInteger to = BigInteger.valueOf(state.sides().get(request.route().to()).chainId());
@@ -122,12 +135,7 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
                 REFUND_TO_SENDER,
                 BigInteger.ZERO)
             .encodeFunctionCall();
-    String last = "";
-    for (int i = 0; i < count; i++) {
-      last = user.send(bridge.getContractAddress(), value, call, SEND_GAS);
-      afterEach.run();
-    }
-    return last;
+    return new TransactionTemplate(bridge.getContractAddress(), value, call, SEND_GAS);
   }
 
   private String tokenOf(Asset asset, Route route) {

@@ -1,0 +1,215 @@
+package dev.mallard.testnet.bench.chains;
+
+import dev.mallard.testnet.bench.report.BenchReport;
+import dev.mallard.testnet.bench.report.Spread;
+import dev.mallard.testnet.demo.DeliveryLatency;
+import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.NetworkStarter;
+import dev.mallard.testnet.localnet.node.JavaCommand;
+import dev.mallard.testnet.localnet.node.JvmOptions;
+import dev.mallard.testnet.localnet.node.NodeProgram;
+import dev.mallard.testnet.localnet.process.CommandResult;
+import dev.mallard.testnet.localnet.process.Parallel;
+import dev.mallard.testnet.localnet.process.Progress;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.localnet.state.NetworkPlan;
+import dev.mallard.testnet.localnet.state.NetworkState;
+import dev.mallard.testnet.localnet.state.StakeSpec;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** One round of one program: starts a temporary network, measures it, and removes it. */
+public final class ChainsRound {
+  /** The transfers each way in a burst of full size. */
+  public static final int TRANSFERS = 5_000;
+
+  private static final int COMMAND_RUNS = 3;
+  private static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
+
+  /** The pause between readiness requests, which cost the starting node CPU time. */
+  private static final Duration READY_POLL = Duration.ofMillis(200);
+
+  private final LocalNetwork network;
+  private final Progress progress;
+  private final Map<Figure, Double> figures = new EnumMap<>(Figure.class);
+
+  /**
+   * What a round measures.
+   *
+   * @param stakes the validators of both chains, as for {@code --stakes}
+   * @param transfers the transfers each way in a burst, and in a window of sustained load
+   * @param windowsMax the most windows of sustained load
+   * @param includesLatency whether to time single transfers after the burst. That kills a node on
+   *     each side, so it excludes sustained load
+   */
+  public record Settings(
+      Set<Part> parts, String stakes, int transfers, int windowsMax, boolean includesLatency) {}
+
+  private ChainsRound(LocalNetwork network, Progress progress) {
+    this.network = network;
+    this.progress = progress;
+  }
+
+  /**
+   * Measures this checkout's nodes for {@code bench quick} and {@code bench full}.
+   *
+   * @param onCreated receives the network before it starts, so that a shutdown hook can stop it
+   */
+  public static BenchReport.RealPath ofCheckout(
+      int transfers, boolean includesLatency, Progress progress, Consumer<LocalNetwork> onCreated)
+      throws IOException {
+    progress.onStep(
+        "\nEnd to end: two chains, eight nodes, " + transfers + " transfers each way at once");
+    progress.onStep("  nodes: " + JvmOptions.ofNode(JavaCommand.INSTALLED).describe());
+    Map<Figure, Double> figures =
+        measure(
+            new NodeProgram.MainClass(JavaCommand.INSTALLED),
+            new Settings(Set.of(Part.BARE), StakeSpec.defaults(2), transfers, 0, includesLatency),
+            progress,
+            onCreated);
+    return new BenchReport.RealPath(
+        figures.getOrDefault(Figure.BURST_RATE, 0.0),
+        figures.getOrDefault(Figure.BARE_RATE, 0.0),
+        figures.getOrDefault(Figure.BURST_CPU, 0.0),
+        figures.getOrDefault(Figure.BURST_GAS, 0.0),
+        figures.getOrDefault(Figure.LATENCY, 0.0).longValue(),
+        figures.getOrDefault(Figure.LATENCY_WITH_NODES_DOWN, 0.0).longValue());
+  }
+
+  /** Runs a round. A failed round keeps its folder for the logs. */
+  static Map<Figure, Double> measure(
+      NodeProgram program, Settings settings, Progress progress, Consumer<LocalNetwork> onCreated)
+      throws IOException {
+    NetworkFolder folder = NetworkFolder.temporary();
+    ChainsRound round;
+    try (LocalNetwork network =
+        NetworkStarter.start(
+            NetworkPlan.of(folder, settings.stakes()), program, _ -> {}, onCreated)) {
+      round = new ChainsRound(network, progress);
+      if (settings.parts().contains(Part.START)) {
+        round.measureStarts(program);
+      }
+      if (settings.parts().contains(Part.COMMANDS)
+          && program instanceof NodeProgram.Launcher launcher) {
+        round.measureCommands(launcher);
+      }
+      round.measureLoads(settings);
+    } catch (IOException failed) {
+      throw new IOException(failed.getMessage() + "; the logs are in " + folder.logs(), failed);
+    }
+    folder.remove();
+    return round.figures;
+  }
+
+  private void measureStarts(NodeProgram program) throws IOException {
+    List<NetworkState.Node> all = network.state().nodes();
+    put(Figure.FIRST_START_CPU, CpuSample.of(all).seconds() / all.size());
+    // A first start includes the wait for the other nodes. A restart beside running peers does not.
+    double seconds = 0;
+    for (int side = 0; side < 2; side++) {
+      int index = network.state().sides().get(side).nodes().size() - 1;
+      network.restartNode(side, index, program);
+      NetworkState.Node node = network.state().sides().get(side).nodes().get(index);
+      awaitReady(node);
+      seconds += CpuSample.of(List.of(node)).seconds();
+    }
+    put(Figure.RESTART_CPU, seconds / 2);
+    Parallel.forEach(all, this::awaitReady);
+  }
+
+  private void awaitReady(NetworkState.Node node) throws IOException {
+    network.await(
+        node.name() + " to be ready", READY_TIMEOUT, READY_POLL, network.api(node)::isReady);
+  }
+
+  private void measureCommands(NodeProgram.Launcher launcher) throws IOException {
+    String folder = "--dir=" + network.folder().root();
+    String node = "--config=" + network.state().nodes().getFirst().config();
+    String key = "--key=" + network.folder().userKey();
+    time(launcher.command("status", folder, node), Figure.STATUS_CPU, Figure.STATUS_ELAPSED);
+    time(
+        launcher.command("transfer", "--dry-run", folder, node, key),
+        Figure.TRANSFER_CPU,
+        Figure.TRANSFER_ELAPSED);
+  }
+
+  private void time(List<String> command, Figure cpu, Figure elapsed) throws IOException {
+    record Run(double cpu, double elapsed) {}
+    List<Run> runs = new ArrayList<>();
+    for (int run = 0; run < COMMAND_RUNS; run++) {
+      double before = CpuSample.exitedChildrenSeconds();
+      long start = System.nanoTime();
+      CommandResult.runOrThrow(command.toArray(String[]::new));
+      runs.add(
+          new Run(CpuSample.exitedChildrenSeconds() - before, (System.nanoTime() - start) / 1e9));
+    }
+    put(cpu, Spread.of(runs, Run::cpu).median());
+    put(elapsed, Spread.of(runs, Run::elapsed).median());
+  }
+
+  private void measureLoads(Settings settings) throws IOException {
+    Set<Part> parts = settings.parts();
+    try (TransferLoad load = new TransferLoad(network)) {
+      Optional<TransferLoad.Recording> burst =
+          parts.contains(Part.BURST) || parts.contains(Part.BARE)
+              ? Optional.of(measureBurst(load, settings.transfers()))
+              : Optional.empty();
+      if (settings.includesLatency()) {
+        DeliveryLatency latency = DeliveryLatency.of(network);
+        put(Figure.LATENCY, (double) latency.faultFree().max());
+        put(Figure.LATENCY_WITH_NODES_DOWN, (double) latency.withNodesDown().max());
+      } else if (parts.contains(Part.SUSTAINED)) {
+        measureSustained(load, settings);
+      }
+      if (parts.contains(Part.BARE)) {
+        double bare = load.replay(burst.orElseThrow());
+        put(Figure.BARE_RATE, bare);
+        put(Figure.SHARE_OF_BARE, burst.orElseThrow().result().aSecond() / bare);
+      }
+    }
+  }
+
+  private TransferLoad.Recording measureBurst(TransferLoad load, int transfers) throws IOException {
+    load.warmUp(transfers);
+    TransferLoad.Recording burst = load.recordBurst(transfers);
+    put(Figure.BURST_CPU, burst.result().nodeMillisEach());
+    if (burst.result().compilerShare() > 0) {
+      put(Figure.BURST_COMPILER, 100 * burst.result().compilerShare());
+    }
+    put(Figure.BURST_GAS, burst.result().gasEach());
+    put(Figure.BURST_RATE, burst.result().aSecond());
+    return burst;
+  }
+
+  private void measureSustained(TransferLoad load, Settings settings) throws IOException {
+    TransferLoad.Result last =
+        load.sustain(
+            settings.transfers(),
+            settings.windowsMax(),
+            window ->
+                progress.onStep(
+                    String.format(
+                        Locale.ROOT,
+                        "  window: %.0f transfers/s, %.2f ms each, %.0f %% compiling",
+                        window.aSecond(),
+                        window.nodeMillisEach(),
+                        100 * window.compilerShare())));
+    put(Figure.SUSTAINED_CPU, last.nodeMillisEach());
+    put(Figure.SUSTAINED_COMPILER, 100 * last.compilerShare());
+    put(Figure.SUSTAINED_CPU_WITHOUT_COMPILER, last.nodeMillisEach() * (1 - last.compilerShare()));
+    put(Figure.SUSTAINED_RATE, last.aSecond());
+  }
+
+  private void put(Figure figure, double value) {
+    figures.put(figure, value);
+    progress.onStep("  " + figure.title() + ": " + Spread.number(value));
+  }
+}

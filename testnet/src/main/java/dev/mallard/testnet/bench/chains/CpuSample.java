@@ -1,0 +1,97 @@
+package dev.mallard.testnet.bench.chains;
+
+import dev.mallard.testnet.demo.monitor.ProcessUsage;
+import dev.mallard.testnet.localnet.state.NetworkState;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The CPU time of a network's nodes since they started.
+ *
+ * @param compilerTicks the time of each JIT compiler thread; empty without Linux's {@code /proc}
+ */
+record CpuSample(double seconds, Map<Path, Long> compilerTicks) {
+  private static final double TICKS_A_SECOND = 100;
+
+  /** The numbers in proc(5) of the first field after the name, of utime and of cutime. */
+  private static final int STATE = 3;
+
+  private static final int UTIME = 14;
+  private static final int CUTIME = 16;
+
+  /**
+   * Reads the times of all nodes.
+   *
+   * @throws IOException if a node has exited, which invalidates the measurement
+   */
+  static CpuSample of(List<NetworkState.Node> nodes) throws IOException {
+    double seconds = 0;
+    Map<Path, Long> compilers = new HashMap<>();
+    for (NetworkState.Node node : nodes) {
+      double used = ProcessUsage.of(node.process().pid()).cpuSeconds();
+      if (used < 0) {
+        throw new IOException(node.name() + " has exited:\n" + node.process().logTail());
+      }
+      seconds += used;
+      Path threads = Path.of("/proc", Long.toString(node.process().pid()), "task");
+      if (Files.isDirectory(threads)) {
+        compilers.putAll(compilersIn(threads));
+      }
+    }
+    return new CpuSample(seconds, compilers);
+  }
+
+  static Map<Path, Long> compilersIn(Path threads) throws IOException {
+    Map<Path, Long> compilers = new HashMap<>();
+    try (DirectoryStream<Path> all = Files.newDirectoryStream(threads)) {
+      for (Path thread : all) {
+        // Linux cuts a thread's name to 15 characters.
+        stat(thread)
+            .filter(stat -> stat.contains(" CompilerThre)"))
+            .ifPresent(stat -> compilers.put(thread, ticks(stat, UTIME)));
+      }
+    }
+    return compilers;
+  }
+
+  /** Returns the CPU time of this process's children that have exited. */
+  static double exitedChildrenSeconds() throws IOException {
+    String stat =
+        stat(Path.of("/proc/self"))
+            .orElseThrow(() -> new IOException("timing a command needs Linux"));
+    return ticks(stat, CUTIME) / TICKS_A_SECOND;
+  }
+
+  private static Optional<String> stat(Path task) {
+    try {
+      return Optional.of(Files.readString(task.resolve("stat"), StandardCharsets.ISO_8859_1));
+    } catch (IOException ended) {
+      return Optional.empty();
+    }
+  }
+
+  /** Adds a field of user time and the field of system time that follows it. */
+  private static long ticks(String stat, int field) {
+    String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+    return Long.parseLong(fields[field - STATE]) + Long.parseLong(fields[field - STATE + 1]);
+  }
+
+  /**
+   * Returns the compiler's share of the CPU time since an earlier sample, without threads that have
+   * ended.
+   */
+  double compilerShareSince(CpuSample before) {
+    long ticks =
+        compilerTicks.entrySet().stream()
+            .mapToLong(now -> now.getValue() - before.compilerTicks.getOrDefault(now.getKey(), 0L))
+            .sum();
+    return ticks == 0 ? 0 : ticks / TICKS_A_SECOND / (seconds - before.seconds);
+  }
+}

@@ -1,0 +1,154 @@
+package dev.mallard.testnet.bench.chains;
+
+import dev.mallard.testnet.bench.network.ShutdownHook;
+import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.node.NodeProgram;
+import dev.mallard.testnet.localnet.process.CommandResult;
+import dev.mallard.testnet.localnet.process.Parallel;
+import dev.mallard.testnet.localnet.process.Progress;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Compares packages on real chains, in interleaved rounds. */
+public final class PackageBench {
+  private static final String LAUNCHER = "bin/mallard";
+  private static final List<String> OPTION_VARIABLES =
+      List.of("MALLARD_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+
+  private final ChainsRound.Settings settings;
+  private final int rounds;
+  private final Progress progress;
+  private final Parallel.Job<PackageReport> saver;
+
+  /**
+   * Creates a comparison.
+   *
+   * @param saver receives the results so far after each package's round
+   */
+  public PackageBench(
+      ChainsRound.Settings settings,
+      int rounds,
+      Progress progress,
+      Parallel.Job<PackageReport> saver) {
+    this.settings = settings;
+    this.rounds = rounds;
+    this.progress = progress;
+    this.saver = saver;
+  }
+
+  /**
+   * Measures tarballs or unpacked packages. A failed round is recorded, and the others continue.
+   *
+   * @param onCreated receives each network before it starts, so that a shutdown hook can stop it
+   * @throws IOException before the first round, if a package cannot be unpacked or run
+   */
+  public PackageReport run(List<Path> packages, Consumer<LocalNetwork> onCreated)
+      throws IOException {
+    Path temporary = Files.createTempDirectory("mallard-packages-");
+    try (ShutdownHook _ = new ShutdownHook(() -> delete(temporary))) {
+      List<NodeProgram> programs = new ArrayList<>();
+      List<String> names = new ArrayList<>();
+      for (Path given : packages) {
+        NodeProgram.Launcher launcher = unpack(given, temporary);
+        String version = CommandResult.run(launcher.command("--version")).orThrow();
+        programs.add(launcher);
+        names.add(version.lines().findFirst().orElse("") + " (" + given.getFileName() + ")");
+      }
+      return compare(
+          names, index -> ChainsRound.measure(programs.get(index), settings, progress, onCreated));
+    } finally {
+      delete(temporary);
+    }
+  }
+
+  private void delete(Path temporary) {
+    try {
+      NetworkFolder.deleteTree(temporary);
+    } catch (IOException failed) {
+      progress.onStep("cannot remove " + temporary + ": " + failed.getMessage());
+    }
+  }
+
+  static NodeProgram.Launcher unpack(Path given, Path temporary) throws IOException {
+    Path home = given;
+    if (!Files.isDirectory(given)) {
+      home = Files.createTempDirectory(temporary, "");
+      CommandResult.runOrThrow(
+          "tar",
+          "-xzf",
+          given.toAbsolutePath().toString(),
+          "--strip-components=1",
+          "-C",
+          home.toString());
+    }
+    if (!Files.isExecutable(home.resolve(LAUNCHER))) {
+      throw new IOException(given + " is not a Mallard package: it has no executable " + LAUNCHER);
+    }
+    return new NodeProgram.Launcher(home.resolve(LAUNCHER));
+  }
+
+  PackageReport compare(List<String> names, Parallel.Task<Integer, Map<Figure, Double>> meter)
+      throws IOException {
+    List<PackageReport.Round> measured = new ArrayList<>();
+    List<String> notes = conditions();
+    List<String> failures = new ArrayList<>();
+    for (int turn = 0; ; turn++) {
+      int round = 1 + turn / names.size();
+      // The order rotates, so that a machine that slows down does not always favour one package.
+      int index = (turn + round - 1) % names.size();
+      String title = PackageReport.letter(index) + ", round " + round;
+      progress.onStep(title + " of " + rounds + ": " + names.get(index));
+      try {
+        Map<Figure, Double> figures = meter.apply(index);
+        measured.add(new PackageReport.Round(round, index, figures));
+        if (figures.getOrDefault(Figure.SUSTAINED_COMPILER, 0.0) >= 100 * TransferLoad.SETTLED) {
+          notes.add(title + ": compilation had NOT SETTLED in the last window; raise --windows");
+        }
+      } catch (IOException failed) {
+        if (ShutdownHook.isShuttingDown()) {
+          throw failed;
+        }
+        failures.add(title + ": " + failed.getMessage());
+        progress.onStep("FAILED: " + failures.getLast());
+      }
+      PackageReport report =
+          new PackageReport(
+              names,
+              PackageReport.rowsOf(measured, names.size()),
+              List.copyOf(notes),
+              List.copyOf(failures),
+              turn + 1 == rounds * names.size());
+      saver.accept(report);
+      if (report.isFinished()) {
+        return report;
+      }
+    }
+  }
+
+  private List<String> conditions() {
+    List<String> notes = new ArrayList<>();
+    notes.add(
+        String.format(
+            Locale.ROOT,
+            "%d cores, %s; --rounds %d --stakes %s --transfers %d --windows %d",
+            Runtime.getRuntime().availableProcessors(),
+            Instant.now().truncatedTo(ChronoUnit.SECONDS),
+            rounds,
+            settings.stakes(),
+            settings.transfers(),
+            settings.windowsMax()));
+    OPTION_VARIABLES.stream()
+        .filter(name -> !System.getenv().getOrDefault(name, "").isBlank())
+        .forEach(name -> notes.add("not the shipped JVM options: " + name + " is set"));
+    return notes;
+  }
+}
