@@ -6,6 +6,9 @@ import dev.mallard.testnet.bench.BenchPlan;
 import dev.mallard.testnet.bench.Protocol;
 import dev.mallard.testnet.bench.Topic;
 import dev.mallard.testnet.bench.chains.ChainsRound;
+import dev.mallard.testnet.bench.chains.PackageReport;
+import dev.mallard.testnet.bench.chains.PeerBench;
+import dev.mallard.testnet.bench.chains.PeerContender;
 import dev.mallard.testnet.bench.network.Network;
 import dev.mallard.testnet.bench.parts.PartsBench;
 import dev.mallard.testnet.bench.report.BenchComparison;
@@ -15,6 +18,7 @@ import dev.mallard.testnet.bench.report.BenchPlots;
 import dev.mallard.testnet.bench.report.BenchReport;
 import dev.mallard.testnet.bench.report.BenchText;
 import dev.mallard.testnet.localnet.node.JvmOptions;
+import dev.mallard.testnet.localnet.state.StakeSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +42,7 @@ import picocli.CommandLine.Parameters;
       BenchCommand.Quick.class,
       BenchCommand.Full.class,
       PackagesBenchCommand.class,
+      BenchCommand.Hyperlane.class,
       ScaleCommand.class,
       SoakCommand.class,
       IndexBenchCommand.class,
@@ -337,6 +342,84 @@ final class BenchCommand {
     public Integer call() throws IOException {
       BenchComparison.print(BenchFile.read(before), BenchFile.read(after), out());
       return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "hyperlane",
+      description = {
+        "Compare Mallard with Hyperlane's contracts and TypeScript relayer between two development chains: throughput, latency, gas and CPU time.",
+        "Needs Node 22 or newer, and installs Hyperlane from npm on first use. Exits with 1 if a round fails or a transfer does not arrive."
+      })
+  static final class Hyperlane extends DevCommand {
+    private static final int REPEATS_MAX = 99;
+    private static final int TRANSFERS_MAX = 20_000;
+
+    @Option(
+        names = "--contenders",
+        paramLabel = "NAME",
+        split = ",",
+        description = "Measure only these: ${COMPLETION-CANDIDATES}. Ratios are to the first.")
+    private List<PeerContender> contenders = List.of(PeerContender.values());
+
+    @Option(
+        names = "--rounds",
+        paramLabel = "N",
+        defaultValue = "3",
+        description = "Interleaved rounds, 1 to 99 (default: ${DEFAULT-VALUE}).")
+    private int rounds;
+
+    @Option(
+        names = "--transfers",
+        paramLabel = "N",
+        description = "Transfers each way in a burst, 1 to 20000 (default: ${DEFAULT-VALUE}).")
+    private int transfers = ChainsRound.TRANSFERS;
+
+    @Option(
+        names = "--singles",
+        paramLabel = "N",
+        defaultValue = "10",
+        description =
+            "Transfers that are sent alone to measure latency, 0 to 99 (default: ${DEFAULT-VALUE}).")
+    private int singles;
+
+    @Option(
+        names = "--stakes",
+        paramLabel = "A,B,.../C,D,...",
+        description = "Stakes of Mallard's validators on each chain (default: ${DEFAULT-VALUE}).")
+    private String stakes = StakeSpec.defaults(2);
+
+    @Option(
+        names = "--json",
+        paramLabel = "FILE",
+        description = "Write the results as JSON, after every round.")
+    private @Nullable Path json;
+
+    @Override
+    public Integer call() throws IOException {
+      requireInRange("--rounds", rounds, 1, REPEATS_MAX);
+      requireInRange("--transfers", transfers, 1, TRANSFERS_MAX);
+      requireInRange("--singles", singles, 0, REPEATS_MAX);
+      require(!contenders.isEmpty(), "--contenders needs a name");
+      parseOrUsageError(() -> StakeSpec.parse(stakes, 2));
+      checkWritable("--json", json);
+      var bench =
+          new PeerBench(
+              contenders.stream().distinct().toList(), rounds, stakes, transfers, singles);
+      NetworkShutdownHook hook = new NetworkShutdownHook(err());
+      try {
+        PackageReport report = bench.run(this::println, this::save, hook::guard);
+        report.print(out());
+        return exitCode(report.failures().isEmpty());
+      } finally {
+        hook.release();
+      }
+    }
+
+    private void save(PackageReport report) throws IOException {
+      if (json != null) {
+        BenchFile.save(report.toJson(), json);
+      }
     }
   }
 }

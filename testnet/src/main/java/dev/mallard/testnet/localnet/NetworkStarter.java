@@ -95,6 +95,28 @@ public final class NetworkStarter {
     }
   }
 
+  /**
+   * Starts only the chains of a plan for a new folder. They make blocks, and have no contracts or
+   * bridge nodes.
+   */
+  public static LocalNetwork startChains(NetworkPlan plan, Consumer<LocalNetwork> onCreated)
+      throws IOException {
+    LocalNetwork network = new NetworkStarter(plan, _ -> {}).network;
+    onCreated.accept(network);
+    try {
+      plan.folder().create();
+      for (LocalChain chain : new ChainStarter(plan, network, _ -> {}).run()) {
+        if (chain instanceof ContractChain evm) {
+          evm.startClock();
+        }
+      }
+      return network;
+    } catch (IOException | RuntimeException failure) {
+      network.close();
+      throw failure;
+    }
+  }
+
   private void run(NodeProgram program) throws IOException {
     if (plan.chains().contains(ChainFamily.ALGORAND)) {
       AlgodChain.requirePrograms();

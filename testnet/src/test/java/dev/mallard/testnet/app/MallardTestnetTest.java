@@ -123,6 +123,8 @@ final class MallardTestnetTest {
           bench packages absent.tar.gz             | there is no package absent.tar.gz
           bench packages . --parts pigeon          | sustained
           bench packages . --windows 0             | --windows 0 is not between
+          bench hyperlane --contenders pigeon      | hyperlane-serial
+          bench hyperlane --singles 100            | --singles 100 is not between
           bench quick --rounds 0                   | --rounds 0 is not between
           bench quick --nic fast                   | --nic fast is not a rate
           bench quick --protocols pigeon           | all-to-all

@@ -32,15 +32,19 @@ record CpuSample(double seconds, Map<Path, Long> compilerTicks) {
    * @throws IOException if a node has exited, which invalidates the measurement
    */
   static CpuSample of(List<NetworkState.Node> nodes) throws IOException {
+    return ofProcesses(nodes.stream().map(NetworkState.Node::process).toList());
+  }
+
+  static CpuSample ofProcesses(List<NetworkState.Running> processes) throws IOException {
     double seconds = 0;
     Map<Path, Long> compilers = new HashMap<>();
-    for (NetworkState.Node node : nodes) {
-      double used = ProcessUsage.of(node.process().pid()).cpuSeconds();
+    for (NetworkState.Running process : processes) {
+      double used = ProcessUsage.of(process.pid()).cpuSeconds();
       if (used < 0) {
-        throw new IOException(node.name() + " has exited:\n" + node.process().logTail());
+        throw new IOException(process.name() + " has exited:\n" + process.logTail());
       }
       seconds += used;
-      Path threads = Path.of("/proc", Long.toString(node.process().pid()), "task");
+      Path threads = Path.of("/proc", Long.toString(process.pid()), "task");
       if (Files.isDirectory(threads)) {
         compilers.putAll(compilersIn(threads));
       }

@@ -21,7 +21,15 @@ enum Figure {
   TRANSFER_CPU("transfer up to its plan: CPU, s"),
   TRANSFER_ELAPSED("transfer up to its plan: elapsed, s"),
   LATENCY("single transfer: longest latency, ms"),
-  LATENCY_WITH_NODES_DOWN("single transfer: longest latency with a node down on each side, ms");
+  LATENCY_WITH_NODES_DOWN("single transfer: longest latency with a node down on each side, ms"),
+  BRIDGE_CPU("second burst: CPU per transfer, ms"),
+  SOURCE_GAS("second burst: source gas per transfer"),
+  DESTINATION_GAS("second burst: destination gas per transfer"),
+  SINGLE_MEAN("single transfer: mean latency, ms"),
+  SINGLE_MAX("single transfer: longest latency, ms"),
+  SINGLE_SOURCE_GAS("single transfer: source gas"),
+  SINGLE_DESTINATION_GAS("single transfer: destination gas"),
+  ARRIVED("transfers sent and paid out");
 
   private final String title;
 

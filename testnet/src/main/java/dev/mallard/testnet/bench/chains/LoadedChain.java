@@ -3,7 +3,6 @@ package dev.mallard.testnet.bench.chains;
 import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.testnet.demo.workload.ChainUser;
 import dev.mallard.testnet.localnet.state.NetworkPlan;
-import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,18 +45,12 @@ final class LoadedChain {
    *
    * @param transfer a transfer of 1 wei to the user's own account on the other chain
    */
-  LoadedChain(ChainUser user, NetworkState.Side other, TransactionTemplate transfer)
+  LoadedChain(ChainUser user, String incomingToken, TransactionTemplate transfer)
       throws IOException {
     this.user = user;
     this.feed = new TransactionFeed(user.side(), NetworkPlan.USER);
-    // The Outbox's price may rise during the load, and it refunds the excess.
-    this.transfer =
-        new TransactionTemplate(
-            transfer.to(),
-            transfer.value().max(ChainUser.FEE_MAX),
-            transfer.data(),
-            transfer.gas());
-    this.incomingToken = user.side().deployed().wrappedOf(other).coin();
+    this.transfer = transfer;
+    this.incomingToken = incomingToken;
     this.firstNonce = nonce("latest");
     this.balanceBefore = balance();
   }

@@ -98,40 +98,7 @@ public final class PackageBench {
 
   PackageReport compare(List<String> names, Parallel.Task<Integer, Map<Figure, Double>> meter)
       throws IOException {
-    List<PackageReport.Round> measured = new ArrayList<>();
-    List<String> notes = conditions();
-    List<String> failures = new ArrayList<>();
-    for (int turn = 0; ; turn++) {
-      int round = 1 + turn / names.size();
-      // The order rotates, so that a machine that slows down does not always favour one package.
-      int index = (turn + round - 1) % names.size();
-      String title = PackageReport.letter(index) + ", round " + round;
-      progress.onStep(title + " of " + rounds + ": " + names.get(index));
-      try {
-        Map<Figure, Double> figures = meter.apply(index);
-        measured.add(new PackageReport.Round(round, index, figures));
-        if (figures.getOrDefault(Figure.SUSTAINED_COMPILER, 0.0) >= 100 * TransferLoad.SETTLED) {
-          notes.add(title + ": compilation had NOT SETTLED in the last window; raise --windows");
-        }
-      } catch (IOException failed) {
-        if (ShutdownHook.isShuttingDown()) {
-          throw failed;
-        }
-        failures.add(title + ": " + failed.getMessage());
-        progress.onStep("FAILED: " + failures.getLast());
-      }
-      PackageReport report =
-          new PackageReport(
-              names,
-              PackageReport.rowsOf(measured, names.size()),
-              List.copyOf(notes),
-              List.copyOf(failures),
-              turn + 1 == rounds * names.size());
-      saver.accept(report);
-      if (report.isFinished()) {
-        return report;
-      }
-    }
+    return new InterleavedRounds(rounds, progress, saver).compare(names, conditions(), meter);
   }
 
   private List<String> conditions() {

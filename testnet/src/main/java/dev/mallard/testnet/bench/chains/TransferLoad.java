@@ -4,18 +4,12 @@ import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.testnet.demo.evidence.StreamEvidence;
 import dev.mallard.testnet.demo.monitor.Route;
 import dev.mallard.testnet.demo.workload.ChainUser;
-import dev.mallard.testnet.demo.workload.DemoTransferRequest;
 import dev.mallard.testnet.demo.workload.TokenBridgeClient;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.process.Parallel;
-import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
-import java.math.BigInteger;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
@@ -26,15 +20,15 @@ public final class TransferLoad implements AutoCloseable {
   /** The JIT compiler's share of the nodes' CPU time below which compilation counts as settled. */
   static final double SETTLED = 0.10;
 
-  private static final List<Route> ROUTES = Route.all(2);
-  private static final Duration POLL = Duration.ofMillis(100);
-  private static final Duration STALL_TIMEOUT = Duration.ofMinutes(2);
+  private static final List<Route> ROUTES = LoadDriver.ROUTES;
 
   /** Enough blocks to finalize the state that a chain was reverted to. */
   private static final int FINALITY_BLOCKS = 3;
 
   private final LocalNetwork network;
-  private final List<ChainUser> users = new ArrayList<>();
+  private final List<ChainUser> users;
+  private final LoadedBridge mallard;
+  private final LoadDriver driver;
   private final TokenBridgeClient bridge;
 
   /**
@@ -56,9 +50,9 @@ public final class TransferLoad implements AutoCloseable {
   public TransferLoad(LocalNetwork network) throws IOException {
     this.network = network;
     this.bridge = new TokenBridgeClient(network.state(), /* knowsPast= */ false);
-    for (NetworkState.Side side : network.state().sides()) {
-      users.add(new ChainUser(side));
-    }
+    this.mallard = new MallardBridge(network, bridge);
+    this.driver = new LoadDriver(network, mallard);
+    this.users = driver.users();
   }
 
   /**
@@ -71,19 +65,19 @@ public final class TransferLoad implements AutoCloseable {
 
   /** Sends a burst without measuring it. */
   void warmUp(int transfers) throws IOException {
-    double _ = timeBurst(prepare(transfers), transfers, _ -> {});
+    double _ = driver.timeBurst(driver.prepare(transfers), transfers, _ -> {});
   }
 
   Recording recordBurst(int transfers) throws IOException {
-    awaitReceipts();
+    mallard.awaitIdle();
     List<String> snapshots = Parallel.map(users, user -> user.chain().node().ask("evm_snapshot"));
-    List<LoadedChain> chains = prepare(transfers);
+    List<LoadedChain> chains = driver.prepare(transfers);
     List<Long> lastBefore = Parallel.map(ROUTES, bridge::lastExecuted);
     try (TokenBridgeClient history =
         new TokenBridgeClient(network.state(), /* knowsPast= */ false)) {
       CpuSample before = cpu();
-      double aSecond = timeBurst(chains, transfers, _ -> {});
-      awaitReceipts();
+      double aSecond = driver.timeBurst(chains, transfers, _ -> {});
+      mallard.awaitIdle();
       CpuSample after = cpu();
       double gas = 0;
       List<RecordedDeliveries> recorded = new ArrayList<>();
@@ -117,8 +111,8 @@ public final class TransferLoad implements AutoCloseable {
       node.order("evm_revert", burst.snapshots().get(side));
       node.order("anvil_mine", FINALITY_BLOCKS);
     }
-    List<LoadedChain> chains = prepare(burst.transfers());
-    return timeBurst(
+    List<LoadedChain> chains = driver.prepare(burst.transfers());
+    return driver.timeBurst(
         chains,
         burst.transfers(),
         route ->
@@ -132,16 +126,16 @@ public final class TransferLoad implements AutoCloseable {
    * @return the last window
    */
   Result sustain(int transfers, int windowsMax, Consumer<Result> onWindow) throws IOException {
-    List<LoadedChain> chains = prepare(0);
+    List<LoadedChain> chains = driver.prepare(0);
     int inFlight = Math.ceilDiv(transfers, 2);
     // The pipeline fills first, so that a window starts and ends with as much unfinished work.
     sustainUntil(chains, inFlight, inFlight);
     for (int window = 1; ; window++) {
-      long first = received(chains);
+      long first = LoadDriver.received(chains);
       long start = System.nanoTime();
       CpuSample before = cpu();
       sustainUntil(chains, inFlight, first + 2L * transfers);
-      long count = received(chains) - first;
+      long count = LoadDriver.received(chains) - first;
       Result result = result(1e9 * count / (System.nanoTime() - start), count, before, cpu(), 0);
       onWindow.accept(result);
       if (result.compilerShare() < SETTLED || window == windowsMax) {
@@ -151,7 +145,7 @@ public final class TransferLoad implements AutoCloseable {
   }
 
   private void sustainUntil(List<LoadedChain> chains, int inFlight, long total) throws IOException {
-    drive(
+    driver.drive(
         chains,
         total,
         route -> chains.get(route.from()).submitUpTo(chains.get(route.to()).received() + inFlight));
@@ -166,102 +160,13 @@ public final class TransferLoad implements AutoCloseable {
         gas / transfers);
   }
 
-  /**
-   * Signs the transfers, and returns just after a block, so that every load starts at the same
-   * point of the block time.
-   */
-  private List<LoadedChain> prepare(int transfers) throws IOException {
-    List<LoadedChain> chains =
-        Parallel.map(
-            ROUTES,
-            route -> {
-              var request =
-                  new DemoTransferRequest(
-                      route, DemoTransferRequest.NATIVE, BigInteger.ONE, bridge.user(), 0, "0x");
-              var chain =
-                  new LoadedChain(
-                      users.get(route.from()),
-                      users.get(route.to()).side(),
-                      bridge.transaction(request));
-              chain.signUpTo(transfers);
-              return chain;
-            });
-    Parallel.forEach(chains, LoadedChain::poll);
-    network.await("a block", chains.getFirst()::poll);
-    return chains;
-  }
-
-  private double timeBurst(List<LoadedChain> chains, int transfers, Parallel.Job<Route> deliver)
-      throws IOException {
-    long start = System.nanoTime();
-    drive(
-        chains,
-        2L * transfers,
-        route -> {
-          deliver.accept(route);
-          chains.get(route.from()).submitUpTo(transfers);
-        });
-    return 2e9 * transfers / (System.nanoTime() - start);
-  }
-
-  /**
-   * Polls and feeds the source chain of each route until both chains together have paid out the
-   * total.
-   */
-  private void drive(List<LoadedChain> chains, long total, Parallel.Job<Route> submit)
-      throws IOException {
-    AtomicBoolean isOver = new AtomicBoolean();
-    Parallel.forEach(
-        ROUTES,
-        route -> {
-          try {
-            long seen = 0;
-            long seenAt = System.nanoTime();
-            while (!isOver.get() && seen < total) {
-              submit.accept(route);
-              LockSupport.parkNanos(POLL.toNanos());
-              chains.get(route.from()).poll();
-              if (received(chains) > seen) {
-                seen = received(chains);
-                seenAt = System.nanoTime();
-              } else if (System.nanoTime() - seenAt > STALL_TIMEOUT.toNanos()) {
-                throw new IOException(
-                    "the chains executed "
-                        + seen
-                        + " of "
-                        + total
-                        + " transfers, and then none for "
-                        + STALL_TIMEOUT.toSeconds()
-                        + " s");
-              }
-            }
-          } finally {
-            isOver.set(true);
-          }
-        });
-  }
-
-  private static long received(List<LoadedChain> chains) {
-    return chains.stream().mapToLong(LoadedChain::received).sum();
-  }
-
-  private void awaitReceipts() throws IOException {
-    for (Route route : ROUTES) {
-      network.await(
-          "the last receipts",
-          STALL_TIMEOUT,
-          POLL,
-          () -> bridge.lastExecuted(route) == bridge.lastSent(route));
-    }
-  }
-
   private CpuSample cpu() throws IOException {
     return CpuSample.of(network.state().nodes());
   }
 
   @Override
   public void close() {
-    users.forEach(ChainUser::close);
+    driver.close();
     bridge.close();
   }
 }

@@ -1,0 +1,48 @@
+package dev.mallard.testnet.bench.chains;
+
+import dev.mallard.chain.evm.TransactionTemplate;
+import dev.mallard.testnet.demo.monitor.Route;
+import dev.mallard.testnet.demo.workload.ChainUser;
+import dev.mallard.testnet.demo.workload.DemoTransferRequest;
+import dev.mallard.testnet.demo.workload.TokenBridgeClient;
+import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.state.NetworkState;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+
+/** The token bridge and the nodes of a local network. */
+record MallardBridge(LocalNetwork network, TokenBridgeClient bridge) implements LoadedBridge {
+  @Override
+  public TransactionTemplate transfer(Route route) throws IOException {
+    TransactionTemplate quoted =
+        bridge.transaction(
+            new DemoTransferRequest(
+                route, DemoTransferRequest.NATIVE, BigInteger.ONE, bridge.user(), 0, "0x"));
+    // The Outbox's price may rise during the load, and it refunds the excess.
+    return new TransactionTemplate(
+        quoted.to(), quoted.value().max(ChainUser.FEE_MAX), quoted.data(), quoted.gas());
+  }
+
+  @Override
+  public String incomingToken(int side) {
+    List<NetworkState.Side> sides = network.state().sides();
+    return sides.get(side).deployed().wrappedOf(sides.get(1 - side)).coin();
+  }
+
+  @Override
+  public void awaitIdle() throws IOException {
+    for (Route route : LoadDriver.ROUTES) {
+      network.await(
+          "the last receipts",
+          LoadDriver.STALL_TIMEOUT,
+          LoadDriver.POLL,
+          () -> bridge.lastExecuted(route) == bridge.lastSent(route));
+    }
+  }
+
+  @Override
+  public List<NetworkState.Running> processes() {
+    return network.state().nodes().stream().map(NetworkState.Node::process).toList();
+  }
+}

@@ -1,0 +1,120 @@
+package dev.mallard.testnet.bench.chains;
+
+import dev.mallard.testnet.bench.network.ShutdownHook;
+import dev.mallard.testnet.demo.workload.TokenBridgeClient;
+import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.NetworkStarter;
+import dev.mallard.testnet.localnet.node.JavaCommand;
+import dev.mallard.testnet.localnet.node.JvmOptions;
+import dev.mallard.testnet.localnet.process.ChildProcess;
+import dev.mallard.testnet.localnet.process.Parallel;
+import dev.mallard.testnet.localnet.process.Progress;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.localnet.state.NetworkPlan;
+import dev.mallard.testnet.localnet.toolchain.HyperlanePrograms;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+
+/**
+ * Compares Mallard with Hyperlane in interleaved rounds. Every turn has two new anvil chains.
+ *
+ * @param stakes the stakes of Mallard's validators
+ * @param transfers the transfers each way in a burst
+ * @param singles the number of transfers that are sent alone, for their latency
+ */
+public record PeerBench(
+    List<PeerContender> contenders, int rounds, String stakes, int transfers, int singles) {
+  private static final List<String> DIFFERENCES =
+      List.of(
+          "Hyperlane "
+              + HyperlanePrograms.VERSION
+              + " runs its TypeScript relayer, not the Rust relayer that it uses in production.",
+          "Verification differs: Hyperlane's contracts here trust one relayer account (TrustedRelayerIsm), with no validators.",
+          "Mallard's contracts verify a stake-weighted quorum of signatures, and its CPU time is that of all validators.",
+          "Concurrent deliveries use this benchmark's loop around Hyperlane's relayMessage.",
+          "Latency is from submission to payout. A block takes 1 s, and is finalized two blocks later.");
+
+  /**
+   * Installs Hyperlane on first use, and runs all rounds.
+   *
+   * @param saver receives the results so far after each turn
+   * @param onCreated receives each network before it starts, so that a shutdown hook can stop it
+   */
+  public PackageReport run(
+      Progress progress, Parallel.Job<PackageReport> saver, Consumer<LocalNetwork> onCreated)
+      throws IOException {
+    HyperlanePrograms programs = install(progress);
+    return new InterleavedRounds(rounds, progress, saver)
+        .compare(
+            contenders.stream().map(contender -> contender.title(transfers)).toList(),
+            conditions(programs.nodeVersion()),
+            index -> turn(contenders.get(index), programs, onCreated));
+  }
+
+  private static HyperlanePrograms install(Progress progress) throws IOException {
+    AtomicReference<Optional<ChildProcess>> step = new AtomicReference<>(Optional.empty());
+    try (ShutdownHook _ =
+        new ShutdownHook(() -> step.getAndSet(Optional.empty()).ifPresent(ChildProcess::close))) {
+      return HyperlanePrograms.ensureInstalled(progress, process -> step.set(Optional.of(process)));
+    }
+  }
+
+  List<String> conditions(String nodeVersion) throws IOException {
+    List<String> notes = new ArrayList<>(DIFFERENCES);
+    notes.add(
+        String.format(
+            Locale.ROOT,
+            "%d cores, Node %s, %s; --rounds %d --stakes %s --transfers %d --singles %d",
+            Runtime.getRuntime().availableProcessors(),
+            nodeVersion,
+            Instant.now().truncatedTo(ChronoUnit.SECONDS),
+            rounds,
+            stakes,
+            transfers,
+            singles));
+    JvmOptions.ofNode(JavaCommand.INSTALLED).notice("Mallard's nodes").ifPresent(notes::add);
+    return notes;
+  }
+
+  private Map<Figure, Double> turn(
+      PeerContender contender, HyperlanePrograms programs, Consumer<LocalNetwork> onCreated)
+      throws IOException {
+    NetworkPlan plan = NetworkPlan.of(NetworkFolder.temporary(), stakes);
+    Map<Figure, Double> figures;
+    try {
+      if (contender == PeerContender.MALLARD) {
+        try (LocalNetwork network =
+                NetworkStarter.start(plan, JavaCommand.INSTALLED, _ -> {}, onCreated);
+            var client = new TokenBridgeClient(network.state(), /* knowsPast= */ false)) {
+          figures = measure(contender, network, new MallardBridge(network, client));
+        }
+      } else {
+        try (LocalNetwork network = NetworkStarter.startChains(plan, onCreated)) {
+          figures =
+              measure(contender, network, HyperlaneBridge.start(network, programs, contender));
+        }
+      }
+    } catch (IOException failed) {
+      throw new IOException(
+          failed.getMessage() + "; the logs are in " + plan.folder().logs(), failed);
+    }
+    plan.folder().remove();
+    return figures;
+  }
+
+  private Map<Figure, Double> measure(
+      PeerContender contender, LocalNetwork network, LoadedBridge bridge) throws IOException {
+    try (LoadDriver driver = new LoadDriver(network, bridge)) {
+      return new PeerRound(bridge, driver)
+          .measure(contender.burst(transfers), contender.measuresBurst(), singles);
+    }
+  }
+}

@@ -1,0 +1,39 @@
+package dev.mallard.testnet.bench.chains;
+
+import java.util.Locale;
+
+/** A column of {@code bench hyperlane}. */
+public enum PeerContender {
+  MALLARD("relays finalized blocks"),
+  HYPERLANE("concurrent deliveries; relays the newest block"),
+  HYPERLANE_FINALIZED("concurrent deliveries; relays finalized blocks; single transfers only"),
+  HYPERLANE_SERIAL("the relayer's own loop, one delivery at a time; relays the newest block");
+
+  /** The relayer's own loop needs up to a block for each transfer. */
+  private static final int SHORT_BURST = 20;
+
+  private final String description;
+
+  PeerContender(String description) {
+    this.description = description;
+  }
+
+  /** Returns the transfers each way in this contender's bursts. */
+  int burst(int wanted) {
+    return this == MALLARD || this == HYPERLANE ? wanted : Math.min(wanted, SHORT_BURST);
+  }
+
+  boolean measuresBurst() {
+    return this != HYPERLANE_FINALIZED;
+  }
+
+  String title(int wanted) {
+    String load = measuresBurst() ? "; bursts of " + burst(wanted) + " each way" : "";
+    return this + " (" + description + load + ")";
+  }
+
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

@@ -1,0 +1,108 @@
+package dev.mallard.testnet.bench.chains;
+
+import dev.mallard.testnet.demo.monitor.Route;
+import dev.mallard.testnet.localnet.process.Parallel;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.DoubleSummaryStatistics;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * One contender's turn in {@code bench hyperlane}. It observes only the chains and the CPU time of
+ * processes.
+ */
+final class PeerRound {
+  private static final Duration BLOCK_TIME = Duration.ofSeconds(1);
+
+  private final LoadedBridge bridge;
+  private final LoadDriver driver;
+  private final Map<Figure, Double> figures = new EnumMap<>(Figure.class);
+  private final long[] sent = new long[2];
+
+  PeerRound(LoadedBridge bridge, LoadDriver driver) {
+    this.bridge = bridge;
+    this.driver = driver;
+  }
+
+  /**
+   * Sends a burst as a warm-up, a second burst, and single transfers.
+   *
+   * @throws IOException if the payouts differ from the transfers
+   */
+  Map<Figure, Double> measure(int transfers, boolean measuresBurst, int singles)
+      throws IOException {
+    List<LoadedChain> sinceStart = driver.prepare(transfers);
+    double _ = burst(sinceStart, transfers);
+    if (measuresBurst) {
+      measureBurst(transfers);
+    }
+    if (singles > 0) {
+      measureSingles(singles);
+    }
+    Parallel.forEach(sinceStart, LoadedChain::poll);
+    for (Route route : LoadDriver.ROUTES) {
+      requireAllArrived(sent[route.from()], sinceStart.get(route.to()).received());
+    }
+    figures.put(Figure.ARRIVED, (double) LoadDriver.received(sinceStart));
+    return figures;
+  }
+
+  static void requireAllArrived(long sent, long paidOut) throws IOException {
+    if (paidOut != sent) {
+      throw new IOException(
+          "one chain sent " + sent + " transfers, but the other paid out " + paidOut);
+    }
+  }
+
+  private double burst(List<LoadedChain> chains, int transfers) throws IOException {
+    double aSecond = driver.timeBurst(chains, transfers, _ -> {});
+    bridge.awaitIdle();
+    sent[0] += transfers;
+    sent[1] += transfers;
+    return aSecond;
+  }
+
+  private void measureBurst(int transfers) throws IOException {
+    List<LoadedChain> chains = driver.prepare(transfers);
+    List<Long> blocks = newestBlocks();
+    double total = 2.0 * transfers;
+    double cpuBefore = cpuSeconds();
+    figures.put(Figure.BURST_RATE, burst(chains, transfers));
+    figures.put(Figure.BRIDGE_CPU, 1e3 * (cpuSeconds() - cpuBefore) / total);
+    GasUsed gas = GasUsed.after(driver.users(), blocks);
+    figures.put(Figure.SOURCE_GAS, gas.source() / total);
+    figures.put(Figure.DESTINATION_GAS, gas.destination() / total);
+  }
+
+  private void measureSingles(int singles) throws IOException {
+    List<Long> blocks = newestBlocks();
+    DoubleSummaryStatistics millis = new DoubleSummaryStatistics();
+    for (int i = 0; i < singles; i++) {
+      List<LoadedChain> chains = driver.prepare(1);
+      // The submissions are spread evenly over the block time, and alternate between the chains.
+      LockSupport.parkNanos(BLOCK_TIME.toNanos() * i / singles);
+      long start = System.nanoTime();
+      chains.get(i % 2).submitUpTo(1);
+      sent[i % 2]++;
+      driver.drive(chains, 1, _ -> {});
+      millis.accept((System.nanoTime() - start) / 1e6);
+      bridge.awaitIdle();
+    }
+    GasUsed gas = GasUsed.after(driver.users(), blocks);
+    figures.put(Figure.SINGLE_MEAN, millis.getAverage());
+    figures.put(Figure.SINGLE_MAX, millis.getMax());
+    figures.put(Figure.SINGLE_SOURCE_GAS, (double) gas.source() / singles);
+    figures.put(Figure.SINGLE_DESTINATION_GAS, (double) gas.destination() / singles);
+  }
+
+  private List<Long> newestBlocks() throws IOException {
+    return Parallel.map(driver.users(), user -> user.chain().latestBlock());
+  }
+
+  private double cpuSeconds() throws IOException {
+    return CpuSample.ofProcesses(bridge.processes()).seconds();
+  }
+}
