@@ -9,6 +9,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
+import java.util.HexFormat;
 import java.util.Locale;
 import org.web3j.abi.EventEncoder;
 import org.web3j.abi.datatypes.Event;
@@ -26,6 +27,7 @@ public final class BridgeAbi {
   @SuppressWarnings("NullAway") // Encoding a call needs no connection.
   private static final Web3j OFFLINE = null;
 
+  private static final String WORD_PREFIX = "0x" + "0".repeat(48);
   private static final String ZERO_ADDRESS = BridgeAddress.ZERO.toHex();
   private static final TransactionManager NO_SENDER =
       new ReadonlyTransactionManager(OFFLINE, ZERO_ADDRESS);
@@ -84,7 +86,7 @@ public final class BridgeAbi {
 
   /** Encodes a number as a 32-byte word in hex, the form of a log topic. */
   public static String word(long number) {
-    return String.format(Locale.ROOT, "0x%064x", number);
+    return WORD_PREFIX + HexFormat.of().toHexDigits(number);
   }
 
   static Hash32 topic(Event event) {

@@ -20,9 +20,9 @@ public record SentLog(LogRecord log, OutboxEntry entry, Hash32 acc) {
             log.entryIndex(),
             Bytes.wrap(log.topic(3).address(0).toBytes()),
             Bytes.wrap(data.address(0).toBytes()),
-            data.unsigned(1, Integer.SIZE).longValue(),
-            data.unsigned(2, Byte.SIZE).intValue(),
-            data.unsigned(3, Long.SIZE).longValue(),
+            data.number(1, Integer.SIZE),
+            (int) data.number(2, Byte.SIZE),
+            data.number(3, Long.SIZE),
             data.unsigned(4, 96),
             Bytes.wrap(data.dynamicBytes(5)));
     return new SentLog(log, entry, data.hash(6));

@@ -37,7 +37,17 @@ public final class AbiReader {
 
   /** Returns the number in the given word, which must be below 2^63. */
   public long number(int word) throws EndpointFaultException {
-    return unsigned(word, Long.SIZE - 1).longValue();
+    return numberAt(positionOf(word), Long.SIZE - 1);
+  }
+
+  /** Returns the number in the given word, which must fit in {@code bits} bits, at most 64. */
+  public long number(int word, int bits) throws EndpointFaultException {
+    return numberAt(positionOf(word), bits);
+  }
+
+  /** Returns the length of the whole data in bytes. */
+  public int size() {
+    return bytes.length;
   }
 
   public Hash32 hash(int word) throws EndpointFaultException {
@@ -46,8 +56,7 @@ public final class AbiReader {
   }
 
   public BridgeAddress address(int word) throws EndpointFaultException {
-    // Reading the word as a 160-bit number throws unless the 12 bytes before the address are zero.
-    BigInteger _ = unsigned(word, BridgeAddress.ADDRESS_BYTES * Byte.SIZE);
+    requireFits(positionOf(word), BridgeAddress.ADDRESS_BYTES * Byte.SIZE);
     return BridgeAddress.of(bytes, positionOf(word + 1) - BridgeAddress.ADDRESS_BYTES);
   }
 
@@ -109,20 +118,38 @@ public final class AbiReader {
   }
 
   private int lengthAt(int position) throws EndpointFaultException {
-    BigInteger value = unsignedAt(position, Integer.SIZE - 1);
-    if (value.intValue() > bytes.length) {
+    int value = (int) numberAt(position, Integer.SIZE - 1);
+    if (value > bytes.length) {
       throw malformed("a length or offset that exceeds the data");
     }
-    return value.intValue();
+    return value;
   }
 
   private BigInteger unsignedAt(int position, int bits) throws EndpointFaultException {
-    requireWord(position);
-    BigInteger value = new BigInteger(1, bytes, position, WORD_BYTES);
-    if (value.bitLength() > bits) {
-      throw malformed("a number of more than " + bits + " bits");
+    requireFits(position, bits);
+    return new BigInteger(1, bytes, position, WORD_BYTES);
+  }
+
+  private long numberAt(int position, int bits) throws EndpointFaultException {
+    requireFits(position, bits);
+    long value = 0;
+    for (int i = WORD_BYTES - Long.BYTES; i < WORD_BYTES; i++) {
+      value = value << Byte.SIZE | (bytes[position + i] & 0xff);
     }
     return value;
+  }
+
+  private void requireFits(int position, int bits) throws EndpointFaultException {
+    requireWord(position);
+    int highBytes = WORD_BYTES - bits / Byte.SIZE;
+    int excess =
+        highBytes == 0 ? 0 : (bytes[position + highBytes - 1] & 0xff) >>> (bits % Byte.SIZE);
+    for (int i = 0; i < highBytes - 1; i++) {
+      excess |= bytes[position + i];
+    }
+    if (excess != 0) {
+      throw malformed("a number of more than " + bits + " bits");
+    }
   }
 
   private void requireWord(int position) throws EndpointFaultException {

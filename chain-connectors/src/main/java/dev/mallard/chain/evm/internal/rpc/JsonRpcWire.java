@@ -2,7 +2,6 @@ package dev.mallard.chain.evm.internal.rpc;
 
 import dev.mallard.chain.Printable;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -15,12 +14,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadConstraints;
-import tools.jackson.core.filter.FilteringParserDelegate;
-import tools.jackson.core.filter.TokenFilter;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Encodes JSON-RPC 2.0 requests and decodes their responses. The responses in a batch may arrive in
@@ -48,9 +50,10 @@ public final class JsonRpcWire {
   private static final Set<String> SKIPPED_FIELDS =
       Set.of("transactions", "withdrawals", "uncles", "logs");
 
+  private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final Pattern REVERT_DATA = Pattern.compile("(?i)(?:reverted:? *)?(0x[0-9a-f]*)");
 
-  private final JsonMapper json;
+  private final JsonFactory json;
   private final Set<String> skippedFields;
   private final UnaryOperator<String> redactor;
 
@@ -65,7 +68,7 @@ public final class JsonRpcWire {
   private JsonRpcWire(long tokensMax, Set<String> skippedFields) {
     this.skippedFields = skippedFields;
     StreamReadConstraints bounds = StreamReadConstraints.builder().maxTokenCount(tokensMax).build();
-    this.json = new JsonMapper(JsonFactory.builder().streamReadConstraints(bounds).build());
+    this.json = JsonFactory.builder().streamReadConstraints(bounds).build();
     this.redactor = UnaryOperator.identity();
   }
 
@@ -101,14 +104,51 @@ public final class JsonRpcWire {
     }
   }
 
-  private record Request(String jsonrpc, int id, String method, List<Object> params) {}
-
   byte[] encode(List<RpcCall> calls) {
-    List<Request> batch = new ArrayList<>(calls.size());
-    for (RpcCall call : calls) {
-      batch.add(new Request("2.0", batch.size(), call.method(), call.params()));
+    StringBuilder out = new StringBuilder(calls.size() == 1 ? "" : "[");
+    for (int id = 0; id < calls.size(); id++) {
+      out.append(id == 0 ? "" : ",").append("{\"jsonrpc\":\"2.0\",\"id\":").append(id);
+      write(calls.get(id).method(), out.append(",\"method\":"));
+      write(calls.get(id).params(), out.append(",\"params\":"));
+      out.append('}');
     }
-    return json.writeValueAsBytes(batch.size() == 1 ? batch.getFirst() : batch);
+    return out.append(calls.size() == 1 ? "" : "]").toString().getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Writes the usual parameters directly, and leaves escaping and all other types to Jackson. */
+  private static void write(@Nullable Object value, StringBuilder out) {
+    String separator = "";
+    switch (value) {
+      case String text when isPlain(text) -> out.append('"').append(text).append('"');
+      case Boolean _ -> out.append(value);
+      case List<?> list -> {
+        out.append('[');
+        for (Object element : list) {
+          write(element, out.append(separator));
+          separator = ",";
+        }
+        out.append(']');
+      }
+      case Map<?, ?> map -> {
+        out.append('{');
+        for (Map.Entry<?, ?> field : map.entrySet()) {
+          write(String.valueOf(field.getKey()), out.append(separator));
+          write(field.getValue(), out.append(':'));
+          separator = ",";
+        }
+        out.append('}');
+      }
+      case null, default -> out.append(JsonMapper.shared().writeValueAsString(value));
+    }
+  }
+
+  private static boolean isPlain(String text) {
+    for (byte c : text.getBytes(StandardCharsets.UTF_8)) {
+      if (c < ' ' || c == '"' || c == '\\') {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Decodes an HTTP response body into one response per call, in the order of the calls. */
@@ -142,12 +182,9 @@ public final class JsonRpcWire {
   }
 
   private JsonNode parse(byte[] body) throws EndpointFaultException {
-    try (JsonParser all = json.createParser(body);
-        JsonParser filtered =
-            new FilteringParserDelegate(
-                all, new FieldFilter(), TokenFilter.Inclusion.INCLUDE_ALL_AND_PATH, true)) {
-      @Nullable JsonNode root = json.readTree(filtered);
-      if (root == null || filtered.nextToken() != null) {
+    try (JsonParser parser = json.createParser(ObjectReadContext.empty(), body)) {
+      @Nullable JsonNode root = parser.nextToken() == null ? null : read(parser);
+      if (root == null || parser.nextToken() != null) {
         throw malformed(body);
       }
       return root;
@@ -181,7 +218,7 @@ public final class JsonRpcWire {
     // Some gateways put an error's sentence into the result. No valid value has a space.
     return new RpcResponse.Result(
         result.isString() && result.stringValue().indexOf(' ') >= 0
-            ? json.getNodeFactory().stringNode(redactor.apply(result.stringValue()))
+            ? NODES.stringNode(redactor.apply(result.stringValue()))
             : result);
   }
 
@@ -210,23 +247,45 @@ public final class JsonRpcWire {
   }
 
   /**
-   * A token filter that drops the JSON fields named in {@code skippedFields}, and keeps everything
-   * else.
+   * Reads the value at the current token, without the skipped fields. The parser bounds the depth.
    */
-  private final class FieldFilter extends TokenFilter {
-    @Override
-    public @Nullable TokenFilter includeProperty(String name) {
-      return skippedFields.contains(name) ? null : this;
-    }
+  private JsonNode read(JsonParser parser) {
+    return switch (parser.currentToken()) {
+      case VALUE_STRING -> NODES.stringNode(parser.getString());
+      case START_OBJECT -> readObject(parser);
+      case START_ARRAY -> {
+        ArrayNode array = NODES.arrayNode();
+        while (parser.nextToken() != JsonToken.END_ARRAY) {
+          array.add(read(parser));
+        }
+        yield array;
+      }
+      case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> readNumber(parser);
+      case VALUE_TRUE, VALUE_FALSE -> NODES.booleanNode(parser.getBooleanValue());
+      default -> NODES.nullNode();
+    };
+  }
 
-    @Override
-    public boolean includeEmptyArray(boolean contentsFiltered) {
-      return true;
+  private JsonNode readObject(JsonParser parser) {
+    ObjectNode object = NODES.objectNode();
+    while (parser.nextToken() != JsonToken.END_OBJECT) {
+      String name = parser.currentName();
+      parser.nextToken();
+      if (skippedFields.contains(name)) {
+        parser.skipChildren();
+      } else {
+        object.set(name, read(parser));
+      }
     }
+    return object;
+  }
 
-    @Override
-    public boolean includeEmptyObject(boolean contentsFiltered) {
-      return true;
-    }
+  private static JsonNode readNumber(JsonParser parser) {
+    return switch (parser.getNumberType()) {
+      case INT -> NODES.numberNode(parser.getIntValue());
+      case LONG -> NODES.numberNode(parser.getLongValue());
+      case BIG_INTEGER -> NODES.numberNode(parser.getBigIntegerValue());
+      default -> NODES.numberNode(parser.getDoubleValue());
+    };
   }
 }

@@ -4,8 +4,12 @@ import dev.mallard.chain.Printable;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -17,12 +21,20 @@ public record RpcObject(JsonNode node) {
   private static final int NUMBER_CHARS_MAX = "0x".length() + 2 * Long.BYTES;
   private static final int SHOWN_CHARS_MAX = 40;
 
+  /** The value of each Latin-1 character as a hex digit, or -1. */
+  private static final int[] DIGITS =
+      IntStream.range(0, 256).map(c -> Character.digit(c, 16)).toArray();
+
   /** Returns the elements of this value, which must be an array. */
   public List<RpcObject> elements() throws EndpointFaultException {
     if (!node.isArray()) {
       throw malformed("a list");
     }
-    return node.valueStream().map(RpcObject::new).toList();
+    List<RpcObject> elements = new ArrayList<>(node.size());
+    for (int i = 0; i < node.size(); i++) {
+      elements.add(new RpcObject(node.get(i)));
+    }
+    return elements;
   }
 
   public boolean has(String field) {
@@ -30,10 +42,11 @@ public record RpcObject(JsonNode node) {
   }
 
   public RpcObject field(String field) throws EndpointFaultException {
-    if (!has(field)) {
+    @Nullable JsonNode value = node.get(field);
+    if (value == null || value.isNull()) {
       throw new EndpointFaultException("malformed response: no field " + field);
     }
-    return new RpcObject(node.get(field));
+    return new RpcObject(value);
   }
 
   public Hash32 hash(String field) throws EndpointFaultException {
@@ -46,7 +59,7 @@ public record RpcObject(JsonNode node) {
 
   public Hash32 asHash() throws EndpointFaultException {
     try {
-      return Hash32.fromHex(text());
+      return Hash32.of(hex("a hash"));
     } catch (IllegalArgumentException e) {
       throw malformed("a hash");
     }
@@ -54,7 +67,7 @@ public record RpcObject(JsonNode node) {
 
   public BridgeAddress asAddress() throws EndpointFaultException {
     try {
-      return BridgeAddress.fromHex(text());
+      return BridgeAddress.of(hex("an address"));
     } catch (IllegalArgumentException e) {
       throw malformed("an address");
     }
@@ -62,15 +75,23 @@ public record RpcObject(JsonNode node) {
 
   /** Returns this value as a {@code long}. It must be a hex quantity below 2^63. */
   public long asNumber() throws EndpointFaultException {
-    BigInteger value = asQuantity();
-    if (value.bitLength() >= Long.SIZE || text().length() > NUMBER_CHARS_MAX) {
+    String text = quantityText();
+    long value =
+        text.length() > NUMBER_CHARS_MAX
+            ? -1
+            : HexFormat.fromHexDigitsToLong(text, 2, text.length());
+    if (value < 0) {
       throw malformed("a number below 2^63");
     }
-    return value.longValue();
+    return value;
   }
 
   /** Returns this value as an unsigned number. It must be a hex quantity of at most 256 bits. */
   public BigInteger asQuantity() throws EndpointFaultException {
+    return new BigInteger(quantityText().substring(2), 16);
+  }
+
+  private String quantityText() throws EndpointFaultException {
     String text = text();
     int digits = text.length() - 2;
     boolean hex = text.startsWith("0x") && digits > 0 && digits <= QUANTITY_DIGITS_MAX;
@@ -80,19 +101,31 @@ public record RpcObject(JsonNode node) {
     if (!hex) {
       throw malformed("a quantity");
     }
-    return new BigInteger(text.substring(2), 16);
+    return text;
   }
 
   public byte[] asData() throws EndpointFaultException {
-    String text = text();
-    if (!text.startsWith("0x")) {
-      throw malformed("hex data");
+    return hex("hex data");
+  }
+
+  /** Decodes hex without a call for each digit, because most of a log's text is hex. */
+  private byte[] hex(String expected) throws EndpointFaultException {
+    // A character outside Latin-1 becomes '?', which is no digit.
+    byte[] text = text().getBytes(StandardCharsets.ISO_8859_1);
+    if (text.length < 2 || text.length % 2 != 0 || text[0] != '0' || text[1] != 'x') {
+      throw malformed(expected);
     }
-    try {
-      return HexFormat.of().parseHex(text, 2, text.length());
-    } catch (IllegalArgumentException e) {
-      throw malformed("hex data");
+    byte[] bytes = new byte[text.length / 2 - 1];
+    int all = 0;
+    for (int i = 0; i < bytes.length; i++) {
+      int value = DIGITS[text[2 * i + 2] & 0xff] << 4 | DIGITS[text[2 * i + 3] & 0xff];
+      all |= value;
+      bytes[i] = (byte) value;
     }
+    if (all < 0) {
+      throw malformed(expected);
+    }
+    return bytes;
   }
 
   boolean isTrue() {
