@@ -41,11 +41,13 @@ import dev.mallard.chain.evm.internal.read.HeadReader;
 import dev.mallard.chain.evm.internal.read.HeadStateCache;
 import dev.mallard.chain.evm.internal.read.InboxReader;
 import dev.mallard.chain.evm.internal.read.InboxStateVerifier;
+import dev.mallard.chain.evm.internal.read.LogPrefetcher;
 import dev.mallard.chain.evm.internal.read.OutboxLogs;
 import dev.mallard.chain.evm.internal.read.OutboxReader;
 import dev.mallard.chain.evm.internal.read.OutboxStart;
 import dev.mallard.chain.evm.internal.read.OutboxStateVerifier;
 import dev.mallard.chain.evm.internal.read.PastLogs;
+import dev.mallard.chain.evm.internal.read.RecentBlocks;
 import dev.mallard.chain.evm.internal.read.UnfinalReader;
 import dev.mallard.chain.evm.internal.registry.AccumulatorHistory;
 import dev.mallard.chain.evm.internal.registry.RegistryCalls;
@@ -83,6 +85,8 @@ public final class EvmConnector implements ChainConnector {
   private final RpcEnvironment environment;
   private final RpcPool pool;
   private final HeadStateCache stateCache;
+  private final RecentBlocks recent;
+  private final LogPrefetcher prefetcher;
   private final HeadReader heads;
 
   private final OutboxReader outboxReader;
@@ -160,15 +164,19 @@ public final class EvmConnector implements ChainConnector {
         new RpcPool(
             chain, endpoints, limits, clock, quorum, environment.timer(), environment::execute);
     this.stateCache = new HeadStateCache(options.outbox(), options.inbox(), clock);
+    this.recent = new RecentBlocks(pool, clock);
     HeadFailover failover = new HeadFailover(options.headAgeMax(), environment.wallClock(), clock);
     this.heads = new HeadReader(pool, stateCache, finality, failover, profile);
     OutboxStateVerifier outboxVerifier = new OutboxStateVerifier(options.outbox());
     this.outboxReader =
-        new OutboxReader(pool, options.outbox(), accumulator, stateCache, outboxVerifier);
+        new OutboxReader(pool, options.outbox(), accumulator, stateCache, recent, outboxVerifier);
     InboxStateVerifier inboxVerifier =
         new InboxStateVerifier(options.inbox(), options.deploymentBlock());
     this.inboxReader =
-        new InboxReader(pool, options.inbox(), options.tokenBridge(), stateCache, inboxVerifier);
+        new InboxReader(
+            pool, options.inbox(), options.tokenBridge(), stateCache, recent, inboxVerifier);
+    this.prefetcher =
+        new LogPrefetcher(options, profile, environment, stateCache, recent, inboxReader);
     EndpointCheck.Part inboxCheck =
         (endpoint, latest) -> inboxReader.check(endpoint, chain, latest);
     EndpointCheck checks = new EndpointCheck(pool, heads, List.of(outboxVerifier, inboxCheck));
@@ -193,12 +201,22 @@ public final class EvmConnector implements ChainConnector {
   @Override
   public ChainHeads heads() throws ChainUnavailableException {
 
-    return heads.read();
+    return onHeads(heads.read());
   }
 
   @Override
   public ChainHeads headsWhileIdle(ChainHeads known) throws ChainUnavailableException {
-    return heads.readWhileIdle(known);
+    ChainHeads read = heads.readWhileIdle(known);
+    return read.equals(known) ? read : onHeads(read);
+  }
+
+  private ChainHeads onHeads(ChainHeads read) {
+    if (heads.anchor().isAttached()) {
+      prefetcher.onHeads(read);
+    } else {
+      recent.clear();
+    }
+    return read;
   }
 
   @Override
@@ -214,6 +232,7 @@ public final class EvmConnector implements ChainConnector {
   @Override
   public void dropCaches() {
     stateCache.clear();
+    recent.clear();
     outboxReader.forgetCursors();
   }
 
@@ -283,7 +302,10 @@ public final class EvmConnector implements ChainConnector {
   @Override
   public InboxState inbox(StreamId stream, BlockRef at) throws ChainUnavailableException {
     requireDestination(stream);
-    return inboxReader.state(stream, at);
+    InboxState state = inboxReader.state(stream, at);
+    // Without a new-head notification, the latest block's state is only known now.
+    prefetcher.prefetch(stream.source());
+    return state;
   }
 
   @Override
@@ -306,7 +328,13 @@ public final class EvmConnector implements ChainConnector {
     if (fromBlock == latest.ref().number() && stateCache.showsNoEntriesIn(latest)) {
       return List.of();
     }
-    return unfinalReaders.get(pool.indexInUse()).read(fromBlock, latest);
+    Optional<List<UnfinalEntries>> cached =
+        fromBlock == latest.ref().number()
+            ? recent.unfinal(rsm(), stateCache.watched(), latest)
+            : Optional.empty();
+    return cached.isPresent()
+        ? cached.get()
+        : unfinalReaders.get(pool.indexInUse()).read(fromBlock, latest);
   }
 
   @Override
@@ -418,7 +446,8 @@ public final class EvmConnector implements ChainConnector {
         nonceQueue,
         options.fees().gasMax(),
         profile.transactionBytesMax(),
-        this::hasEmptyBlocks);
+        this::hasEmptyBlocks,
+        transaction -> recent.hasEventsOf(incoming.source(), transaction));
   }
 
   @Override

@@ -160,17 +160,32 @@ public final class TestBridge {
   }
 
   private void send(RsmId destination, int entries, long deadlineSeconds, byte[] payload) {
-    call(
-        outbox,
-        new Function(
-            "sendMany",
-            List.of(
-                new Uint64(destination.value()),
-                new Address(dapp.toHex()),
-                new Uint64(new BigInteger(Long.toUnsignedString(deadlineSeconds))),
-                new DynamicBytes(payload),
-                new Uint256(entries)),
-            List.of()));
+    call(outbox, sendMany(destination, entries, deadlineSeconds, payload));
+  }
+
+  /** Puts entries and a delivery into the pool, without waiting for their block. */
+  void enqueue(int entries, Delivery delivery) {
+    enqueue(outbox, FunctionEncoder.encode(sendMany(OTHER, entries, 0, new byte[9])));
+    enqueue(inbox, InboxCalls.deliver(delivery));
+  }
+
+  private void enqueue(BridgeAddress to, String data) {
+    ((Anvil) node)
+        .rpc(
+            "eth_sendTransaction",
+            Map.of("from", dapp.toHex(), "to", to.toHex(), "data", data, "gas", "0x989680"));
+  }
+
+  private Function sendMany(RsmId destination, int entries, long deadlineSeconds, byte[] payload) {
+    return new Function(
+        "sendMany",
+        List.of(
+            new Uint64(destination.value()),
+            new Address(dapp.toHex()),
+            new Uint64(new BigInteger(Long.toUnsignedString(deadlineSeconds))),
+            new DynamicBytes(payload),
+            new Uint256(entries)),
+        List.of());
   }
 
   /**

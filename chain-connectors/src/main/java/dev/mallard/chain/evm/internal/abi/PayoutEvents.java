@@ -1,6 +1,7 @@
 package dev.mallard.chain.evm.internal.abi;
 
 import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
@@ -24,13 +25,19 @@ public record PayoutEvents(BridgeAddress bridge) {
   private static final Hash32 CANCELLED = BridgeAbi.topic(TokenBridge.DELAYEDCANCELLED_EVENT);
   private static final Hash32 REFUNDED = BridgeAbi.topic(TokenBridge.TRANSFERREFUNDED_EVENT);
   private static final List<Hash32> EVENTS = List.of(DELAYED, RELEASED, CANCELLED, REFUNDED);
+  private static final List<Object> TOPICS = List.of(EVENTS.stream().map(Hash32::toHex).toList());
 
   /**
    * Returns the log query for blocks {@code from..to}. It covers all streams, because the events
    * for the release or cancellation of a delayed payout do not name the source chain.
    */
   public RpcCall call(long from, long to) {
-    return RpcCall.logs(bridge, List.of(EVENTS.stream().map(Hash32::toHex).toList()), from, to);
+    return RpcCall.logs(bridge, TOPICS, from, to);
+  }
+
+  /** Returns the query for these events in one block. */
+  public RpcCall call(BlockRef block) {
+    return RpcCall.logs(bridge, TOPICS, block);
   }
 
   /**

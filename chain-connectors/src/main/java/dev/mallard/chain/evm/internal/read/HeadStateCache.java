@@ -61,6 +61,7 @@ public final class HeadStateCache {
   private final SequencedMap<BlockRef, Map<RsmId, CacheEntry>> cache = new LinkedHashMap<>();
 
   private final Set<RsmId> watched = new TreeSet<>();
+  private final Map<RsmId, String> callData = new HashMap<>();
   private @Nullable Hash32 notifiedBlock;
   private int unknownInARow;
 
@@ -120,7 +121,8 @@ public final class HeadStateCache {
   private Query query(List<RsmId> others, Hash32 block) {
     List<RpcCall> calls = new ArrayList<>();
     for (RsmId other : others) {
-      String data = BridgeAbi.stream(other).encodeFunctionCall();
+      String data =
+          callData.computeIfAbsent(other, id -> BridgeAbi.stream(id).encodeFunctionCall());
       calls.add(RpcCall.call(inbox, data, RpcCall.atBlockHash(block)));
       calls.add(RpcCall.call(outbox, data, RpcCall.atBlockHash(block)));
     }
@@ -148,7 +150,7 @@ public final class HeadStateCache {
   }
 
   /** Returns the remote chains whose stream state has been requested through {@link #watch}. */
-  synchronized List<RsmId> watched() {
+  public synchronized List<RsmId> watched() {
     return List.copyOf(watched);
   }
 
@@ -181,7 +183,7 @@ public final class HeadStateCache {
    * watched chains. Expired responses count too, so the result serves only for display.
    */
   public synchronized boolean showsNoEntriesIn(BlockHead block) {
-    BlockRef parent = new BlockRef(Math.max(0, block.ref().number() - 1), block.parentHash());
+    BlockRef parent = RecentBlocks.parent(block);
     Map<RsmId, CacheEntry> before = cache.getOrDefault(parent, Map.of());
     Map<RsmId, CacheEntry> after = cache.getOrDefault(block.ref(), Map.of());
     for (RsmId other : watched) {
@@ -196,7 +198,14 @@ public final class HeadStateCache {
     return !watched.isEmpty();
   }
 
-  private Optional<List<RpcResponse>> responses(RsmId other, BlockRef at) {
+  /** Returns the Inbox's and the Outbox's response at a block however old they are, or none. */
+  synchronized List<RpcResponse> evenIfExpired(RsmId other, BlockRef at) {
+    @Nullable CacheEntry known = cache.getOrDefault(at, Map.of()).get(other);
+    return known == null ? List.of() : known.responses();
+  }
+
+  /** Returns the Inbox's and the Outbox's response at a block, unless they have expired. */
+  synchronized Optional<List<RpcResponse>> responses(RsmId other, BlockRef at) {
     return Optional.ofNullable(cache.getOrDefault(at, Map.of()).get(other))
         .filter(known -> clock.instant().isBefore(known.expiresAt()))
         .map(CacheEntry::responses);

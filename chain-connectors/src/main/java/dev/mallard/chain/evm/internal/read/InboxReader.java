@@ -33,12 +33,14 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.Validator;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,11 +50,14 @@ import org.slf4j.LoggerFactory;
  */
 public final class InboxReader {
   private static final int STAKE_BITS = 96;
+  private static final List<String> EVENT_TOPICS =
+      InboxEventDecoder.EVENTS.stream().map(Hash32::toHex).toList();
   private static final Logger LOG = LoggerFactory.getLogger(InboxReader.class);
 
   private final RpcPool pool;
   private final BridgeAddress inbox;
   private final HeadStateCache stateCache;
+  private final RecentBlocks recent;
   private final InboxStateVerifier verifier;
   private final Optional<PayoutEvents> payouts;
 
@@ -66,11 +71,13 @@ public final class InboxReader {
       BridgeAddress inbox,
       Optional<BridgeAddress> bridge,
       HeadStateCache stateCache,
+      RecentBlocks recent,
       InboxStateVerifier verifier) {
     this.verifier = verifier;
     this.pool = pool;
     this.inbox = inbox;
     this.stateCache = stateCache;
+    this.recent = recent;
     this.payouts = bridge.map(PayoutEvents::new);
   }
 
@@ -79,7 +86,7 @@ public final class InboxReader {
    * ([GC-3]).
    */
   public InboxState state(StreamId stream, BlockRef at) throws ChainUnavailableException {
-    HeadStateCache.Query query = stateCache.watch(stream.source(), at);
+
     Optional<RpcResponse> cached = stateCache.inbox(stream.source(), at);
     if (cached.isPresent()) {
       try {
@@ -88,6 +95,7 @@ public final class InboxReader {
         LOG.debug("requesting the Inbox's state at block {} again: {}", at, unusable.getMessage());
       }
     }
+    HeadStateCache.Query query = stateCache.watch(stream.source(), at);
     Response response =
         pool.confirmedByHash(
             "the Inbox at block " + at,
@@ -108,14 +116,19 @@ public final class InboxReader {
    * state that was read again at the same block and passes.
    */
   public InboxState confirm(StreamId stream, InboxState claimed) throws ChainUnavailableException {
-    RpcCall call = RpcCall.view(inbox, BridgeAbi.stream(stream.source()), claimed.at());
+    Supplier<RpcCall> call =
+        () -> RpcCall.view(inbox, BridgeAbi.stream(stream.source()), claimed.at());
     // With a quorum above one, several endpoints have agreed on the claimed state. It is then not
     // read again, so that a single endpoint's response cannot replace it.
     RpcPool.Reading<InboxState> readState =
-        endpoint -> pool.quorum() > 1 ? claimed : state(stream, claimed.at(), endpoint.send(call));
-    InboxState confirmed = verifier.confirm(pool, stream.source(), claimed, readState);
+        endpoint ->
+            pool.quorum() > 1 ? claimed : state(stream, claimed.at(), endpoint.send(call.get()));
+    Optional<InboxStateVerifier.Position> logged =
+        recent.deliveries(stream.source(), claimed.at()).map(BlockLogs.Deliveries::last);
+    InboxState confirmed = verifier.confirm(pool, stream.source(), claimed, logged, readState);
     if (!confirmed.equals(claimed)) {
       stateCache.evict(claimed.at());
+      recent.clear();
       pool.endpoints().forEach(EndpointState::checkSoon);
     }
     return confirmed;
@@ -209,6 +222,10 @@ public final class InboxReader {
    */
   public List<InboxEvent> events(StreamId incoming, long from, long to)
       throws ChainUnavailableException {
+    Optional<List<InboxEvent>> cached = recent.events(incoming.source(), from, to);
+    if (cached.isPresent()) {
+      return cached.get();
+    }
     Hash32 other = BridgeAbi.topic(incoming.source());
     return pool.read(
         "events of the Inbox in blocks " + from + ".." + to,
@@ -223,11 +240,14 @@ public final class InboxReader {
 
   List<LogRecord> logs(RpcEndpoint endpoint, Hash32 other, long from, long to)
       throws EndpointFaultException {
-    List<Object> topics =
-        List.of(InboxEventDecoder.EVENTS.stream().map(Hash32::toHex).toList(), other.toHex());
+    List<Object> topics = List.of(EVENT_TOPICS, other.toHex());
     List<RpcCall> calls = new ArrayList<>(List.of(RpcCall.logs(inbox, topics, from, to)));
     payouts.ifPresent(events -> calls.add(events.call(from, to)));
-    List<RpcResponse> responses = endpoint.sendCheckingHeight(to, calls);
+    return logs(endpoint.sendCheckingHeight(to, calls), other);
+  }
+
+  /** Parses the responses to the Inbox's log query and, if there is one, the TokenBridge's. */
+  List<LogRecord> logs(List<RpcResponse> responses, Hash32 other) throws EndpointFaultException {
     List<LogRecord> logs =
         new ArrayList<>(
             LogRecord.read(responses.getFirst(), inbox, InboxEventDecoder.EVENTS, other));
@@ -238,7 +258,13 @@ public final class InboxReader {
     return logs;
   }
 
-  static List<InboxEvent> events(RpcEndpoint endpoint, List<LogRecord> logs, long from, long to)
+  /** Returns the queries for one block's events about a remote chain. */
+  List<RpcCall> logCalls(Hash32 other, BlockRef block) {
+    RpcCall own = RpcCall.logs(inbox, List.of(EVENT_TOPICS, other.toHex()), block);
+    return payouts.isEmpty() ? List.of(own) : List.of(own, payouts.get().call(block));
+  }
+
+  List<InboxEvent> events(RpcEndpoint endpoint, List<LogRecord> logs, long from, long to)
       throws EndpointFaultException {
     Set<BlockRef> blocks = new LinkedHashSet<>();
     for (LogRecord log : logs) {
@@ -247,7 +273,14 @@ public final class InboxReader {
       }
       blocks.add(log.block());
     }
-    Map<BlockRef, BlockHead> heads = BlockReader.byHash(endpoint, blocks);
+    Map<BlockRef, BlockHead> heads = new HashMap<>(recent.headers(endpoint, blocks));
+    blocks.removeAll(heads.keySet());
+    heads.putAll(BlockReader.byHash(endpoint, blocks));
+    return decode(logs, heads);
+  }
+
+  static List<InboxEvent> decode(List<LogRecord> logs, Map<BlockRef, BlockHead> heads)
+      throws EndpointFaultException {
     List<InboxEvent> events = new ArrayList<>(logs.size());
     for (int i = 0; i < logs.size(); i++) {
       LogRecord log = logs.get(i);

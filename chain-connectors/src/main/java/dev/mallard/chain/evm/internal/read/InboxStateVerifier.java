@@ -53,9 +53,14 @@ public final class InboxStateVerifier {
   private final Map<RsmId, List<Delivered>> recent = new ConcurrentHashMap<>();
 
   /** A stream's position in the Inbox. Each {@code Delivered} event carries the same fields. */
-  private record Position(long count, long sequence, Hash32 acc) {
+  record Position(long count, long sequence, Hash32 acc) {
     static Position of(InboxState state) {
       return new Position(state.count(), state.sequence(), state.acc());
+    }
+
+    static Position of(LogRecord delivered) throws EndpointFaultException {
+      AbiReader data = delivered.data();
+      return new Position(data.number(1), data.number(2), data.hash(3));
     }
   }
 
@@ -85,11 +90,16 @@ public final class InboxStateVerifier {
    * if it passes, or else the endpoint's own state at the same block if that passes. A state with
    * the same {@link Position} as the last verified one passes without a request.
    *
+   * @param logged the position in the last delivery log of that block, if the log is cached
    * @param readState reads an endpoint's own state at that block. It is called if the logs
    *     contradict {@code claimed}, or if no recent delivery log exists to compare with
    */
   InboxState confirm(
-      RpcPool pool, RsmId source, InboxState claimed, RpcPool.Reading<InboxState> readState)
+      RpcPool pool,
+      RsmId source,
+      InboxState claimed,
+      Optional<Position> logged,
+      RpcPool.Reading<InboxState> readState)
       throws ChainUnavailableException {
     @Nullable Verified before = verified.get(source);
     RpcPool.Reading<Verified> reading =
@@ -104,10 +114,15 @@ public final class InboxStateVerifier {
             return verify(endpoint, source, again, readState);
           }
         };
-    Verified now =
-        before != null && Position.of(before.state()).equals(Position.of(claimed))
-            ? new Verified(claimed, before.delivery())
-            : pool.read("the Inbox's last delivery at block " + claimed.at(), reading);
+    Position position = Position.of(claimed);
+    Verified now;
+    if (before != null && Position.of(before.state()).equals(position)) {
+      now = new Verified(claimed, before.delivery());
+    } else if (logged.equals(Optional.of(position))) {
+      now = new Verified(claimed, Optional.of(new Delivered(position, claimed.at())));
+    } else {
+      now = pool.read("the Inbox's last delivery at block " + claimed.at(), reading);
+    }
     verified.put(source, now);
     now.delivery()
         .ifPresent(delivery ->
@@ -268,9 +283,7 @@ public final class InboxStateVerifier {
       }
       if (!page.logs().isEmpty()) {
         LogRecord log = page.logs().getLast();
-        AbiReader data = log.data();
-        Position position = new Position(data.number(1), data.number(2), data.hash(3));
-        return new Search(Optional.of(new Delivered(position, log.block())), page.from());
+        return new Search(Optional.of(new Delivered(Position.of(log), log.block())), page.from());
       }
       to = page.from() - 1;
       window = Math.min(blocksMax, window * WINDOW_GROWTH);

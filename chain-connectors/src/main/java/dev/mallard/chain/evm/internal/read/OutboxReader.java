@@ -45,6 +45,7 @@ public final class OutboxReader {
   private final BridgeAddress outbox;
   private final Accumulator accumulator;
   private final HeadStateCache stateCache;
+  private final RecentBlocks recent;
   private final OutboxStateVerifier verifier;
 
   /**
@@ -59,11 +60,13 @@ public final class OutboxReader {
       BridgeAddress outbox,
       Accumulator accumulator,
       HeadStateCache stateCache,
+      RecentBlocks recent,
       OutboxStateVerifier verifier) {
     this.pool = pool;
     this.outbox = outbox;
     this.accumulator = accumulator;
     this.stateCache = stateCache;
+    this.recent = recent;
     this.verifier = verifier;
   }
 
@@ -82,26 +85,18 @@ public final class OutboxReader {
       verifiedCursors.put(stream, cursor);
       return new OutboxRead.Progress(List.of(), cursor);
     }
-    Optional<OutboxLogs.StreamState> cached =
-        pool.quorum() == 1 && isNext(cursor, finalized)
-            ? cached(stream, finalized.ref())
-            : Optional.empty();
     try {
       OutboxRead.Progress progress =
           pool.confirmedByHash(
               "the Outbox of stream " + stream,
               endpoint ->
-                  scan(
-                      new OutboxLogs(endpoint, outbox, stream),
-                      cursor,
-                      finalized,
-                      blocksMax,
-                      cached),
+                  scan(new OutboxLogs(endpoint, outbox, stream), cursor, finalized, blocksMax),
               CommonProgress::of);
       if (progress.next().block().equals(finalized.ref())) {
         verifiedCursors.put(stream, progress.next());
       }
       verifier.onRead(stream, progress.next(), progress.blocks());
+      recent.onRead(stream.destination(), progress.next().block());
       return progress;
     } catch (ChainUnavailableException e) {
       if (e.getCause() instanceof EndpointFaultException.Forked forked) {
@@ -115,25 +110,40 @@ public final class OutboxReader {
   }
 
   private OutboxRead.Progress scan(
-      OutboxLogs logs,
-      OutboxCursor cursor,
-      BlockHead finalized,
-      int blocksMax,
-      Optional<OutboxLogs.StreamState> cached)
+      OutboxLogs logs, OutboxCursor cursor, BlockHead finalized, int blocksMax)
       throws EndpointFaultException {
-    try {
-      return new OutboxScan(logs, accumulator, cursor, finalized, blocksMax, cached).run();
-    } catch (EndpointFaultException.Suspect suspect) {
-      if (cached.isPresent()) {
-        return scan(logs, cursor, finalized, blocksMax, Optional.empty());
+    RecentBlocks.Span span =
+        recent.span(logs.endpoint(), logs.stream().destination(), cursor.block(), finalized);
+    // A cached state without new entries may be stale, so it moves the cursor by one block at most.
+    Optional<OutboxLogs.StreamState> state =
+        pool.quorum() > 1
+            ? Optional.empty()
+            : cached(logs.stream(), finalized.ref())
+                .filter(it ->
+                    isNext(cursor, finalized)
+                        || (!span.linked().isEmpty() && it.count() > cursor.count()));
+    if (state.isPresent() || !span.isEmpty()) {
+      try {
+        return new OutboxScan(
+                logs, accumulator, cursor, finalized, blocksMax, new OutboxScan.Cached(state, span))
+            .run();
+      } catch (EndpointFaultException.Suspect suspect) {
+        recent.clear();
       }
+    }
+    try {
+      return new OutboxScan(logs, accumulator, cursor, finalized, blocksMax, OutboxScan.Cached.NONE)
+          .run();
+    } catch (EndpointFaultException.Suspect suspect) {
       // If an endpoint once reported an outdated entry count, possibly before a restart, the
       // cursor may have moved past the block of the next entry. Search for it before the cursor.
       OutboxCursor earlier =
           new OutboxHistory(logs)
               .rewindToNextEntry(cursor, REWIND_BLOCKS_MAX)
               .orElseThrow(() -> suspect);
-      return new OutboxScan(logs, accumulator, earlier, finalized, blocksMax, cached).run();
+      return new OutboxScan(
+              logs, accumulator, earlier, finalized, blocksMax, OutboxScan.Cached.NONE)
+          .run();
     }
   }
 

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A single read of one Outbox stream from one endpoint ([OUT-2]). The endpoint is untrusted, so the
@@ -56,7 +57,7 @@ public final class OutboxScan {
   private final OutboxCursor cursor;
   private final BlockHead finalized;
   private final int blocksMax;
-  private final Optional<OutboxLogs.StreamState> cachedState;
+  private final Cached cached;
 
   /**
    * Whether the endpoint has pruned the header of the cursor's block. The block's hash then cannot
@@ -65,24 +66,28 @@ public final class OutboxScan {
   private boolean isCursorPruned;
 
   /**
-   * Creates a scan.
+   * Earlier responses, which the scan does not request again. It checks them like new ones.
    *
-   * @param cachedState the stream's cached state at the finalized head, given only if the cursor is
-   *     at that head's parent. The scan then skips the request for this state and for the headers
-   *     of those two blocks
+   * @param state the stream's state at the finalized head, given only if known parent hashes lead
+   *     from that head to the cursor. The scan then also skips the request for the headers of those
+   *     two blocks
    */
+  record Cached(Optional<OutboxLogs.StreamState> state, RecentBlocks.Span blocks) {
+    static final Cached NONE = new Cached(Optional.empty(), RecentBlocks.Span.NONE);
+  }
+
   OutboxScan(
       OutboxLogs logs,
       Accumulator accumulator,
       OutboxCursor cursor,
       BlockHead finalized,
       int blocksMax,
-      Optional<OutboxLogs.StreamState> cachedState) {
+      Cached cached) {
     this.logs = logs;
     this.accumulator = accumulator;
     this.cursor = cursor;
     this.finalized = finalized;
-    this.cachedState = cachedState;
+    this.cached = cached;
     this.blocksMax = Math.clamp(blocksMax, 1, LINKED_BLOCKS_MAX);
   }
 
@@ -95,7 +100,7 @@ public final class OutboxScan {
 
   OutboxRead.Progress run() throws EndpointFaultException {
     OutboxLogs.StreamState target =
-        cachedState.isPresent() ? cachedState.get() : checkEndsAndReadState();
+        cached.state().isPresent() ? cached.state().get() : checkEndsAndReadState();
     if (target.count() < cursor.count()) {
       throw new EndpointFaultException.Suspect(
           "the Outbox counts " + target.count() + " entries, " + cursor.count() + " were read");
@@ -184,8 +189,10 @@ public final class OutboxScan {
     if (isCursorPruned || to - from >= LINKED_BLOCKS_MAX) {
       return locateCandidates(from, to, range);
     }
-    List<BlockHead> heads =
-        from == to ? List.of(finalized) : BlockReader.linked(logs.endpoint(), from, to);
+    List<BlockHead> heads = from == to ? List.of(finalized) : cached.blocks().linked();
+    if (heads.isEmpty()) {
+      heads = BlockReader.linked(logs.endpoint(), from, to);
+    }
     BlockReader.checkLink(cursor.block(), heads.getFirst());
     if (!heads.getLast().ref().equals(finalized.ref())) {
       throw new EndpointFaultException.Suspect(
@@ -283,6 +290,13 @@ public final class OutboxScan {
     List<BlockRef> blocks = candidates.heads().stream().map(BlockHead::ref).toList();
     List<List<SentLog>> sent = new ArrayList<>(Collections.nCopies(blocks.size(), List.of()));
     long missing = candidates.last() - cursor.count();
+    for (int i = 0; i < blocks.size(); i++) {
+      @Nullable BlockLogs known = cached.blocks().logs().get(blocks.get(i));
+      if (known != null) {
+        sent.set(i, known.sentIn(range));
+        missing -= sent.get(i).size();
+      }
+    }
     for (int attempt = 0; attempt < LogReader.EMPTY_ATTEMPTS && missing > 0; attempt++) {
       List<Integer> empty =
           IntStream.range(0, blocks.size()).filter(i -> sent.get(i).isEmpty()).boxed().toList();
@@ -336,7 +350,7 @@ public final class OutboxScan {
             .map(block -> block.block().ref())
             .filter(ref -> !ref.equals(finalized.ref()))
             .toList();
-    List<Optional<OutboxLogs.StreamState>> states = logs.retainedStates(refs);
+    List<Optional<OutboxLogs.StreamState>> states = statesAt(refs);
     for (int i = 0; i < refs.size(); i++) {
       long count = lastIndex(read.get(i));
       boolean isOpen = i == read.size() - 1 && count < target.count();
@@ -369,6 +383,19 @@ public final class OutboxScan {
     }
     requireAcc(acc, target.acc(), finalized.ref());
     return new OutboxRead.Progress(blocks, atHead(target));
+  }
+
+  private List<Optional<OutboxLogs.StreamState>> statesAt(List<BlockRef> blocks)
+      throws EndpointFaultException {
+    List<Optional<OutboxLogs.StreamState>> states = new ArrayList<>();
+    for (BlockRef block : blocks) {
+      @Nullable BlockLogs known = cached.blocks().logs().get(block);
+      if (known == null) {
+        return logs.retainedStates(blocks);
+      }
+      states.add(Optional.of(known.outbox()));
+    }
+    return states;
   }
 
   private static long lastIndex(BlockEntries block) {

@@ -106,15 +106,17 @@ public final class UnfinalReader {
     Map<BlockRef, BlockHead> heads = BlockReader.byHash(endpoint, earlierBlocks);
     List<UnfinalEntries> entries = new ArrayList<>();
     sent.forEach((place, inBlock) ->
-        entries.add(
-            new UnfinalEntries(
-                place.stream(),
-                place.block(),
-                TimeUnit.SECONDS.toMillis(
-                    heads.getOrDefault(place.block(), latest).timestampSeconds()),
-                inBlock.stream().map(SentLog::entry).toList(),
-                inBlock.stream().map(log -> log.log().transaction()).toList())));
+        entries.add(entries(place.stream(), heads.getOrDefault(place.block(), latest), inBlock)));
     return entries;
+  }
+
+  static UnfinalEntries entries(StreamId stream, BlockHead block, List<SentLog> sent) {
+    return new UnfinalEntries(
+        stream,
+        block.ref(),
+        TimeUnit.SECONDS.toMillis(block.timestampSeconds()),
+        sent.stream().map(SentLog::entry).toList(),
+        sent.stream().map(log -> log.log().transaction()).toList());
   }
 
   /** The key by which entries are grouped. */

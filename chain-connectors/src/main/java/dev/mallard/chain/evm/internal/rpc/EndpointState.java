@@ -70,6 +70,7 @@ public final class EndpointState {
   private int faultsInARow;
 
   private long failures;
+  private long timesFaulty;
   private String lastError = "";
   private Instant nextFaultLogAt = Instant.MIN;
   private boolean isFaultLogged;
@@ -86,6 +87,15 @@ public final class EndpointState {
 
   public String name() {
     return endpoint.name();
+  }
+
+  public boolean isOf(RpcEndpoint other) {
+    return endpoint.equals(other);
+  }
+
+  /** Returns a number that rises with every failed read and every failed check. */
+  public synchronized long faults() {
+    return failures + timesFaulty;
   }
 
   /**
@@ -255,6 +265,7 @@ public final class EndpointState {
   }
 
   private void onFault(State next, String reason) {
+    timesFaulty++;
     enter(next, reason);
     faultyUntil = Instant.MIN;
     checkDueAt = clock.instant().plus(RpcBackoff.delay(limits, faultsInARow++));

@@ -11,10 +11,12 @@ import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.chain.evm.internal.probe.EvmTrial;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +35,10 @@ public final class EvmSubmitter implements DeliverySubmitter {
   private final BridgeAddress payer;
   private final NonceQueue queue;
   private final BooleanSupplier hasEmptyBlocks;
+
+  /** Tells whether a recent block has logs of a transaction, so that its receipt should exist. */
+  private final Predicate<Hash32> isSeen;
+
   private final long transactionBytesMax;
   private final GasLimitPolicy gasLimitPolicy;
   private final RecoveryProbe probe;
@@ -53,7 +59,9 @@ public final class EvmSubmitter implements DeliverySubmitter {
       NonceQueue queue,
       long gasMax,
       long transactionBytesMax,
-      BooleanSupplier hasEmptyBlocks) {
+      BooleanSupplier hasEmptyBlocks,
+      Predicate<Hash32> isSeen) {
+    this.isSeen = isSeen;
     this.transactionBytesMax =
         Math.min(transactionBytesMax, DeliveryBudget.TRANSACTION_BYTES_USUAL);
     this.pool = pool;
@@ -72,6 +80,7 @@ public final class EvmSubmitter implements DeliverySubmitter {
     this.inbox = stalled.inbox;
     this.payer = stalled.payer;
     this.queue = stalled.queue;
+    this.isSeen = stalled.isSeen;
     this.hasEmptyBlocks = stalled.hasEmptyBlocks;
     this.gasLimitPolicy = stalled.gasLimitPolicy.withoutEstimates();
     this.probe = stalled.probe.copy();
@@ -210,6 +219,13 @@ public final class EvmSubmitter implements DeliverySubmitter {
 
   @Override
   public SubmissionStatus check(Submission.Sent sent) throws ChainUnavailableException {
+    if (isSeen.test(sent.transaction())) {
+      Optional<SubmissionStatus.Mined> receipt =
+          new TransactionLookup(pool).receiptOfSeen(sent.transaction());
+      if (receipt.isPresent() && receipt.get().success() && queue.tryComplete(sent)) {
+        return receipt.get();
+      }
+    }
     Optional<DeliveryCall> call = queue.callOf(sent);
     SubmissionStatus status = queue.check(sent);
     if (status instanceof SubmissionStatus.Mined mined && !mined.success()) {

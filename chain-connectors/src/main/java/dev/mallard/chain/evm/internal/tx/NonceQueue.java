@@ -481,6 +481,14 @@ public final class NonceQueue {
     return new SubmissionStatus.Pending(delivery.current());
   }
 
+  /** Stops tracking a delivery that has a receipt. Returns false unless its nonce is used. */
+  synchronized boolean tryComplete(Submission.Sent sent) throws ChainUnavailableException {
+    long nonce = findDelivery(sent).map(PendingDelivery::nonce).orElse(sent.nonce());
+    boolean isUsed = nonce < minedCount || nonce < refreshAccount().mined();
+    findDelivery(sent).filter(_ -> isUsed).ifPresent(deliveries::remove);
+    return isUsed;
+  }
+
   private SubmissionStatus checkUsedNonce(PendingDelivery delivery, long block)
       throws ChainUnavailableException {
     Optional<SubmissionStatus.Mined> receipt = lookup.findAtTip(delivery.hashes()).mined();

@@ -39,6 +39,24 @@ public record TransactionLookup(RpcPool pool) {
     return status.isPooled() ? new SubmissionStatus.Pending(sent) : new SubmissionStatus.Dropped();
   }
 
+  /**
+   * Requests only the receipt of a transaction whose logs were seen. Empty after a reorg, or if the
+   * endpoint has not indexed it yet.
+   */
+  Optional<SubmissionStatus.Mined> receiptOfSeen(Hash32 hash) throws ChainUnavailableException {
+    RpcPool.Reading<Optional<SubmissionStatus.Mined>> reading =
+        endpoint -> {
+          RpcResponse receipt =
+              pool.tip()
+                  .send(endpoint, calls("eth_getTransactionReceipt", List.of(hash)))
+                  .getFirst();
+          return isUnknown(receipt)
+              ? Optional.empty()
+              : Optional.of(mined(receipt.object("a receipt"), hash));
+        };
+    return pool.tip().readFresh(() -> pool.read("the status of a transaction", reading));
+  }
+
   /** Returns whether a pool holds one of the transactions; true if the look-up fails. */
   boolean mayBePooled(List<Hash32> hashes) {
     try {

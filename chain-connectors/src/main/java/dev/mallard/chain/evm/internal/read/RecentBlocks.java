@@ -1,0 +1,277 @@
+package dev.mallard.chain.evm.internal.read;
+
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.ChainHeads;
+import dev.mallard.chain.InboxEvent;
+import dev.mallard.chain.UnfinalEntries;
+import dev.mallard.chain.evm.internal.rpc.EndpointState;
+import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
+import dev.mallard.chain.evm.internal.rpc.RpcPool;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Caches the headers and logs of recent blocks by hash, from when a block is the newest until it
+ * has been read as a finalized one. {@link LogPrefetcher} fills it.
+ *
+ * <p>All logs come from the endpoint in use. The cache is emptied when that endpoint has a fault or
+ * is replaced, and stays empty with an RPC quorum above one. Thread-safe.
+ */
+public final class RecentBlocks {
+  /** How long a block stays cached. It must expire, because a response may be wrong. */
+  static final Duration LIFETIME = Duration.ofSeconds(60);
+
+  /** The maximum number of cached blocks ([G-4]). */
+  private static final int BLOCKS_MAX = 64;
+
+  /** The maximum size of the cached logs ([G-4]). */
+  private static final int BYTES_MAX = 8 << 20;
+
+  /** Logs stay this many blocks behind the Outbox's cursor, because events are read later. */
+  private static final int READ_BLOCKS_KEPT = 3;
+
+  private final RpcPool pool;
+  private final InstantSource clock;
+  private final SequencedMap<BlockRef, Cached> blocks = new LinkedHashMap<>();
+  private @Nullable ChainHeads heads;
+  private int endpoint;
+  private long faults;
+  private long generation;
+  private long bytes;
+
+  private record Cached(BlockHead head, Instant expiresAt, Map<RsmId, BlockLogs> logs) {}
+
+  /**
+   * A permission to cache logs of the latest block, which lapses when the cache is emptied.
+   *
+   * @param endpoint the index of the endpoint that must serve them
+   */
+  record Ticket(ChainHeads heads, int endpoint, long generation) {}
+
+  /**
+   * The cached part of the blocks that an {@link OutboxScan} covers.
+   *
+   * @param linked all headers after the cursor up to the finalized head, or none if one is missing
+   */
+  record Span(List<BlockHead> linked, Map<BlockRef, BlockLogs> logs) {
+    static final Span NONE = new Span(List.of(), Map.of());
+
+    boolean isEmpty() {
+      return linked.isEmpty() && logs.isEmpty();
+    }
+  }
+
+  public RecentBlocks(RpcPool pool, InstantSource clock) {
+    this.pool = pool;
+    this.clock = clock;
+  }
+
+  /** Forgets all blocks, and discards the responses to requests that are in flight. */
+  public synchronized void clear() {
+    blocks.clear();
+    bytes = 0;
+    generation++;
+  }
+
+  /** Records checked heads, whose ancestors count as the canonical chain from now on. */
+  synchronized void onHeads(ChainHeads next) {
+    boolean isOutdated =
+        heads != null && next.finalized().ref().number() < heads.finalized().ref().number();
+    if (pool.quorum() > 1 || isOutdated) {
+      return;
+    }
+    heads = next;
+    dropInvalid();
+    add(next.finalized());
+    add(next.latest());
+  }
+
+  private void add(BlockHead head) {
+    @Nullable Cached known = blocks.get(head.ref());
+    if (known == null) {
+      blocks.put(head.ref(), new Cached(head, clock.instant().plus(LIFETIME), new HashMap<>()));
+    } else if (!known.head().equals(head)) {
+      clear(); // One of the two responses was wrong.
+    }
+  }
+
+  /** Returns a ticket, unless the latest block is unknown or has its logs about that chain. */
+  synchronized Optional<Ticket> ticket(RsmId other) {
+    dropInvalid();
+    return heads == null
+            || !blocks.containsKey(heads.latest().ref())
+            || logs(other, heads.latest().ref()) != null
+        ? Optional.empty()
+        : Optional.of(new Ticket(heads, endpoint, generation));
+  }
+
+  synchronized void put(Ticket ticket, RsmId other, BlockLogs logs) {
+    @Nullable Cached block = blocks.get(ticket.heads().latest().ref());
+    if (ticket.generation() == generation
+        && block != null
+        && block.logs().putIfAbsent(other, logs) == null) {
+      bytes += logs.bytes();
+    }
+    dropInvalid();
+  }
+
+  /** Frees the logs of blocks that the Outbox's cursor has left behind. */
+  synchronized void onRead(RsmId other, BlockRef cursor) {
+    for (Cached block : blocks.values()) {
+      if (block.head().ref().number() < cursor.number() - READ_BLOCKS_KEPT) {
+        @Nullable BlockLogs freed = block.logs().remove(other);
+        bytes -= freed == null ? 0 : freed.bytes();
+      }
+    }
+  }
+
+  /** Returns the cached headers among the given blocks, for a read at the given endpoint. */
+  synchronized Map<BlockRef, BlockHead> headers(RpcEndpoint reader, Set<BlockRef> wanted) {
+    Map<BlockRef, BlockHead> found = new HashMap<>();
+    if (isFrom(reader)) {
+      for (BlockRef ref : wanted) {
+        @Nullable Cached block = blocks.get(ref);
+        if (block != null) {
+          found.put(ref, block.head());
+        }
+      }
+    }
+    return found;
+  }
+
+  /** Returns what the given endpoint has served of the blocks after a cursor. */
+  synchronized Span span(RpcEndpoint reader, RsmId other, BlockRef cursor, BlockHead finalized) {
+    if (!isFrom(reader)) {
+      return Span.NONE;
+    }
+    Map<BlockRef, BlockLogs> found = new HashMap<>();
+    for (BlockRef ref : blocks.keySet()) {
+      @Nullable BlockLogs logs = ref.number() > cursor.number() ? logs(other, ref) : null;
+      if (logs != null) {
+        found.put(ref, logs);
+      }
+    }
+    List<BlockHead> chain = chain(cursor.number() + 1, finalized);
+    boolean isLinked = !chain.isEmpty() && parent(chain.getFirst()).equals(cursor);
+    return new Span(isLinked ? chain : List.of(), found);
+  }
+
+  synchronized Optional<BlockLogs.Deliveries> deliveries(RsmId source, BlockRef block) {
+    dropInvalid();
+    return Optional.ofNullable(logs(source, block)).flatMap(BlockLogs::deliveries);
+  }
+
+  /** Returns whether a cached block, which need not be canonical, has events of a transaction. */
+  public synchronized boolean hasEventsOf(RsmId source, Hash32 transaction) {
+    dropInvalid();
+    for (BlockRef block : blocks.sequencedKeySet().reversed()) {
+      @Nullable BlockLogs logs = logs(source, block);
+      if (logs != null && logs.hasEventsOf(transaction)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns the events of the canonical blocks {@code from..to}, if all of them are cached. */
+  synchronized Optional<List<InboxEvent>> events(RsmId source, long from, long to) {
+    dropInvalid();
+    if (heads == null || from > to) {
+      return Optional.empty();
+    }
+    // The latest block may be on a fork, so finalized blocks are found from the finalized head.
+    List<BlockHead> chain =
+        chain(from, to <= heads.finalized().ref().number() ? heads.finalized() : heads.latest());
+    if (chain.size() <= to - from) {
+      return Optional.empty();
+    }
+    List<InboxEvent> events = new ArrayList<>();
+    for (BlockHead block : chain.subList(0, (int) (to - from + 1))) {
+      @Nullable BlockLogs logs = logs(source, block.ref());
+      if (logs == null || logs.deliveries().isEmpty()) {
+        return Optional.empty();
+      }
+      events.addAll(logs.deliveries().get().events());
+    }
+    return Optional.of(events);
+  }
+
+  /** Returns a block's entries to the given chains for display, if all of them are cached. */
+  public synchronized Optional<List<UnfinalEntries>> unfinal(
+      RsmId chain, List<RsmId> others, BlockHead block) {
+    dropInvalid();
+    List<UnfinalEntries> entries = new ArrayList<>();
+    for (RsmId other : others) {
+      @Nullable BlockLogs logs = logs(other, block.ref());
+      if (logs == null) {
+        return Optional.empty();
+      }
+      if (!logs.sent().isEmpty()) {
+        entries.add(UnfinalReader.entries(new StreamId(chain, other), block, logs.sent()));
+      }
+    }
+    return others.isEmpty() ? Optional.empty() : Optional.of(entries);
+  }
+
+  /** Returns the blocks from a height up to a head, by parent hash, or none if one is missing. */
+  private List<BlockHead> chain(long from, BlockHead head) {
+    List<BlockHead> chain = new ArrayList<>(List.of(head));
+    for (long number = head.ref().number(); number > from; number--) {
+      @Nullable Cached parent = blocks.get(parent(chain.getLast()));
+      if (parent == null) {
+        return List.of();
+      }
+      chain.add(parent.head());
+    }
+    return from > head.ref().number() ? List.of() : chain.reversed();
+  }
+
+  static BlockRef parent(BlockHead block) {
+    return new BlockRef(Math.max(0, block.ref().number() - 1), block.parentHash());
+  }
+
+  private @Nullable BlockLogs logs(RsmId other, BlockRef ref) {
+    @Nullable Cached block = blocks.get(ref);
+    return block == null ? null : block.logs().get(other);
+  }
+
+  private boolean isFrom(RpcEndpoint reader) {
+    dropInvalid();
+    return pool.endpoints().get(endpoint).isOf(reader);
+  }
+
+  /** Drops everything after a fault or a failover, and otherwise expired and surplus blocks. */
+  private void dropInvalid() {
+    int inUse = pool.indexInUse();
+    EndpointState state = pool.endpoints().get(inUse);
+    long faultsNow = state.faults();
+    if (inUse != endpoint || faultsNow != faults || !state.servesReads()) {
+      endpoint = inUse;
+      faults = faultsNow;
+      clear();
+    }
+    Instant now = clock.instant();
+    while (!blocks.isEmpty()
+        && (blocks.size() > BLOCKS_MAX
+            || bytes > BYTES_MAX
+            || !now.isBefore(blocks.firstEntry().getValue().expiresAt()))) {
+      for (BlockLogs freed : blocks.pollFirstEntry().getValue().logs().values()) {
+        bytes -= freed.bytes();
+      }
+    }
+  }
+}

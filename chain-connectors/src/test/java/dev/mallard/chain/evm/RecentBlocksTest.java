@@ -1,0 +1,394 @@
+package dev.mallard.chain.evm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.BlockEntries;
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.ChainHeads;
+import dev.mallard.chain.DeliverySubmitter;
+import dev.mallard.chain.FinalityProof;
+import dev.mallard.chain.InboxEvent;
+import dev.mallard.chain.InboxState;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.OutboxCursor;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.OutboxRead;
+import dev.mallard.chain.Submission;
+import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.chain.evm.internal.rpc.NewHeadSubscriptionTest;
+import dev.mallard.chain.kit.Submissions;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Tests the requests that a busy block costs, and the cache behind them under reorgs and faults.
+ */
+@Tag("OUT-2")
+final class RecentBlocksTest {
+  @AutoClose private Anvil anvil;
+  @AutoClose private MisbehavingRpc proxy;
+  @AutoClose private MisbehavingRpc backup;
+  @AutoClose private ChainConnector chain;
+  private TestBridge bridge;
+  private Consumer<Optional<Hash32>> onNewHead;
+  private boolean isNotified = true;
+  private Instant now = Instant.now();
+  private ChainHeads heads;
+  private OutboxCursor cursor;
+  private long delivered;
+
+  @BeforeEach
+  void start(@TempDir Path folder) throws Exception {
+    anvil = Anvil.start(folder, 7001);
+    anvil.rpc("anvil_setBlockTimestampInterval", 1);
+    bridge = new TestBridge(anvil);
+    proxy = MisbehavingRpc.inFrontOf(anvil);
+    backup = MisbehavingRpc.inFrontOf(anvil);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 2", "false, 3"})
+  void aBusyBlockCostsOneLogRequest(boolean hasNotifications, int requests) throws Exception {
+    isNotified = hasNotifications;
+    connect(1, ChainProfile.NONE);
+    for (int block = 1; block <= 5; block++) {
+      long before = proxy.requests();
+      mineBusy(150);
+      assertEquals(
+          150,
+          chain.unfinal(heads.latest().ref().number(), heads.latest()).getFirst().entries().size());
+      assertEquals(2, events(heads.latest()).size());
+      if (block > 2) {
+        assertEquals(block - 2, confirm().count());
+        assertEquals(2, events(heads.finalized()).size());
+        assertEquals(150, readAll().size());
+      }
+      assertEquals(requests, proxy.requests() - before, "block " + block);
+    }
+  }
+
+  @Test
+  void instantFinalityAlsoCostsTwoRequests() throws Exception {
+    connect(1, ChainProfile.INSTANT);
+    long before = proxy.requests();
+    mineBusy(3);
+    assertEquals(1, confirm().count());
+    assertEquals(2, events(heads.finalized()).size());
+    assertEquals(3, readAll().size());
+    assertEquals(2, proxy.requests() - before);
+  }
+
+  @Test
+  void aLaggingCursorReadsCachedBlocksWithoutARequest() throws Exception {
+    connect(1, ChainProfile.NONE);
+    mineBusy(150);
+    mineEmpty(1);
+    mineBusy(2);
+    mineEmpty(2);
+    long before = proxy.requests();
+    requireTrueReads();
+    assertEquals(before, proxy.requests());
+    assertEquals(152, cursor.count());
+  }
+
+  @Test
+  void theLogsOfAReplacedBlockAreNotUsed() throws Exception {
+    connect(1, ChainProfile.NONE);
+    String snapshot = anvil.rpc("evm_snapshot").stringValue();
+    mineBusy(5);
+    anvil.rpc("evm_revert", snapshot);
+    bridge.send(2);
+    poll();
+    assertEquals(List.of(), events(heads.latest()));
+    assertEquals(
+        2,
+        chain.unfinal(heads.latest().ref().number(), heads.latest()).getFirst().entries().size());
+    mineEmpty(2);
+    requireTrueReads();
+    assertEquals(2, cursor.count());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"empty", "missing", "repeated", "block", "data", "error"})
+  void aWrongResponseDoesNotPersist(String fault) throws Exception {
+    connect(1, ChainProfile.NONE);
+    for (BridgeAddress contract : List.of(bridge.outbox(), bridge.inbox())) {
+      proxy.inject(spoil(contract, fault));
+      mineBusy(3);
+      proxy.clearFaults();
+      mineEmpty(2);
+      requireTrueReads();
+      now = now.plusSeconds(61);
+      mineEmpty(3);
+    }
+    assertEquals(6, cursor.count());
+  }
+
+  @Test
+  void aLastingForgeryIsReported() throws Exception {
+    connect(1, ChainProfile.NONE);
+    proxy.inject(spoil(bridge.outbox(), "data"));
+    backup.inject(spoil(bridge.outbox(), "data"));
+    mineBusy(3);
+    mineEmpty(2);
+    assertInstanceOf(
+        OutboxRead.Suspect.class,
+        chain.readOutbox(bridge.outgoing(), cursor, heads.finalized(), 32));
+  }
+
+  @Test
+  @Tag("GC-3")
+  void aCachedDeliveryConfirmsOnlyItsOwnState() throws Exception {
+    connect(1, ChainProfile.INSTANT);
+    mineBusy(1);
+    InboxState real = chain.inbox(bridge.incoming(), heads.finalized().ref());
+    assertEquals(
+        real,
+        chain.confirmInbox(
+            bridge.incoming(), new InboxState(real.at(), 9, 9, real.epoch(), real.acc())));
+  }
+
+  @Test
+  void aRefusalPausesPrefetching() throws Exception {
+    connect(1, ChainProfile.NONE);
+    proxy.inject(spoil(bridge.outbox(), "error"));
+    mineBusy(1);
+    long before = proxy.requests();
+    mineBusy(1);
+    assertEquals(1, proxy.requests() - before);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"drop", "expiry", "failover"})
+  void anUndetectedErrorLeavesTheCache(String cause) throws Exception {
+    connect(1, ChainProfile.INSTANT);
+    proxy.inject(spoil(bridge.inbox(), "transaction"));
+    mineBusy(1);
+    proxy.clearFaults();
+    assertEquals(Hash32.ZERO, events(heads.latest()).getFirst().transaction());
+    switch (cause) {
+      case "drop" -> chain.dropCaches();
+      case "expiry" -> now = now.plusSeconds(61);
+      default -> {
+        proxy.inject(MisbehavingRpc.Fault.STATUS_500);
+        heads = chain.heads();
+      }
+    }
+    requireTrueReads();
+  }
+
+  @Test
+  @Tag("OUT-5")
+  void oneEndpointsLogsDoNotSatisfyAQuorum() throws Exception {
+    connect(2, ChainProfile.NONE);
+    backup.inject(spoil(bridge.outbox(), "empty"));
+    mineBusy(3);
+    mineEmpty(2);
+    assertInstanceOf(
+        OutboxRead.Suspect.class,
+        chain.readOutbox(bridge.outgoing(), cursor, heads.finalized(), 32));
+  }
+
+  @Test
+  void aSeenDeliveryIsCheckedByItsReceipt() throws Exception {
+    connect(1, ChainProfile.NONE);
+    DeliverySubmitter submitter = chain.submitter(bridge.incoming());
+    anvil.stopMining();
+    List<Submission.Sent> sent = new ArrayList<>();
+    for (int index = 1; index <= 3; index++) {
+      sent.add(new Submissions(submitter).sent(bridge.delivery(index, index)));
+    }
+    mineEmpty(1);
+    long before = proxy.requests();
+    for (Submission.Sent each : sent) {
+      assertTrue(assertInstanceOf(SubmissionStatus.Mined.class, submitter.check(each)).success());
+    }
+    assertEquals(4, proxy.requests() - before, "the receipts, and the account once");
+  }
+
+  @Test
+  void aDeliveryInAReplacedBlockStaysPending() throws Exception {
+    connect(1, ChainProfile.NONE);
+    DeliverySubmitter submitter = chain.submitter(bridge.incoming());
+    anvil.stopMining();
+    String snapshot = anvil.rpc("evm_snapshot").stringValue();
+    Submission.Sent sent = new Submissions(submitter).sent(bridge.delivery(1, 1));
+    mineEmpty(1);
+    anvil.rpc("evm_revert", snapshot);
+    mineEmpty(1);
+    assertInstanceOf(SubmissionStatus.Pending.class, submitter.check(sent));
+  }
+
+  private static MisbehavingRpc.Rewriter spoil(BridgeAddress contract, String fault) {
+    return (method, params, response) -> {
+      if (method.equals("eth_getLogs")
+          && params.at("/0/address").stringValue().equals(contract.toHex())
+          && !response.get("result").isEmpty()) {
+        spoil(response, fault);
+      }
+    };
+  }
+
+  private static void spoil(ObjectNode response, String fault) {
+    ArrayNode logs = (ArrayNode) response.get("result");
+    ObjectNode first = (ObjectNode) logs.get(0);
+    String data = first.get("data").stringValue();
+    switch (fault) {
+      case "empty" -> logs.removeAll();
+      case "missing" -> logs.remove(0);
+      case "repeated" -> logs.add(logs.get(1));
+      case "block" -> first.put("blockHash", Hash32.ZERO.toHex());
+      case "transaction" -> first.put("transactionHash", Hash32.ZERO.toHex());
+      // The second word is an entry's gas limit, and a delivery's last index.
+      case "data" -> first.put("data", data.substring(0, 129) + "7" + data.substring(130));
+      default -> response.putObject("error").put("code", -32000).put("message", "too many logs");
+    }
+  }
+
+  private void connect(int quorum, ChainProfile profile) throws Exception {
+    EvmOptions options =
+        NewHeadSubscriptionTest.withWebSocket(
+            bridge.options(List.of(proxy.url(), backup.url())), anvil.port());
+    chain =
+        new EvmConnector(
+            options,
+            profile,
+            FinalityProof.NODE_IS_TRUSTED,
+            new KeccakAccumulator(),
+            new CredentialsSigner(TestBridge.KEY),
+            quorum,
+            new Environment());
+    cursor = chain.start(bridge.outgoing());
+    mineEmpty(3);
+    assertEquals(List.of(), readAll());
+  }
+
+  /** Mines and polls a block that has entries and a delivery. */
+  private void mineBusy(int entries) throws Exception {
+    delivered++;
+    anvil.rpc("evm_setAutomine", false);
+    bridge.enqueue(entries, bridge.delivery(delivered, delivered));
+    anvil.mine(1);
+    anvil.rpc("evm_setAutomine", true);
+    poll();
+  }
+
+  private void mineEmpty(int blocks) throws Exception {
+    for (int i = 0; i < blocks; i++) {
+      anvil.mine(1);
+      poll();
+    }
+  }
+
+  private void poll() throws Exception {
+    if (isNotified) {
+      onNewHead.accept(
+          Optional.of(
+              Hash32.fromHex(
+                  anvil.rpc("eth_getBlockByNumber", "latest", false).get("hash").stringValue())));
+    }
+    heads = chain.heads();
+    chain.inbox(bridge.incoming(), heads.latest().ref());
+  }
+
+  private InboxState confirm() throws Exception {
+    return chain.confirmInbox(
+        bridge.incoming(), chain.inbox(bridge.incoming(), heads.finalized().ref()));
+  }
+
+  private List<InboxEvent> events(BlockHead block) throws Exception {
+    return chain.inboxEvents(bridge.incoming(), block.ref().number(), block.ref().number());
+  }
+
+  private List<OutboxEntry> readAll() throws Exception {
+    return readAll(chain).stream().flatMap(block -> block.entries().stream()).toList();
+  }
+
+  private List<BlockEntries> readAll(ChainConnector reader) throws Exception {
+    List<BlockEntries> blocks = new ArrayList<>();
+    OutboxRead.Progress read;
+    do {
+      read =
+          assertInstanceOf(
+              OutboxRead.Progress.class,
+              reader.readOutbox(bridge.outgoing(), cursor, heads.finalized(), 32));
+      blocks.addAll(read.blocks());
+      cursor = read.next();
+    } while (read.isLastOpen());
+    return blocks;
+  }
+
+  /**
+   * Compares the finalized events and entries with those of a connector that has cached nothing.
+   */
+  private void requireTrueReads() throws Exception {
+    try (ChainConnector direct = bridge.connectorWithDefaultLimits(anvil.url())) {
+      long block = heads.finalized().ref().number();
+      assertEquals(direct.inboxEvents(bridge.incoming(), block, block), events(heads.finalized()));
+      OutboxCursor from = cursor;
+      List<BlockEntries> expected = readAll(direct);
+      cursor = from;
+      assertEquals(expected, readAll(chain));
+    }
+  }
+
+  /** Real HTTP, with the test's clock and notifications, and without background checks. */
+  private final class Environment implements RpcEnvironment {
+    private final RpcEnvironment system = RpcEnvironment.system(RpcLimits.DEFAULT);
+
+    @Override
+    public Transport connect(URI url, Duration timeout, int responseBytesMax) {
+      return system.connect(url, Duration.ofMinutes(1), responseBytesMax);
+    }
+
+    @Override
+    public RpcEnvironment.Timer timer() {
+      return system.timer();
+    }
+
+    @Override
+    public InstantSource wallClock() {
+      return () -> now;
+    }
+
+    @Override
+    public InstantSource steadyClock() {
+      return () -> now;
+    }
+
+    @Override
+    public void execute(Runnable task) {}
+
+    @Override
+    public void watchHeads(URI url, Consumer<Optional<Hash32>> listener) {
+      onNewHead = listener;
+    }
+
+    @Override
+    public void close() {
+      system.close();
+    }
+  }
+}
