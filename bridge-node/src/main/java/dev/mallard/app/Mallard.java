@@ -57,6 +57,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -109,16 +110,21 @@ public final class Mallard extends CommandGroup {
    * completion}.
    */
   public static CommandLine commandLineFor(String[] arguments, Object... extraCommands) {
-    List<Object> all = Stream.concat(Stream.of(extraCommands), subcommands().stream()).toList();
-    List<Object> named =
+    List<Subcommand> all =
+        Stream.concat(
+                Stream.of(extraCommands)
+                    .map(extra -> new Subcommand(extra.getClass(), () -> extra)),
+                subcommands().stream())
+            .toList();
+    List<Subcommand> named =
         all.stream()
-            .filter(subcommand ->
-                arguments.length > 0
-                    && isNamed(subcommand, arguments[0])
-                    && !needsAllSubcommands(subcommand))
+            .filter(one ->
+                arguments.length > 0 && one.isNamed(arguments[0]) && !one.needsAllSubcommands())
+            .limit(1)
             .toList();
     CommandLine mallard = new CommandLine(new Mallard());
-    for (Object element : named.isEmpty() ? all : named) {
+    for (Subcommand subcommand : named.isEmpty() ? all : named) {
+      Object element = subcommand.factory().get();
       mallard.addSubcommand(
           element instanceof CommandGroup group ? group.withSubcommands() : element);
     }
@@ -205,50 +211,56 @@ public final class Mallard extends CommandGroup {
         .forEach(warning -> command.getErr().println("warning: " + warning));
   }
 
-  private static List<Object> subcommands() {
+  private static List<Subcommand> subcommands() {
     return List.of(
-        new KeyCommand(),
-        new InitCommand(),
-        new ValidatorCommand(new ConfiguredNodeDependencies()),
-        new CouncilCommand(),
-        new RecoverCommand(),
-        new CheckCommand(new ConfiguredNodeDependencies()),
-        new NodeCommand(MallardNode::start, ExitHook.ofProcess()),
-        new StatusCommand(),
-        new DoctorCommand(),
-        new IndexCommand(),
-        new TransferCommand(),
-        new MessageCommand(),
-        new AuditCommand(),
-        new DeliverCommand(),
-        new ClaimCommand(),
-        new ReleaseCommand(),
-        new RetryCommand(),
-        new PauseCommand(),
-        new ResumeCommand(),
-        new MigrateCommand(),
-        new ProbeCommand(),
-        new DeployCommand(),
-        new FingerprintCommand(),
-        new ConnectCommand(),
-        new PriceCommand(),
-        new TokenCommand(),
-        new GatewayCommand(),
-        new LedgerCommand(),
-        new MirrorCommand(),
-        new ReconcileCommand(),
-        new HelpCommand(),
-        new CompletionCommand());
+        new Subcommand(KeyCommand.class, KeyCommand::new),
+        new Subcommand(InitCommand.class, InitCommand::new),
+        new Subcommand(
+            ValidatorCommand.class, () -> new ValidatorCommand(new ConfiguredNodeDependencies())),
+        new Subcommand(CouncilCommand.class, CouncilCommand::new),
+        new Subcommand(RecoverCommand.class, RecoverCommand::new),
+        new Subcommand(
+            CheckCommand.class, () -> new CheckCommand(new ConfiguredNodeDependencies())),
+        new Subcommand(
+            NodeCommand.class, () -> new NodeCommand(MallardNode::start, ExitHook.ofProcess())),
+        new Subcommand(StatusCommand.class, StatusCommand::new),
+        new Subcommand(DoctorCommand.class, DoctorCommand::new),
+        new Subcommand(IndexCommand.class, IndexCommand::new),
+        new Subcommand(TransferCommand.class, TransferCommand::new),
+        new Subcommand(MessageCommand.class, MessageCommand::new),
+        new Subcommand(AuditCommand.class, AuditCommand::new),
+        new Subcommand(DeliverCommand.class, DeliverCommand::new),
+        new Subcommand(ClaimCommand.class, ClaimCommand::new),
+        new Subcommand(ReleaseCommand.class, ReleaseCommand::new),
+        new Subcommand(RetryCommand.class, RetryCommand::new),
+        new Subcommand(PauseCommand.class, PauseCommand::new),
+        new Subcommand(ResumeCommand.class, ResumeCommand::new),
+        new Subcommand(MigrateCommand.class, MigrateCommand::new),
+        new Subcommand(ProbeCommand.class, ProbeCommand::new),
+        new Subcommand(DeployCommand.class, DeployCommand::new),
+        new Subcommand(FingerprintCommand.class, FingerprintCommand::new),
+        new Subcommand(ConnectCommand.class, ConnectCommand::new),
+        new Subcommand(PriceCommand.class, PriceCommand::new),
+        new Subcommand(TokenCommand.class, TokenCommand::new),
+        new Subcommand(GatewayCommand.class, GatewayCommand::new),
+        new Subcommand(LedgerCommand.class, LedgerCommand::new),
+        new Subcommand(MirrorCommand.class, MirrorCommand::new),
+        new Subcommand(ReconcileCommand.class, ReconcileCommand::new),
+        new Subcommand(HelpCommand.class, HelpCommand::new),
+        new Subcommand(CompletionCommand.class, CompletionCommand::new));
   }
 
-  private static boolean needsAllSubcommands(Object command) {
-    return command instanceof HelpCommand || command instanceof CompletionCommand;
-  }
+  /** A subcommand whose class is not initialized until the command line needs it. */
+  private record Subcommand(Class<?> type, Supplier<Object> factory) {
+    boolean needsAllSubcommands() {
+      return type == HelpCommand.class || type == CompletionCommand.class;
+    }
 
-  private static boolean isNamed(Object command, String word) {
-    Command annotation = command.getClass().getAnnotation(Command.class);
-    return annotation != null
-        && (annotation.name().equals(word) || List.of(annotation.aliases()).contains(word));
+    boolean isNamed(String word) {
+      Command annotation = type.getAnnotation(Command.class);
+      return annotation != null
+          && (annotation.name().equals(word) || List.of(annotation.aliases()).contains(word));
+    }
   }
 
   /**

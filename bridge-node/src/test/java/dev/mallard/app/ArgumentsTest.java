@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,17 @@ final class ArgumentsTest {
     assertFails("fingerprint $X/absent.toml", 1, "is taken literally, as a relative path");
     assertFails(
         "audit --chain ~ann/a.toml --chain ~ann/b.toml", 69, "warning: --chain is taken literally");
+  }
+
+  @Test
+  void eachNameAndAliasCreatesOnlyItsOwnCommand() {
+    var all = Mallard.commandLine().getSubcommands();
+    all.forEach((name, command) ->
+        assertEquals(
+            Set.of("help", "completion").contains(name)
+                ? all.keySet()
+                : command.getCommandSpec().names(),
+            Mallard.commandLineFor(new String[] {name}).getSubcommands().keySet()));
   }
 
   private static void assertFails(String command, int exitCode, String message) {

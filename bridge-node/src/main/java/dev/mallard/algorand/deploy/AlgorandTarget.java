@@ -10,6 +10,7 @@ import dev.mallard.chain.algorand.internal.app.Deployer;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.model.deploy.Assessment;
 import dev.mallard.family.model.deploy.DeployDraft;
@@ -74,7 +75,7 @@ public record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback
             + algo(
                 Deposits.STREAM
                     + Deposits.source(settings.pagesMin())
-                    + WrappedAssets.FIRST_SLOTS_DEPOSIT)
+                    + WrappedAssets.FIRST_SLOTS * TokenClient.RECORD_DEPOSIT)
             + ".");
     return new DeployDraft(
         settings.chain(),

@@ -1,7 +1,6 @@
 package dev.mallard.algorand.token;
 
 import dev.mallard.chain.algorand.internal.token.TokenBox;
-import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.family.model.token.TokenRules;
 import java.time.Duration;
 import java.util.Optional;
@@ -10,9 +9,6 @@ import java.util.Optional;
 public final class WrappedAssets {
   /** The slots for delayed transfers with which a connection begins. */
   public static final long FIRST_SLOTS = 32;
-
-  /** The microALGO that a new connection locks for its slots. */
-  public static final long FIRST_SLOTS_DEPOSIT = FIRST_SLOTS * TokenClient.RECORD_DEPOSIT;
 
   /** A limit's capacity and its refill during the longest wait must fit 64 bits together. */
   public static final TokenRules RULES =
