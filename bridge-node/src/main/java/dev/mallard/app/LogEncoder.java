@@ -11,9 +11,9 @@ import dev.mallard.chain.Printable;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The log encoder that {@code logback.xml} names. It writes plain text or Logback's JSON lines. Log
- * messages quote untrusted text from chains and peers, so in neither format can a message emit a
- * control character or start a new line.
+ * The encoder of the default log. It writes plain text or Logback's JSON lines. Log messages quote
+ * untrusted text from chains and peers, so in neither format can a message emit a control character
+ * or start a new line.
  */
 public final class LogEncoder extends EncoderBase<ILoggingEvent> {
   private static final String PATTERN =

@@ -6,7 +6,7 @@ import java.util.Locale;
 
 /**
  * Validates the environment variables for logging. They are not configuration keys: {@code
- * logback.xml} reads them directly.
+ * LogConfigurator} reads them directly.
  */
 final class LogSettings {
   private static final String PREFIX = "MALLARD_LOG_";

@@ -4,10 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.OutputStreamAppender;
-import ch.qos.logback.core.joran.spi.JoranException;
 import ch.qos.logback.core.status.Status;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
@@ -19,21 +17,16 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 
-/**
- * Tests the shipped {@code logback.xml} with hostile text from a peer in a message, a field and an
- * exception.
- */
+/** Tests the default log with hostile text from a peer in a message, a field and an exception. */
 final class LogEncoderTest {
   private static final String FORGED = "2026-01-01T00:00:00.000Z INFO  NodeCommand [main] Stopped";
   private static final String HOSTILE = "\"\\\033[2J\u009b\u202e\r\n" + FORGED;
 
-  private static String log(Map<String, String> variables) throws JoranException {
+  private static String log(Map<String, String> variables) {
     LoggerContext context = new LoggerContext();
     context.setMDCAdapter(new LogbackMDCAdapter());
     variables.forEach(context::putProperty);
-    JoranConfigurator configurator = new JoranConfigurator();
-    configurator.setContext(context);
-    configurator.doConfigure(LogEncoder.class.getResource("/logback.xml"));
+    LogConfigurator.applyDefaults(context);
     assertTrue(
         context.getStatusManager().getCopyOfStatusList().stream()
             .allMatch(status -> status.getLevel() == Status.INFO),
@@ -48,7 +41,7 @@ final class LogEncoderTest {
   }
 
   @Test
-  void inPlainTextAPeerCannotInjectControlCharactersOrLines() throws JoranException {
+  void inPlainTextAPeerCannotInjectControlCharactersOrLines() {
     String log = log(Map.of());
     List<String> events = log.lines().filter(line -> !line.startsWith("\t")).toList();
     assertEquals(2, events.size(), log);
@@ -59,7 +52,7 @@ final class LogEncoderTest {
   }
 
   @Test
-  void inJsonEachEventIsOneLineThatKeepsItsText() throws JoranException {
+  void inJsonEachEventIsOneLineThatKeepsItsText() {
     String log = log(Map.of("MALLARD_LOG_FORMAT", "json"));
     List<JsonObject> events = log.lines().map(JsonObject::new).toList();
     assertEquals(2, events.size(), log);
