@@ -449,6 +449,20 @@
               <commandlineArgs>-a ${solidity.target}/RevertingReceiver.abi -b ${solidity.target}/RevertingReceiver.bin -p dev.mallard.contracts -o ${wrappers}</commandlineArgs>
             </configuration>
           </execution>
+          <execution>
+            <id>defer-ens-resolvers</id>
+            <phase>process-sources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>node</executable>
+              <arguments>
+                <argument>defer-ens.mjs</argument>
+                <argument>${wrappers}/dev/mallard/contracts</argument>
+              </arguments>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
