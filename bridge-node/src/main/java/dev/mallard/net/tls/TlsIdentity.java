@@ -5,8 +5,7 @@ import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
+import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -14,19 +13,30 @@ import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
-import java.security.spec.ECGenParameterSpec;
+import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.nist.NISTObjectIdentifiers;
+import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
 import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.bc.BcX509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
-import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.crypto.AsymmetricCipherKeyPair;
+import org.bouncycastle.crypto.ec.CustomNamedCurves;
+import org.bouncycastle.crypto.generators.ECKeyPairGenerator;
+import org.bouncycastle.crypto.params.ECKeyGenerationParameters;
+import org.bouncycastle.crypto.params.ECNamedDomainParameters;
+import org.bouncycastle.crypto.util.PrivateKeyInfoFactory;
 import org.bouncycastle.operator.ContentSigner;
 import org.bouncycastle.operator.OperatorCreationException;
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.operator.bc.BcECContentSignerBuilder;
 
 /**
  * A node's TLS key and its self-signed certificate. A node generates a new identity at each start.
@@ -36,8 +46,7 @@ public final class TlsIdentity {
   /** The certificate's validity period. X.509 requires one, but peers do not check it. */
   private static final Duration VALIDITY = Duration.ofDays(100 * 365L);
 
-  private static final String CURVE = "secp256r1";
-  private static final String SIGNATURE = "SHA256withECDSA";
+  private static final ASN1ObjectIdentifier CURVE = SECObjectIdentifiers.secp256r1;
   private static final int SERIAL_BITS = 127;
   private static final Duration CLOCK_SKEW = Duration.ofDays(1);
 
@@ -57,28 +66,40 @@ public final class TlsIdentity {
     Instant from = Instant.now().minus(CLOCK_SKEW);
     Instant until = from.plus(VALIDITY);
     try {
-      KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-      generator.initialize(new ECGenParameterSpec(CURVE), random);
-      KeyPair keys = generator.generateKeyPair();
-      return new TlsIdentity(selfSign(keys, random, from, until), keys.getPrivate());
-    } catch (GeneralSecurityException | OperatorCreationException e) {
+      // The JDK's provider would first build a large table of curve points, which one key and one
+      // signature do not repay.
+      ECKeyPairGenerator generator = new ECKeyPairGenerator();
+      generator.init(
+          new ECKeyGenerationParameters(
+              new ECNamedDomainParameters(CURVE, CustomNamedCurves.getByOID(CURVE)), random));
+      AsymmetricCipherKeyPair keys = generator.generateKeyPair();
+      byte[] pkcs8 = PrivateKeyInfoFactory.createPrivateKeyInfo(keys.getPrivate()).getEncoded();
+      return new TlsIdentity(
+          selfSign(keys, random, from, until),
+          KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(pkcs8)));
+    } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
       throw new IllegalStateException("this Java runtime cannot generate P-256 keys", e);
     }
   }
 
   private static X509Certificate selfSign(
-      KeyPair keys, SecureRandom random, Instant from, Instant until)
-      throws GeneralSecurityException, OperatorCreationException {
+      AsymmetricCipherKeyPair keys, SecureRandom random, Instant from, Instant until)
+      throws GeneralSecurityException, OperatorCreationException, IOException {
     X500Name name = new X500Name("CN=mallard");
     X509v3CertificateBuilder builder =
-        new JcaX509v3CertificateBuilder(
+        new BcX509v3CertificateBuilder(
             name,
             new BigInteger(SERIAL_BITS, random).setBit(SERIAL_BITS),
             Date.from(from),
             Date.from(until),
             name,
             keys.getPublic());
-    ContentSigner signer = new JcaContentSignerBuilder(SIGNATURE).build(keys.getPrivate());
+    ContentSigner signer =
+        new BcECContentSignerBuilder(
+                new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256),
+                new AlgorithmIdentifier(NISTObjectIdentifiers.id_sha256))
+            .setSecureRandom(random)
+            .build(keys.getPrivate());
     return new JcaX509CertificateConverter().getCertificate(builder.build(signer));
   }
 
