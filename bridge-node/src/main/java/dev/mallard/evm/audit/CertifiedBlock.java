@@ -65,15 +65,17 @@ record CertifiedBlock(PinnedChain source, BigInteger destination) {
     List<Sent> entries = new ArrayList<>();
     Optional<Sent> oldest =
         new SentSearch(source, destination)
-            .newest(sent -> {
-              if (sent.entry().index() != index - entries.size()) {
-                return false;
-              }
-              entries.add(sent);
-              return sent.entry().index() == 1
-                  || sent.block() != entries.getFirst().block()
-                  || entries.size() > BUNDLE_ENTRIES_MAX;
-            });
+            .newestNear(
+                index,
+                sent -> {
+                  if (sent.entry().index() != index - entries.size()) {
+                    return false;
+                  }
+                  entries.add(sent);
+                  return sent.entry().index() == 1
+                      || sent.block() != entries.getFirst().block()
+                      || entries.size() > BUNDLE_ENTRIES_MAX;
+                });
     if (oldest.isEmpty()) {
       throw missing(source, "entry " + (index - entries.size()));
     }

@@ -129,10 +129,12 @@ public final class EvmSnapshot implements Snapshot {
     AtomicLong missing = new AtomicLong(streams.sent().last());
     Optional<SentSearch.Sent> last =
         new SentSearch(pinned, remote)
-            .newest(logged -> {
-              long index = logged.entry().index();
-              return missing.compareAndSet(index, index - 1) && reader.test(logged.entry());
-            });
+            .newestNear(
+                missing.get(),
+                logged -> {
+                  long index = logged.entry().index();
+                  return missing.compareAndSet(index, index - 1) && reader.test(logged.entry());
+                });
     if (last.isEmpty()) {
       throw CertifiedBlock.missing(
           pinned, "entry " + missing + ": use one that keeps all logs, and check deployment-block");

@@ -5,7 +5,6 @@ import static dev.mallard.family.chain.ChainNames.chainLabel;
 import dev.mallard.bridge.send.Runner;
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.evm.ChainProfile;
-import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.LogSearch;
 import dev.mallard.chain.evm.ProbeReport;
@@ -78,6 +77,7 @@ public final class ChainClient implements AutoCloseable {
   private final EvmNode node;
   private volatile TransactionClient transactions;
   private @Nullable ProbeReport probed;
+  private volatile CheckedVersion checkedVersion = CheckedVersion.NONE;
   private volatile Currency currency;
   private volatile Consumer<String> progress = Runner::tell;
 
@@ -116,10 +116,7 @@ public final class ChainClient implements AutoCloseable {
       throws IOException {
     ChainClient chain = connect(rpc, overrides);
     try {
-      Optional<String> newer = chain.node.contractsVersion(outbox).problem();
-      if (newer.isPresent()) {
-        throw new MismatchException.TooNew(chain.chainId, newer.get());
-      }
+      chain.checkedVersion = CheckedVersion.read(chain, outbox);
       return chain;
     } catch (IOException unusable) {
       chain.close();
@@ -196,6 +193,7 @@ public final class ChainClient implements AutoCloseable {
   /** Forgets the chain's limits and fee rules, which may change during a long wait. */
   public synchronized void refresh() {
     probed = null;
+    checkedVersion = CheckedVersion.NONE;
     transactions = node.transactions(new RsmId(chainId));
   }
 
@@ -301,6 +299,10 @@ public final class ChainClient implements AutoCloseable {
 
   TransactionClient transactions() {
     return transactions;
+  }
+
+  CheckedVersion checkedVersion() {
+    return checkedVersion;
   }
 
   void report(String line) {
@@ -453,20 +455,11 @@ public final class ChainClient implements AutoCloseable {
 
   private String view(Transaction call, DefaultBlockParameter block) throws IOException {
     EthCall response = web3j.ethCall(call, block).send();
-    if (response.hasError() && isRevert(response)) {
+    if (response.hasError() && Reverts.isRevert(response)) {
       throw new RefusedException(
           Reverts.reason(response, currency), Reverts.revertData(response).orElse(new byte[0]));
     }
     return requireSuccess(response).getValue();
-  }
-
-  /**
-   * Returns whether an error response means that the contract reverted, rather than that the node
-   * failed, for example from overload.
-   */
-  private static boolean isRevert(Response<?> response) {
-    return Reverts.revertData(response).isPresent()
-        || ContractErrors.isExecutionFailure(String.valueOf(response.getError().getMessage()));
   }
 
   /**
@@ -588,7 +581,8 @@ public final class ChainClient implements AutoCloseable {
     unbatched.shutdown();
   }
 
-  private <T extends Response<?>> T requireSuccess(T response) throws IOException {
+  /** Returns a response, or throws its error. */
+  public <T extends Response<?>> T requireSuccess(T response) throws IOException {
     if (response.hasError()) {
       throw new RpcErrorException(chainId, String.valueOf(response.getError().getMessage()));
     }

@@ -187,7 +187,10 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
 
   /** Returns the version of the deployed contracts. */
   public ContractsVersion version() throws IOException {
-    return ContractsVersion.read(chain.web3j(), file.outbox().toHex());
+    CheckedVersion checked = chain.checkedVersion();
+    return checked.holdsFor(file.outbox())
+        ? checked.version()
+        : ContractsVersion.read(chain.web3j(), file.outbox().toHex());
   }
 
   /**

@@ -26,6 +26,8 @@ public record EventQuery(ChainClient chain, LogSearch search, long fromBlock) {
   /** The number of blocks whose logs {@link #forEach} holds in memory at once. */
   private static final long WINDOW_BLOCKS = 10_000;
 
+  private static final int SPAN_GROWTH = 8;
+
   /** Returns a copy of this query that starts at the given block. */
   public EventQuery since(long block) {
     return new EventQuery(chain, search, block);
@@ -58,8 +60,27 @@ public record EventQuery(ChainClient chain, LogSearch search, long fromBlock) {
 
   /** Searches backwards for the newest log that satisfies the predicate. */
   public Optional<Log> newest(Predicate<Log> filter) throws IOException {
-    TimedWait wait = new TimedWait(SEARCH_TIMEOUT, LOG::info, InstantSource.system());
-    return search.newest(fromBlock, chain.latestBlock(), filter, wait);
+    return search.newest(fromBlock, chain.latestBlock(), filter, startWait());
+  }
+
+  /**
+   * Like {@link #newest(Predicate)}, for a log that is expected in or shortly before {@code
+   * lastBlock}. The ranges grow from that one block, because the widest range of a frequent event
+   * holds megabytes of logs.
+   */
+  Optional<Log> newestNear(long lastBlock, Predicate<Log> filter) throws IOException {
+    TimedWait wait = startWait();
+    Optional<Log> found = Optional.empty();
+    long last = lastBlock;
+    for (long span = 1; found.isEmpty() && last >= fromBlock; span *= SPAN_GROWTH) {
+      found = search.newest(Math.max(fromBlock, last - span + 1), last, filter, wait);
+      last -= span;
+    }
+    return found;
+  }
+
+  private static TimedWait startWait() {
+    return new TimedWait(SEARCH_TIMEOUT, LOG::info, InstantSource.system());
   }
 
   /**

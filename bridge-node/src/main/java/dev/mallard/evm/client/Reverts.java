@@ -15,6 +15,15 @@ final class Reverts {
 
   private Reverts() {}
 
+  /**
+   * Returns whether an error response means that the contract reverted, rather than that the node
+   * failed, for example from overload.
+   */
+  static boolean isRevert(Response<?> response) {
+    return revertData(response).isPresent()
+        || ContractErrors.isExecutionFailure(String.valueOf(response.getError().getMessage()));
+  }
+
   /** Explains the error, or returns the node's message if there is no revert data. */
   static String reason(Response<?> response, Currency currency) {
     return revertData(response)

@@ -1,6 +1,7 @@
 package dev.mallard.evm.client;
 
 import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.evm.client.HexWords.WORD;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
@@ -17,7 +18,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.apache.tuweni.bytes.Bytes;
+import org.web3j.abi.EventEncoder;
 import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.generated.Uint64;
 import org.web3j.crypto.Hash;
@@ -26,6 +27,7 @@ import org.web3j.utils.Numeric;
 
 /** Finds the entries of one stream in its Outbox's {@code Sent} logs. It caches nothing. */
 public record SentSearch(DeployedChain source, BigInteger destination) {
+  private static final String SENT_TOPIC = EventEncoder.encode(Outbox.SENT_EVENT);
 
   /**
    * An entry that the Outbox has sent.
@@ -110,25 +112,45 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
         .map(this::read);
   }
 
+  /**
+   * Like {@link #newest}, but starts at the end of the block that holds entry {@code index}, and
+   * fetches few logs if the match is close to it. Returns empty if the RPC lacks that entry.
+   */
+  public Optional<Sent> newestNear(long index, Predicate<Sent> filter) throws IOException {
+    Optional<Sent> start = at(index);
+    if (start.isEmpty()) {
+      return start;
+    }
+    return source
+        .events(source.outbox(), Outbox.SENT_EVENT, destination)
+        .newestNear(start.get().block(), log -> filter.test(read(log)))
+        .map(this::read);
+  }
+
   private Sent read(Log log) {
     return read(source.file(), log);
   }
 
   /** Decodes a {@code Sent} log of the given chain. */
   public static Sent read(ChainFile file, Log log) {
-    Outbox.SentEventResponse sent = Outbox.getSentEventFromLog(log);
+    // A transfer's check decodes every undelivered entry, so this avoids the generated decoder.
+    List<String> topics = log.getTopics();
+    if (!topics.getFirst().equals(SENT_TOPIC)) {
+      throw new IllegalArgumentException("not a Sent log");
+    }
+    HexWords data = HexWords.of(log.getData());
     return new Sent(
-        new StreamId(file.id(), new RsmId(sent.destination.longValueExact())),
+        new StreamId(file.id(), new RsmId(HexWords.of(topics.get(1)).unsigned(0).longValueExact())),
         new OutboxEntry(
-            sent.index.longValueExact(),
-            Bytes.fromHexString(sent.sender),
-            Bytes.fromHexString(sent.recipient),
-            sent.gasLimit.longValueExact(),
-            sent.flags.intValueExact(),
-            sent.deadline.longValue(),
-            sent.fee,
-            Bytes.wrap(sent.payload)),
-        Hash32.of(sent.acc),
+            /* index= */ HexWords.of(topics.get(2)).unsigned(0).longValueExact(),
+            /* sender= */ HexWords.of(topics.get(3)).address(0),
+            /* recipient= */ data.address(0),
+            /* gasLimit= */ data.unsigned(WORD).longValueExact(),
+            /* flags= */ data.number(2 * WORD),
+            /* deadlineSeconds= */ data.unsigned(3 * WORD).longValue(),
+            /* fee= */ data.unsigned(4 * WORD),
+            /* payload= */ data.dynamicBytes(5 * WORD)),
+        Hash32.of(data.bytes(6 * WORD, WORD)),
         log.getBlockNumber().longValueExact());
   }
 }

@@ -1,25 +1,23 @@
 package dev.mallard.evm.price;
 
+import static dev.mallard.evm.client.HexWords.WORD;
+
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.evm.client.HexWords;
 import dev.mallard.family.model.price.DeliveryTotals;
 import java.io.IOException;
-import java.math.BigInteger;
-import org.apache.tuweni.bytes.Bytes;
 
 /** Reads the messages and their fees from the call data of {@code Inbox.deliver}. */
 final class DeliveryInput {
-  private static final int SELECTOR_BYTES = 4;
-  private static final int WORD = 32;
-
   // These are byte offsets in the ABI encoding of the struct Entry.
   private static final int GAS_LIMIT = 3 * WORD;
   private static final int FLAGS = 4 * WORD;
   private static final int FEE = 6 * WORD;
   private static final int PAYLOAD = 7 * WORD;
 
-  private final Bytes arguments;
+  private final HexWords arguments;
 
-  private DeliveryInput(Bytes arguments) {
+  private DeliveryInput(HexWords arguments) {
     this.arguments = arguments;
   }
 
@@ -33,36 +31,30 @@ final class DeliveryInput {
    */
   static DeliveryTotals messages(String input, int executed) throws IOException {
     try {
-      return new DeliveryInput(Bytes.fromHexString(input).slice(SELECTOR_BYTES)).read(executed);
+      return new DeliveryInput(HexWords.ofCall(input)).read(executed);
     } catch (IllegalArgumentException | IndexOutOfBoundsException | ArithmeticException e) {
       throw new IOException("the call data of a delivery is malformed", e);
     }
   }
 
   private DeliveryTotals read(int executed) {
-    int array = number(WORD);
-    int length = number(array);
+    int array = arguments.number(WORD);
+    int length = arguments.number(array);
     if (executed > length) {
       throw new IllegalArgumentException("it has only " + length + " entries");
     }
     DeliveryTotals sum = DeliveryTotals.NONE;
     for (int i = length - executed; i < length; i++) {
-      int entry = array + WORD + number(array + WORD + Math.multiplyExact(i, WORD));
-      int flags = number(entry + FLAGS);
+      int entry = array + WORD + arguments.number(array + WORD + Math.multiplyExact(i, WORD));
+      int flags = arguments.number(entry + FLAGS);
       if ((flags & OutboxEntry.SYSTEM) == 0) {
-        long bytes = number(entry + number(entry + PAYLOAD));
-        long gasLimit = word(entry + GAS_LIMIT).longValueExact();
-        sum = sum.plus(DeliveryTotals.ofEntry(flags, word(entry + FEE), gasLimit, bytes));
+        long bytes = arguments.number(entry + arguments.number(entry + PAYLOAD));
+        long gasLimit = arguments.unsigned(entry + GAS_LIMIT).longValueExact();
+        sum =
+            sum.plus(
+                DeliveryTotals.ofEntry(flags, arguments.unsigned(entry + FEE), gasLimit, bytes));
       }
     }
     return sum;
-  }
-
-  private int number(int offset) {
-    return word(offset).intValueExact();
-  }
-
-  private BigInteger word(int offset) {
-    return arguments.slice(offset, WORD).toUnsignedBigInteger();
   }
 }

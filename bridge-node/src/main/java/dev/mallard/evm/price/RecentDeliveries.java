@@ -128,7 +128,11 @@ public final class RecentDeliveries {
       throw new IOException(
           chainLabel(chain.chainId()) + " refused: " + response.getError().getMessage());
     }
-    Optional<TransactionReceipt> receipt = chain.receipt(hash);
+    // Unlike ChainClient.receipt, a node's batching client skips the receipt's many logs.
+    Optional<TransactionReceipt> receipt =
+        chain
+            .requireSuccess(chain.web3j().ethGetTransactionReceipt(hash).send())
+            .getTransactionReceipt();
     if (response.getTransaction().isEmpty() || receipt.isEmpty()) {
       return Optional.empty();
     }

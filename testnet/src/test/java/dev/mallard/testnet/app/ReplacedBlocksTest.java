@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import dev.mallard.bridge.audit.StreamCheck;
+import dev.mallard.evm.port.EvmDeployment;
+import dev.mallard.family.Access;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.stake.Epoch;
 import io.vertx.core.json.JsonObject;
@@ -16,6 +19,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -198,6 +203,38 @@ final class ReplacedBlocksTest {
       assertContains(
           TestCli.run("transfer", "--chain=" + a.path, "--chain=" + file, "--key", a.key, "--yes"),
           "not checked for a reorg");
+    }
+  }
+
+  /** The gaps put the previous entry on each side of the boundaries between the searched ranges. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 7, 8})
+  void theCheckFetchesNeitherOldEntriesNorTheCodeAgain(int gap) throws Exception {
+    bridge.transfer(a, 100, HOLDER);
+    long old = a.rpc.blockNumber();
+    a.rpc.order("anvil_mine", 80);
+    bridge.transfer(a, 100, HOLDER);
+    a.rpc.order("anvil_mine", gap);
+    bridge.transfer(a, 100, HOLDER);
+    bridge.relayAsNodesDo(a, 1);
+    bridge.transfer(a, 100, HOLDER);
+    String oldLog = "\"blockNumber\":\"0x" + Long.toHexString(old) + '"';
+    List<JsonObject> needless = new CopyOnWriteArrayList<>();
+    try (DialectProxy proxy = new DialectProxy(a.file().rpc());
+        EvmDeployment source =
+            EvmDeployment.open(a.file().withRpc(URI.create(proxy.url())), Access.COMMAND);
+        EvmDeployment destination = EvmDeployment.open(b.file(), Access.COMMAND)) {
+      proxy.setRules(
+          List.of(call -> {
+            JsonObject response = call.forward();
+            if (call.is("eth_getCode") || response.encode().contains(oldLog)) {
+              needless.add(call.json());
+            }
+            return response;
+          }));
+
+      assertEquals(Optional.empty(), StreamCheck.run(source, destination));
+      assertEquals(List.of(), needless);
     }
   }
 
