@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm.internal.rpc;
 
+import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.chain.evm.RpcEnvironment;
 import dev.mallard.stake.internal.Backoff;
 import java.time.Duration;
@@ -57,10 +58,11 @@ public final class RpcRetry {
 
   /**
    * Returns whether an error response may be transient. CometBFT nodes, for example, expose a block
-   * shortly before they have indexed its transactions.
+   * shortly before they have indexed its transactions. A contract that fails would fail again.
    */
   private static boolean isTransient(RpcResponse response) {
     return response instanceof RpcResponse.Failure failure
+        && !ContractErrors.isExecutionFailure(failure.message())
         && (failure.isUnexplained() || failure.message().contains("from comet block"));
   }
 }
