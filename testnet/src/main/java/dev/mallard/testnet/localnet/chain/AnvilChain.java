@@ -49,7 +49,7 @@ public final class AnvilChain extends ContractChain implements AutoCloseable {
    *     the head
    * @param accounts the number of funded accounts, derived from anvil's well-known test mnemonic
    * @param isPruned whether to discard old history; otherwise anvil keeps all transactions in
-   *     memory, and writes old states to the home folder
+   *     memory, and writes old states to the network's folder
    */
   public AnvilChain(
       RsmId id,
@@ -102,7 +102,9 @@ public final class AnvilChain extends ContractChain implements AutoCloseable {
                 "--accounts=" + accounts,
                 "--balance=1000000",
                 "--timestamp=" + Instant.now().minus(GENESIS_AGE).getEpochSecond(),
-                "--quiet"));
+                // Anvil leaves its old states behind, by default in the home folder.
+"--cache-path=states-" + id(),
+"--quiet"));
     if (isPruned) {
       command.add("--prune-history=" + RETAINED_BLOCKS);
       command.add("--transaction-block-keeper=" + RETAINED_BLOCKS);
