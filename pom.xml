@@ -47,8 +47,8 @@
     <tests.order>reversealphabetical</tests.order>
     <!-- Bounded, so that several forks and the processes they start fit on a small machine. -->
     <tests.jvm>-Xmx768m -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</tests.jvm>
-    <!-- Most tests end before the optimizing compiler has paid for itself. -->
-    <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
+    <!-- Most tests end before the optimizing compiler has paid for itself. Without it, the code cache would shrink to a fifth. -->
+    <tests.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</tests.compiler>
     <!-- -Djacoco.skip=false measures coverage. -->
     <jacoco.skip>true</jacoco.skip>
     <!-- A further tag that the system tests omit, unless they are tagged "compute". No test has this default; .ci/run sets "daily". -->
@@ -820,7 +820,7 @@
                 <configuration>
                   <groups>system</groups>
                   <excludedGroups>alone,compute,long,clients,${system.excludedTag}</excludedGroups>
-                  <!-- A waiting network costs CPU too, so more forks only slow each other down. -->
+                  <!-- Some of these tests have short timeouts, or need a core to themselves. -->
                   <forkCount>2</forkCount>
                   <!-- The longest start early then. -->
                   <runOrder>reversealphabetical</runOrder>

@@ -19,6 +19,8 @@
     <compute.skipSurefire>${skipTests}</compute.skipSurefire>
     <compute.skipBackground>${skipTests}</compute.skipBackground>
     <skipTests>false</skipTests>
+    <!-- JVMs for the system tests. .ci/run adds one unless it runs the heavy tests tagged "daily". -->
+    <testnet.forks>2</testnet.forks>
     <tests.order>alphabetical</tests.order>
   </properties>
 
@@ -276,6 +278,7 @@
                 <id>system-test</id>
                 <phase>integration-test</phase>
                 <configuration>
+                  <forkCount>${testnet.forks}</forkCount>
                   <systemPropertyVariables>
                     <mallard.args>${project.build.directory}/run/mallard.args</mallard.args>
                   </systemPropertyVariables>

@@ -98,7 +98,8 @@ final class DocExamples {
     assertTrue(followed.contains(" executed\n") && followed.contains(" receipt\n"), followed);
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     String classPath = System.getProperty("java.class.path");
-    String output = run(java, "-cp", classPath, follow.toString(), node, refused);
+    String output =
+        run(java, "-XX:TieredStopAtLevel=1", "-cp", classPath, follow.toString(), node, refused);
     assertTrue(output.contains("failed"), output);
     exerciseJavaClient(refused);
     runOpenZeppelinsContracts();

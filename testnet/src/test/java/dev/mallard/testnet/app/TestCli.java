@@ -72,7 +72,7 @@ final class TestCli {
     BridgeKey account = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(index));
     Path keystore = folder.resolve(name + ".json");
     Files.writeString(
-        keystore, BridgeKeystore.encrypt(account, password, 1 << 12, new SecureRandom()));
+        keystore, BridgeKeystore.encrypt(account, password, 1 << 4, new SecureRandom()));
     return keystore.toString();
   }
 }

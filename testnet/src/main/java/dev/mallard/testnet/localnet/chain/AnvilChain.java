@@ -103,8 +103,8 @@ public final class AnvilChain extends ContractChain implements AutoCloseable {
                 "--balance=1000000",
                 "--timestamp=" + Instant.now().minus(GENESIS_AGE).getEpochSecond(),
                 // Anvil leaves its old states behind, by default in the home folder.
-"--cache-path=states-" + id(),
-"--quiet"));
+                "--cache-path=states-" + id(),
+                "--quiet"));
     if (isPruned) {
       command.add("--prune-history=" + RETAINED_BLOCKS);
       command.add("--transaction-block-keeper=" + RETAINED_BLOCKS);

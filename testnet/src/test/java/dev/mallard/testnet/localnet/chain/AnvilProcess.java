@@ -29,7 +29,8 @@ public record AnvilProcess(URI url, EvmNode rpc, ChildProcess process) implement
                 "--chain-id=" + id,
                 "--slots-in-an-epoch=0",
                 "--accounts=2",
-                "--cache-path=states-" + id, "--quiet"));
+                "--cache-path=states-" + id,
+                "--quiet"));
     command.addAll(flags);
     AnvilProcess anvil =
         new AnvilProcess(
