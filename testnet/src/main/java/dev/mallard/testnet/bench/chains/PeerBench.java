@@ -1,6 +1,7 @@
 package dev.mallard.testnet.bench.chains;
 
 import dev.mallard.testnet.bench.network.ShutdownHook;
+import dev.mallard.testnet.bench.report.Spread;
 import dev.mallard.testnet.demo.workload.TokenBridgeClient;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkStarter;
@@ -56,7 +57,12 @@ public record PeerBench(
         .compare(
             contenders.stream().map(contender -> contender.title(transfers)).toList(),
             conditions(programs.nodeVersion()),
-            index -> turn(contenders.get(index), programs, onCreated));
+            index -> {
+              Map<Figure, Double> figures = turn(contenders.get(index), programs, onCreated);
+              figures.forEach((figure, value) ->
+                  progress.onStep("  " + figure.title() + ": " + Spread.number(value)));
+              return figures;
+            });
   }
 
   private static HyperlanePrograms install(Progress progress) throws IOException {
