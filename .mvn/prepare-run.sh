@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Usage: .mvn/prepare-run.sh FOLDER [NATIVE]
-# Copies the modules' jars into FOLDER, lets the JVM prepare its start (AOT cache), and writes FOLDER/mallard.args, an
+# Copies the modules' jars into FOLDER, builds an AOT cache for them (ADR 36), and writes FOLDER/mallard.args, an
 # argument file for java. ./mallard and the system tests start nodes with it. Needs JAVA_HOME.
 # NATIVE is a folder with the unpacked linux-x64 libraries, which no node then has to unpack.
 set -eu
@@ -20,6 +20,21 @@ for module in contracts-abi stake-registry chain-connectors bridge-node testnet;
   class_path+=$home/$module-$version.jar:
 done
 class_path+=$(<"$root/testnet/target/mallard.classpath")
+
+# Nodes and commands share one argument file, and so one cache. The jars in this folder never change.
+cache=$home/cache
+mkdir "$cache"
+aot=''
+if "$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx256m -cp "$class_path" \
+  dev.mallard.app.cache.CacheBuilder "$cache" "$cache" node+command; then
+  aot=$cache/node+command.aot
+  IFS=: read -ra jars <<<"$class_path"
+  class_path=''
+  for jar in "${jars[@]}"; do
+    if [ -f "$cache/${jar##*/}" ]; then jar=$cache/${jar##*/}; fi
+    class_path+=${class_path:+:}$jar
+  done
+fi
 {
   printf '%s\n' '--enable-native-access=ALL-UNNAMED' '--sun-misc-unsafe-memory-access=allow' '-XX:+UseSerialGC'
   printf '%s\n' '-Dstdout.encoding=UTF-8' '-Dstderr.encoding=UTF-8'
@@ -29,13 +44,10 @@ class_path+=$(<"$root/testnet/target/mallard.classpath")
     printf -- '-D%s="%s"\n' java.library.path "$(quoted "$2")" fr.acinq.secp256k1.lib.path "$(quoted "$2")"
   fi
   printf -- '-cp "%s"\n' "$(quoted "$class_path")"
+  if [ -n "$aot" ]; then
+    printf -- '-XX:AOTCache="%s"\n' "$(quoted "$aot")"
+    # By default, a corrupt cache crashes the JVM, and a missing one is reported on standard output.
+    printf '%s\n' -XX:+VerifySharedSpaces -Xlog:disable -Xlog:all=warning:stderr
+  fi
 } >"$home/mallard.args"
-# Cached adapters are machine code, which JDK 25 would run even on a processor that lacks its instructions.
-if "$JAVA_HOME/bin/java" "@$home/mallard.args" "-XX:AOTCacheOutput=$home/mallard.aot" -Xlog:disable \
-  -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching \
-  dev.mallard.testnet.app.MallardTestnet warm-up && [ -s "$home/mallard.aot" ]; then
-  printf -- '-XX:AOTCache="%s"\n' "$(quoted "$home/mallard.aot")" >>"$home/mallard.args"
-  # By default, a corrupt cache crashes the JVM, and a missing one is reported on standard output.
-  printf '%s\n' -XX:+VerifySharedSpaces -Xlog:disable -Xlog:all=warning:stderr >>"$home/mallard.args"
-fi
 mv "$home/mallard.args" "$args"

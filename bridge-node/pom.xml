@@ -282,6 +282,7 @@
       </activation>
       <properties>
         <runtime>${project.build.directory}/runtime-${java.runtime.version}</runtime>
+        <cache.stage>${project.build.directory}/cache-stage</cache.stage>
       </properties>
       <build>
         <plugins>
@@ -367,6 +368,10 @@
                     <fileset>
                       <directory>${project.build.directory}/sbom</directory>
                     </fileset>
+                    <fileset>
+                      <!-- Nor may a library that is no longer a dependency stay here. -->
+                      <directory>${cache.stage}/lib</directory>
+                    </fileset>
                   </filesets>
                 </configuration>
               </execution>
@@ -435,6 +440,29 @@
                   </arguments>
                 </configuration>
               </execution>
+              <execution>
+                <!-- Runs after the jar plugin and before the assembly plugin. -->
+                <id>aot-caches</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <skip>${packages.skip}</skip>
+                  <executable>${project.basedir}/src/main/package/stage-cache.sh</executable>
+                  <arguments>
+                    <argument>${cache.stage}</argument>
+                    <argument>${project.build.directory}/${project.build.finalName}.jar</argument>
+                    <argument>${project.build.directory}/rocksdbjni</argument>
+                    <argument>${rocksdb.version}</argument>
+                    <argument>${project.build.outputTimestamp}</argument>
+                    <argument>${runtime}</argument>
+                  </arguments>
+                  <environmentVariables>
+                    <JAVA_HOME>${java.home}</JAVA_HOME>
+                  </environmentVariables>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
           <plugin>
@@ -473,6 +501,19 @@
                   <fileMappers>
                     <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
                   </fileMappers>
+                </configuration>
+              </execution>
+              <execution>
+                <id>package-libraries</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>copy-dependencies</goal>
+                </goals>
+                <configuration>
+                  <skip>${packages.skip}</skip>
+                  <includeScope>runtime</includeScope>
+                  <excludeArtifactIds>rocksdbjni,secp256k1-kmp-jni-jvm-linux,netty-tcnative-boringssl-static,netty-transport-native-epoll</excludeArtifactIds>
+                  <outputDirectory>${cache.stage}/lib</outputDirectory>
                 </configuration>
               </execution>
               <execution>

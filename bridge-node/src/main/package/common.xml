@@ -8,6 +8,16 @@
       <fileMode>0755</fileMode>
     </file>
     <file>
+      <source>src/main/package/mallard-cache</source>
+      <outputDirectory>bin</outputDirectory>
+      <fileMode>0755</fileMode>
+    </file>
+    <file>
+      <source>src/main/resources/dev/mallard/app/node.jvm</source>
+      <outputDirectory>lib</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>src/main/package/completion.bash</source>
     </file>
     <file>
@@ -30,28 +40,16 @@
       <outputDirectory>/</outputDirectory>
     </fileSet>
     <fileSet>
-      <directory>src/main/resources/dev/mallard/app</directory>
-      <outputDirectory>lib</outputDirectory>
-    </fileSet>
-    <fileSet>
-      <directory>${project.build.directory}/rocksdbjni</directory>
-      <outputDirectory>lib/rocksdbjni</outputDirectory>
-    </fileSet>
-    <fileSet>
       <!-- Absent after an offline build. -->
       <directory>${project.build.directory}/sbom</directory>
       <outputDirectory>/</outputDirectory>
     </fileSet>
-  </fileSets>
-  <dependencySets>
-    <dependencySet>
+    <fileSet>
+      <!-- The jars and launch.sh: see stage-cache.sh. -->
+      <directory>${cache.stage}/lib</directory>
       <outputDirectory>lib</outputDirectory>
-      <excludes>
-        <exclude>org.rocksdb:rocksdbjni</exclude>
-        <exclude>fr.acinq.secp256k1:secp256k1-kmp-jni-jvm-linux</exclude>
-        <exclude>io.netty:netty-tcnative-boringssl-static</exclude>
-        <exclude>io.netty:netty-transport-native-epoll</exclude>
-      </excludes>
-    </dependencySet>
-  </dependencySets>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+  </fileSets>
 </component>

@@ -41,9 +41,11 @@ final class TarballIT {
   private static final int ELF_MACHINE_AT = 18;
   private static final byte ELF_AARCH64 = (byte) 183;
   private static final long SECONDS_MAX = 60;
+  private static final int UNCACHED_CLASSES_MAX = 1000;
 
   /** The external commands that the launcher script calls; the test puts no others on its PATH. */
-  private static final List<String> COMMANDS = List.of("dirname", "readlink");
+  private static final List<String> COMMANDS =
+      List.of("dirname", "readlink", "cksum", "cut", "stat");
 
   private Path folder = Path.of("");
   private Path mallard = Path.of("");
@@ -74,7 +76,10 @@ final class TarballIT {
     builder.environment().put("PATH", folder.resolve("path").toString());
     builder
         .environment()
-        .put("MALLARD_JAVA_OPTIONS", "-Djava.io.tmpdir=" + folder.resolve("temporary"));
+        .put(
+            "MALLARD_JAVA_OPTIONS",
+            "-Xlog:class+load:file=classes::filecount=0 -Djava.io.tmpdir="
+                + folder.resolve("temporary"));
     return builder.start();
   }
 
@@ -182,6 +187,15 @@ final class TarballIT {
       assertTrue(node.waitFor(SECONDS_MAX, TimeUnit.SECONDS));
     }
     assertEquals(SIGTERM_EXIT, node.exitValue(), text(log));
+    assertFewClassesCameFromJars();
+  }
+
+  /** Fails if the last process used no AOT cache, or one whose class list is far out of date. */
+  private void assertFewClassesCameFromJars() {
+    long count =
+        text(folder.resolve("classes")).lines().filter(line -> line.endsWith(".jar")).count();
+    assertTrue(
+        count <= UNCACHED_CLASSES_MAX, count + " classes were not cached: run ./mallard warm-up");
   }
 
   /**

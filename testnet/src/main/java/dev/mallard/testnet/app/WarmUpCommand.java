@@ -1,60 +1,87 @@
 package dev.mallard.testnet.app;
 
+import dev.mallard.app.cache.ClassList;
+import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.ExitCode;
-import dev.mallard.client.NodeApi;
-import dev.mallard.config.ConfigFile;
-import dev.mallard.config.ConfigResult;
-import dev.mallard.node.MallardNode;
-import dev.mallard.testnet.localnet.node.StandaloneNode;
-import dev.mallard.testnet.localnet.process.Await;
-import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.localnet.node.JavaCommand;
+import dev.mallard.testnet.localnet.process.Checkout;
+import dev.mallard.testnet.localnet.process.CommandResult;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.localnet.state.NetworkShutdown;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
 /**
- * Implements {@code mallard warm-up}, which starts a node without a chain and then exits. The
- * launcher runs it once after a build, so that the JVM can record and cache the classes that a node
- * loads.
+ * Implements {@code mallard warm-up}, which records the classes that nodes and commands load on a
+ * local network. It rewrites the checkout's lists, from which builds make the AOT caches (ADR 36).
  */
 @Command(
     name = "warm-up",
     hidden = true,
-    description = "Start and stop a node, so that the JVM can cache its classes.")
-final class WarmUpCommand implements Callable<Integer> {
-  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    description =
+        "Record the classes that nodes and commands load, so that the JVM can cache them.")
+final class WarmUpCommand extends BaseCommand {
+  private static final String LISTS = "bridge-node/src/main/resources/dev/mallard/app/cache";
+
+  /** Identifies the recording of {@code testnet up}, which loads much that no node does. */
+  private static final String STARTER = "dev/mallard/testnet/localnet/NetworkStarter ";
 
   @Override
   public Integer call() throws IOException {
-    NetworkFolder folder = NetworkFolder.temporary();
+    NetworkFolder scratch = NetworkFolder.temporary();
     try {
-      folder.create();
-      List<Integer> ports = FreePorts.pick(3);
-      Path config = StandaloneNode.write(folder, ports.get(0), ports.get(1), ports.get(2));
-      ConfigResult reading = ConfigFile.read(config, Map.of(), Map.of());
-      if (!(reading instanceof ConfigResult.Valid valid)) {
-        throw new IOException("the warm-up node's configuration is invalid: " + reading);
-      }
-      MallardNode node = MallardNode.start(valid.config());
-      try {
-        exerciseApi(new NodeApi("http://127.0.0.1:" + ports.get(1)));
-      } finally {
-        node.close();
-      }
+      scratch.create();
+      Path nodes = Files.createDirectories(scratch.temporaryFiles("nodes"));
+      Path commands = Files.createDirectories(scratch.temporaryFiles("commands"));
+      exercise(nodes, commands);
+      save(nodes, "node.classes");
+      save(commands, "command.classes");
       return ExitCode.OK;
     } finally {
-      folder.remove();
+      scratch.remove();
     }
   }
 
-  private static void exerciseApi(NodeApi api) {
-    Await.until(TIMEOUT, api::isLive);
-    api.status();
-    api.notReadyReason();
+  private static void exercise(Path nodes, Path commands) throws IOException {
+    NetworkFolder network = NetworkFolder.temporary();
+    String folder = "--dir=" + network.root();
+    try {
+      run(nodes, MallardTestnet.class.getName(), "testnet", "up", "--stakes=1,1/1", folder);
+      // A local network's nodes have their own main class, so this adds the operators' one.
+      run(nodes, JavaCommand.INSTALLED, "run", "--example-config");
+      run(commands, JavaCommand.INSTALLED, "transfer", "--yes", "--wait", folder);
+      run(commands, JavaCommand.INSTALLED, "status", folder);
+    } finally {
+      // A JVM completes its recording when it exits.
+      NetworkShutdown.down(network);
+    }
+  }
+
+  /** Runs a main class. Its JVM, and each JVM that it starts, writes a recording to the folder. */
+  private static void run(Path recordings, String... mainAndArguments) throws IOException {
+    String option = "-XX:DumpLoadedClassList=" + recordings.resolve("%p.list");
+    List<String> command = new ArrayList<>(List.of("env", "JAVA_TOOL_OPTIONS='" + option + "'"));
+    command.addAll(JavaCommand.shippedJvm(recordings));
+    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-Dmallard.home=" + Checkout.home()));
+    command.addAll(List.of(mainAndArguments));
+    CommandResult.run(command).orThrow();
+  }
+
+  private void save(Path recordings, String name) throws IOException {
+    ClassList classes = new ClassList();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(recordings, "*.list")) {
+      for (Path file : files) {
+        List<String> lines = Files.readAllLines(file);
+        if (lines.stream().noneMatch(line -> line.startsWith(STARTER))) {
+          classes.addRecording(lines);
+        }
+      }
+    }
+    out().println("Wrote " + Files.write(Checkout.home().resolve(LISTS, name), classes.lines()));
   }
 }

@@ -76,11 +76,9 @@ public final class JavaCommand {
 
   /**
    * Returns whether to start the main class without the JVM argument file of the repository's
-   * {@code ./mallard} script. This is true for every class except {@link #MAIN}. Test classes are
-   * missing from the file's class path. {@link #INSTALLED} must run as an operator's installation
-   * does, without the ahead-of-time (AOT) cache that the file enables.
+   * {@code ./mallard} script. Test classes are missing from the file's class path.
    */
   private static boolean skipsLauncherArguments(String main) {
-    return !main.equals(MAIN);
+    return !main.equals(MAIN) && !main.equals(INSTALLED);
   }
 }

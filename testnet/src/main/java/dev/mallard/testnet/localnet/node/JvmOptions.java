@@ -32,6 +32,7 @@ public record JvmOptions(List<String> differences) {
       Set.of(
           "--enable-native-access",
           "--sun-misc-unsafe-memory-access",
+          "-XX:AOTCache",
           "-XX:+VerifySharedSpaces",
           "-Xlog:disable",
           "-Xlog:all=warning:stderr",
