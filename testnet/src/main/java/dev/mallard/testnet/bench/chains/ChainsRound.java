@@ -1,5 +1,6 @@
 package dev.mallard.testnet.bench.chains;
 
+import dev.mallard.testnet.bench.network.ShutdownHook;
 import dev.mallard.testnet.bench.report.BenchReport;
 import dev.mallard.testnet.bench.report.Spread;
 import dev.mallard.testnet.demo.DeliveryLatency;
@@ -103,7 +104,11 @@ public final class ChainsRound {
       }
       round.measureLoads(settings);
     } catch (IOException failed) {
-      throw new IOException(failed.getMessage() + "; the logs are in " + folder.logs(), failed);
+      throw new IOException(
+          ShutdownHook.isShuttingDown()
+              ? "stopped"
+              : failed.getMessage() + "; the logs are in " + folder.logs(),
+          failed);
     }
     folder.remove();
     return round.figures;
