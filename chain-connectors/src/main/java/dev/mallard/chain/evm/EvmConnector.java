@@ -176,7 +176,8 @@ public final class EvmConnector implements ChainConnector {
         new InboxReader(
             pool, options.inbox(), options.tokenBridge(), stateCache, recent, inboxVerifier);
     this.prefetcher =
-        new LogPrefetcher(options, profile, environment, stateCache, recent, inboxReader);
+        new LogPrefetcher(
+            options, profile, environment, endpoints, stateCache, recent, inboxReader);
     EndpointCheck.Part inboxCheck =
         (endpoint, latest) -> inboxReader.check(endpoint, chain, latest);
     EndpointCheck checks = new EndpointCheck(pool, heads, List.of(outboxVerifier, inboxCheck));

@@ -2,12 +2,14 @@ package dev.mallard.chain.evm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
+import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.FinalityProof;
 import dev.mallard.chain.InboxEvent;
@@ -39,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -55,6 +58,7 @@ final class RecentBlocksTest {
   private Consumer<Optional<Hash32>> onNewHead;
   private boolean isNotified = true;
   private Instant now = Instant.now();
+  private Duration slept = Duration.ZERO;
   private ChainHeads heads;
   private OutboxCursor cursor;
   private long delivered;
@@ -170,6 +174,56 @@ final class RecentBlocksTest {
             bridge.incoming(), new InboxState(real.at(), 9, 9, real.epoch(), real.acc())));
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @Tag("GC-3")
+  void aReplacedBlockThatIsReportedAsFinalConfirmsNoDelivery(boolean isReorgPolled)
+      throws Exception {
+    reportAReplacedBlockAsFinal(isReorgPolled);
+    assertThrows(ChainUnavailableException.class, this::confirm);
+  }
+
+  @Test
+  void theCachedEntriesOfAReplacedBlockDoNotBecomeFinal() throws Exception {
+    reportAReplacedBlockAsFinal(true);
+    assertInstanceOf(
+        OutboxRead.Suspect.class,
+        chain.readOutbox(bridge.outgoing(), cursor, heads.finalized(), 32));
+  }
+
+  /** Replaces a busy block, and lets a single response name it as the finalized head. */
+  private void reportAReplacedBlockAsFinal(boolean isReorgPolled) throws Exception {
+    connect(1, ChainProfile.NONE);
+    String snapshot = anvil.rpc("evm_snapshot").stringValue();
+    mineBusy(1);
+    BlockHead replaced = heads.latest();
+    JsonNode header = anvil.rpc("eth_getBlockByNumber", "latest", false);
+    anvil.rpc("evm_revert", snapshot);
+    anvil.mine(1);
+    if (isReorgPolled) {
+      poll();
+    }
+    mineEmpty(1);
+    proxy.inject((_, params, response) -> {
+      if (params.path(0).stringValue("").equals("finalized")) {
+        response.set("result", header);
+      }
+    });
+    mineEmpty(1);
+    proxy.clearFaults();
+    assertEquals(replaced, heads.finalized());
+  }
+
+  @Test
+  void aRateLimitOnAPrefetchAlsoDelaysOtherRequests() throws Exception {
+    connect(1, ChainProfile.NONE);
+    proxy.inject(spoil(bridge.outbox(), "rate"));
+    mineBusy(1);
+    assertEquals(Duration.ZERO, slept, "a prefetch does not wait");
+    chain.heads();
+    assertTrue(slept.isPositive());
+  }
+
   @Test
   void aRefusalPausesPrefetching() throws Exception {
     connect(1, ChainProfile.NONE);
@@ -263,6 +317,8 @@ final class RecentBlocksTest {
       case "transaction" -> first.put("transactionHash", Hash32.ZERO.toHex());
       // The second word is an entry's gas limit, and a delivery's last index.
       case "data" -> first.put("data", data.substring(0, 129) + "7" + data.substring(130));
+      case "rate" ->
+          response.putObject("error").put("code", 429).put("message", "rate limit exceeded");
       default -> response.putObject("error").put("code", -32000).put("message", "too many logs");
     }
   }
@@ -355,7 +411,7 @@ final class RecentBlocksTest {
   }
 
   /** Real HTTP, with the test's clock and notifications, and without background checks. */
-  private final class Environment implements RpcEnvironment {
+  private final class Environment implements RpcEnvironment, RpcEnvironment.Timer {
     private final RpcEnvironment system = RpcEnvironment.system(RpcLimits.DEFAULT);
 
     @Override
@@ -365,7 +421,17 @@ final class RecentBlocksTest {
 
     @Override
     public RpcEnvironment.Timer timer() {
-      return system.timer();
+      return this;
+    }
+
+    @Override
+    public long nanoTime() {
+      return slept.toNanos();
+    }
+
+    @Override
+    public void sleep(Duration duration) {
+      slept = slept.plus(duration);
     }
 
     @Override

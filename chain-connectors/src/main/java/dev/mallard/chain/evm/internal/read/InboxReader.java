@@ -86,7 +86,6 @@ public final class InboxReader {
    * ([GC-3]).
    */
   public InboxState state(StreamId stream, BlockRef at) throws ChainUnavailableException {
-
     Optional<RpcResponse> cached = stateCache.inbox(stream.source(), at);
     if (cached.isPresent()) {
       try {

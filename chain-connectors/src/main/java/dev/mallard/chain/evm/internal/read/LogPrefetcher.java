@@ -3,7 +3,6 @@ package dev.mallard.chain.evm.internal.read;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHeads;
-import dev.mallard.chain.Fence;
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.EvmOptions;
 import dev.mallard.chain.evm.RpcEnvironment;
@@ -11,16 +10,12 @@ import dev.mallard.chain.evm.internal.abi.BridgeAbi;
 import dev.mallard.chain.evm.internal.abi.SentLog;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
-import dev.mallard.chain.evm.internal.rpc.JsonRpcWire;
 import dev.mallard.chain.evm.internal.rpc.LogRecord;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
-import dev.mallard.chain.evm.internal.rpc.RpcExchange;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
-import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
-import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -37,7 +32,8 @@ import org.slf4j.LoggerFactory;
  * contracts' state: each is checked against the other, so one wrong response must not supply both.
  *
  * <p>A failure only pauses prefetching. The readers then make their own requests, which have
- * retries and failover, and report the endpoint's faults. Thread-safe.
+ * retries and failover, and report the endpoint's faults. A rate limit applies to both.
+ * Thread-safe.
  */
 public final class LogPrefetcher {
   private static final int RESPONSE_BYTES_MAX = 4 << 20;
@@ -70,6 +66,7 @@ public final class LogPrefetcher {
       EvmOptions options,
       ChainProfile profile,
       RpcEnvironment environment,
+      List<RpcEndpoint> poolEndpoints,
       HeadStateCache states,
       RecentBlocks recent,
       InboxReader inbox) {
@@ -79,14 +76,10 @@ public final class LogPrefetcher {
     this.inbox = inbox;
     this.clock = environment.steadyClock();
     int bytesMax = Math.min(RESPONSE_BYTES_MAX, options.limits().responseBytesMax());
-    for (URI url : options.rpcUrls()) {
-      String name = HttpEndpoint.name(url);
-      RpcEnvironment.Transport transport = environment.connect(url, TIMEOUT, bytesMax);
-      RpcExchange exchange =
-          new RpcExchange(
-              name, transport, new JsonRpcWire(), environment.timer(), Duration.ZERO, 1);
-      endpoints.add(
-          new RpcEndpoint(name, Optional.of(options.chain()), exchange, profile, options.limits()));
+    for (int i = 0; i < poolEndpoints.size(); i++) {
+      RpcEnvironment.Transport transport =
+          environment.connect(options.rpcUrls().get(i), TIMEOUT, bytesMax);
+      endpoints.add(poolEndpoints.get(i).forOptionalRequests(transport, profile, options.limits()));
     }
   }
 
@@ -155,7 +148,7 @@ public final class LogPrefetcher {
           RpcCall.logs(
               options.outbox(), List.of(BridgeAbi.SENT.toHex(), other.toHex()), block.ref()));
     }
-    List<RpcResponse> responses = Fence.request(() -> endpoint.send(calls));
+    List<RpcResponse> responses = endpoint.send(calls);
     List<LogRecord> events =
         hasDeliveries ? inbox.logs(responses.subList(0, inboxCalls), other) : List.of();
     List<LogRecord> sent =

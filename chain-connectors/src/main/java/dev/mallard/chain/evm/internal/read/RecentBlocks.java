@@ -98,6 +98,10 @@ public final class RecentBlocks {
     dropInvalid();
     add(next.finalized());
     add(next.latest());
+    BlockRef finalized = next.finalized().ref();
+    if (ancestorOfLatest(finalized.number()).filter(it -> !it.equals(finalized)).isPresent()) {
+      clear(); // One of the two heads is on an abandoned fork, whose logs may be cached.
+    }
   }
 
   private void add(BlockHead head) {
@@ -170,8 +174,16 @@ public final class RecentBlocks {
     return new Span(isLinked ? chain : List.of(), found);
   }
 
+  /**
+   * Returns a block's deliveries, if parent hashes lead to it from the latest block. Otherwise, one
+   * response that names a replaced block as finalized could make the node prune undelivered bundles
+   * ([GC-3]).
+   */
   synchronized Optional<BlockLogs.Deliveries> deliveries(RsmId source, BlockRef block) {
     dropInvalid();
+    if (!ancestorOfLatest(block.number()).equals(Optional.of(block))) {
+      return Optional.empty();
+    }
     return Optional.ofNullable(logs(source, block)).flatMap(BlockLogs::deliveries);
   }
 
@@ -225,6 +237,16 @@ public final class RecentBlocks {
       }
     }
     return others.isEmpty() ? Optional.empty() : Optional.of(entries);
+  }
+
+  /** Returns the block at a height on the latest block's chain, unless a header is missing. */
+  private Optional<BlockRef> ancestorOfLatest(long number) {
+    if (heads == null) {
+      return Optional.empty();
+    }
+    return number == heads.latest().ref().number()
+        ? Optional.of(heads.latest().ref())
+        : chain(number + 1, heads.latest()).stream().findFirst().map(RecentBlocks::parent);
   }
 
   /** Returns the blocks from a height up to a head, by parent hash, or none if one is missing. */

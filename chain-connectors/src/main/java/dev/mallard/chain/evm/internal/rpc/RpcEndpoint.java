@@ -97,6 +97,16 @@ public final class RpcEndpoint {
     return new RpcEndpoint(name, Optional.of(chain), exchange, profile, limits);
   }
 
+  /**
+   * Returns a client for optional requests, over another transport to the same URL. It shares this
+   * endpoint's rate limit, and fails instead of waiting or retrying.
+   */
+  public RpcEndpoint forOptionalRequests(
+      RpcEnvironment.Transport transport, ChainProfile profile, RpcLimits limits) {
+    return new RpcEndpoint(
+        name, chain, new RpcExchange(exchange, new FencedTransport(transport)), profile, limits);
+  }
+
   private record FencedTransport(RpcEnvironment.Transport transport)
       implements RpcEnvironment.Transport {
     @Override

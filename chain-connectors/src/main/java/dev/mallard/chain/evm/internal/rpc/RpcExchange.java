@@ -77,6 +77,16 @@ public final class RpcExchange {
     this.throttle = new Throttle(name, timer::nanoTime, timer::sleep);
   }
 
+  /** Creates a sender that shares another's rate limit, but neither waits for it nor retries. */
+  RpcExchange(RpcExchange base, RpcEnvironment.Transport transport) {
+    this.transport = transport;
+    this.wire = base.wire;
+    this.timer = base.timer;
+    this.throttledMax = Duration.ZERO;
+    this.attempts = 1;
+    this.throttle = base.throttle;
+  }
+
   boolean retriesFailures() {
     return attempts > 1;
   }
