@@ -2,6 +2,14 @@
 # Shared by bin/mallard and bin/mallard-cache, which set $home. Finds Java and the AOT caches (ADR 36).
 
 cache=${home:?}/cache
+
+# An archive that is unpacked over another release leaves the old jars, which Java may load instead of the new ones.
+is_one_file() { [ $# -eq 1 ]; }
+if ! is_one_file "$home"/lib/bridge-node-*.jar; then
+  echo "mallard: $home/lib has jars of several releases: unpack the archive into an empty folder" >&2
+  exit 78
+fi
+
 java=$home/runtime/bin/java
 if [ ! -e "$java" ]; then
   java=${JAVA_HOME:+$JAVA_HOME/bin/}java

@@ -86,6 +86,18 @@ final class CacheIT {
   }
 
   @Test
+  void aReleaseThatWasUnpackedOverAnotherIsRefused() throws Exception {
+    Path jar = only(home.resolve("lib"), "bridge-node-*.jar");
+    Path old = Files.copy(jar, jar.resolveSibling("bridge-node-0.3.0.jar"));
+    try {
+      assertEquals(78, exitCode(startVersion(home, "")));
+      assertTrue(text("output").contains("several releases"), text("output"));
+    } finally {
+      Files.delete(old);
+    }
+  }
+
+  @Test
   void aCorruptOrMissingFileTurnsTheCacheOff() throws Throwable {
     for (String name : List.of("command-*.aot", "picocli-*.jar")) {
       withCopyOf(
