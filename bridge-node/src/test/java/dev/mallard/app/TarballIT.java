@@ -195,7 +195,8 @@ final class TarballIT {
     long count =
         text(folder.resolve("classes")).lines().filter(line -> line.endsWith(".jar")).count();
     assertTrue(
-        count <= UNCACHED_CLASSES_MAX, count + " classes were not cached: run ./mallard warm-up");
+        count <= UNCACHED_CLASSES_MAX,
+        count + " classes were not cached: run ./mallard warm-up --save");
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.mallard.testnet.app;
 import dev.mallard.app.cache.ClassList;
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.ExitCode;
+import dev.mallard.testnet.bench.network.ShutdownHook;
 import dev.mallard.testnet.localnet.node.JavaCommand;
 import dev.mallard.testnet.localnet.process.Checkout;
 import dev.mallard.testnet.localnet.process.CommandResult;
@@ -15,10 +16,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * Implements {@code mallard warm-up}, which records the classes that nodes and commands load on a
- * local network. It rewrites the checkout's lists, from which builds make the AOT caches (ADR 36).
+ * local network. With {@code --save}, it rewrites the checkout's lists, from which builds make the
+ * AOT caches (ADR 36).
  */
 @Command(
     name = "warm-up",
@@ -31,6 +34,9 @@ final class WarmUpCommand extends BaseCommand {
   /** Identifies the recording of {@code testnet up}, which loads much that no node does. */
   private static final String STARTER = "dev/mallard/testnet/localnet/NetworkStarter ";
 
+  @Option(names = "--save", description = "Rewrite the class lists in the checkout's sources.")
+  private boolean saves;
+
   @Override
   public Integer call() throws IOException {
     NetworkFolder scratch = NetworkFolder.temporary();
@@ -39,18 +45,19 @@ final class WarmUpCommand extends BaseCommand {
       Path nodes = Files.createDirectories(scratch.temporaryFiles("nodes"));
       Path commands = Files.createDirectories(scratch.temporaryFiles("commands"));
       exercise(nodes, commands);
-      save(nodes, "node.classes");
-      save(commands, "command.classes");
+      merge(nodes, "node.classes");
+      merge(commands, "command.classes");
       return ExitCode.OK;
     } finally {
       scratch.remove();
     }
   }
 
-  private static void exercise(Path nodes, Path commands) throws IOException {
+  private void exercise(Path nodes, Path commands) throws IOException {
     NetworkFolder network = NetworkFolder.temporary();
     String folder = "--dir=" + network.root();
-    try {
+    // The network outlives the command that starts it, so Ctrl-C alone would leave it running.
+    try (ShutdownHook _ = new ShutdownHook(() -> stop(network))) {
       run(nodes, MallardTestnet.class.getName(), "testnet", "up", "--stakes=1,1/1", folder);
       // A local network's nodes have their own main class, so this adds the operators' one.
       run(nodes, JavaCommand.INSTALLED, "run", "--example-config");
@@ -59,6 +66,14 @@ final class WarmUpCommand extends BaseCommand {
     } finally {
       // A JVM completes its recording when it exits.
       NetworkShutdown.down(network);
+    }
+  }
+
+  private void stop(NetworkFolder network) {
+    try {
+      NetworkShutdown.down(network);
+    } catch (IOException failed) {
+      err().println("cannot stop the network in " + network.root() + ": " + failed.getMessage());
     }
   }
 
@@ -72,7 +87,7 @@ final class WarmUpCommand extends BaseCommand {
     CommandResult.run(command).orThrow();
   }
 
-  private void save(Path recordings, String name) throws IOException {
+  private void merge(Path recordings, String name) throws IOException {
     ClassList classes = new ClassList();
     try (DirectoryStream<Path> files = Files.newDirectoryStream(recordings, "*.list")) {
       for (Path file : files) {
@@ -82,6 +97,10 @@ final class WarmUpCommand extends BaseCommand {
         }
       }
     }
-    out().println("Wrote " + Files.write(Checkout.home().resolve(LISTS, name), classes.lines()));
+    if (saves) {
+      out().println("Wrote " + Files.write(Checkout.home().resolve(LISTS, name), classes.lines()));
+    } else {
+      out().println("Recorded " + classes.lines().size() + " lines; --save writes them to " + name);
+    }
   }
 }
