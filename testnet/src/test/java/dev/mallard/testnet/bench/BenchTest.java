@@ -11,6 +11,7 @@ import dev.mallard.testnet.bench.cluster.Batches;
 import dev.mallard.testnet.bench.cluster.BenchScenario;
 import dev.mallard.testnet.bench.cluster.SourceLimit;
 import dev.mallard.testnet.bench.network.Network;
+import dev.mallard.testnet.bench.report.BenchComparison;
 import dev.mallard.testnet.bench.report.BenchFile;
 import dev.mallard.testnet.bench.report.BenchPage;
 import dev.mallard.testnet.bench.report.BenchPlots;
@@ -336,6 +337,11 @@ final class BenchTest {
     assertPrints(report, "isolated transfers: not measured");
     assertPrints(report, "given up: the latency of single transfers");
     assertEquals(List.of(), plan.shortcuts());
+
+    StringWriter compared = new StringWriter();
+    BenchReport whole = run(bench(quick(100)), 100, 50, 900, 300, 400, 80);
+    BenchComparison.print(whole, report, new PrintWriter(compared));
+    assertTrue(compared.toString().contains("only after: SHORTENED"), compared::toString);
   }
 
   @Test

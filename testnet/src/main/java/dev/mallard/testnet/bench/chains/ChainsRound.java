@@ -104,14 +104,19 @@ public final class ChainsRound {
       }
       round.measureLoads(settings);
     } catch (IOException failed) {
-      throw new IOException(
-          ShutdownHook.isShuttingDown()
-              ? "stopped"
-              : failed.getMessage() + "; the logs are in " + folder.logs(),
-          failed);
+      throw withLogs(failed, folder);
     }
     folder.remove();
     return round.figures;
+  }
+
+  /** Adds the logs' location to a round's failure, unless the shutdown hook is removing them. */
+  static IOException withLogs(IOException failed, NetworkFolder folder) {
+    return new IOException(
+        ShutdownHook.isShuttingDown()
+            ? "stopped"
+            : failed.getMessage() + "; the logs are in " + folder.logs(),
+        failed);
   }
 
   private void measureStarts(NodeProgram program) throws IOException {

@@ -43,8 +43,10 @@ record CpuSample(double seconds, Map<Path, Long> compilerTicks) {
       if (used < 0) {
         throw new IOException(process.name() + " has exited:\n" + process.logTail());
       }
-      seconds += used;
-      Path threads = Path.of("/proc", Long.toString(process.pid()), "task");
+      Path folder = Path.of("/proc", Long.toString(process.pid()));
+      // A package's launcher runs other programs, such as cksum, before it becomes the JVM.
+      seconds += used + stat(folder).map(stat -> ticks(stat, CUTIME)).orElse(0L) / TICKS_A_SECOND;
+      Path threads = folder.resolve("task");
       if (Files.isDirectory(threads)) {
         compilers.putAll(compilersIn(threads));
       }

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The results of {@code bench packages}.
+ * The results of {@code bench packages}, or of {@code bench hyperlane}, whose contenders take the
+ * place of packages.
  *
  * @param packages each package's version and file name; the first is the base of all ratios
  * @param isFinished whether every round has been tried
@@ -107,7 +108,7 @@ public record PackageReport(
       }
       table.add(cells);
     }
-    BenchText.section("Packages", legend, out);
+    BenchText.section("Contenders", legend, out);
     out.println("\nMedians of the rounds, with their range. Ratios are taken within a round.");
     table.forEach(cells -> out.println(BenchText.aligned(cells, table)));
     BenchText.section("Conditions", notes, out);

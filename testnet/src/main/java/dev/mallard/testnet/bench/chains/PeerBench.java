@@ -109,8 +109,7 @@ public record PeerBench(
         }
       }
     } catch (IOException failed) {
-      throw new IOException(
-          failed.getMessage() + "; the logs are in " + plan.folder().logs(), failed);
+      throw ChainsRound.withLogs(failed, plan.folder());
     }
     plan.folder().remove();
     return figures;

@@ -55,19 +55,15 @@ public final class TransferLoad implements AutoCloseable {
     this.users = driver.users();
   }
 
-  /**
-   * Sends so many transfers each way. The rate is timed from the first submission to the last
-   * payout. CPU time and gas also include the last receipts.
-   */
-  public Result burst(int transfers) throws IOException {
-    return recordBurst(transfers).result();
-  }
-
   /** Sends a burst without measuring it. */
   void warmUp(int transfers) throws IOException {
     double _ = driver.timeBurst(driver.prepare(transfers), transfers, _ -> {});
   }
 
+  /**
+   * Sends so many transfers each way. The rate is timed from the first submission to the last
+   * payout. CPU time and gas also include the last receipts.
+   */
   Recording recordBurst(int transfers) throws IOException {
     mallard.awaitIdle();
     List<String> snapshots = Parallel.map(users, user -> user.chain().node().ask("evm_snapshot"));

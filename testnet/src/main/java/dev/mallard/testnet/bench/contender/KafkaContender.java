@@ -10,7 +10,6 @@ import dev.mallard.testnet.bench.cluster.Sink;
 import dev.mallard.testnet.bench.cluster.SourceLimit;
 import dev.mallard.testnet.bench.network.Hosts;
 import dev.mallard.testnet.localnet.process.Await;
-import dev.mallard.testnet.localnet.state.NetworkState.Running;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -210,9 +209,8 @@ public final class KafkaContender implements Contender {
               Map.entry("bootstrap.servers", brokers.addresses()),
               Map.entry("acks", "all"),
               // If a new partition refuses an idempotent producer's first batch and accepts its
-              // second,
-              // the first is retried until it times out (KAFKA-15591). The sinks need no order, and
-              // ignore duplicates.
+              // second, the first is retried until it times out (KAFKA-15591). The sinks need no
+              // order, and ignore duplicates.
               Map.entry("enable.idempotence", false),
               Map.entry("request.timeout.ms", timeoutMillis),
               Map.entry("delivery.timeout.ms", timeoutMillis + 1_000),

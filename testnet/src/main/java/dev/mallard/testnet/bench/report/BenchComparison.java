@@ -37,6 +37,8 @@ public final class BenchComparison {
       }
     }
     before.realPath().ifPresent(then -> after.realPath().ifPresent(now -> print(then, now, out)));
+    printOwnNotes("before", before, after, out);
+    printOwnNotes("after", after, before, out);
     BenchSummary.warning(before).ifPresent(warning -> out.println("before: " + warning));
     BenchSummary.warning(after).ifPresent(warning -> out.println("after: " + warning));
     before.failures().forEach(failure -> out.println("FAILED before: " + failure));
@@ -52,6 +54,14 @@ public final class BenchComparison {
         "two real chains, transfers",
         after.transfersASecond() / before.transfersASecond(),
         after.nodeMillis() / before.nodeMillis());
+  }
+
+  /** Prints the conditions that the other run did not share, such as shortened warm-ups. */
+  private static void printOwnNotes(
+      String name, BenchReport report, BenchReport other, PrintWriter out) {
+    report.notes().stream()
+        .filter(note -> !other.notes().contains(note))
+        .forEach(note -> out.println("only " + name + ": " + note));
   }
 
   private static Map<Key, BenchReport.Row> rows(BenchReport report) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.testnet.localnet.node.JavaCommand;
 import dev.mallard.testnet.localnet.process.CommandResult;
+import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -88,6 +89,22 @@ final class PackageBenchTest {
     CpuSample before =
         new CpuSample(1, Map.of(temp.resolve("t0"), 50L, temp.resolve("ended"), 30L));
     assertEquals(0.25, new CpuSample(5, CpuSample.compilersIn(temp)).compilerShareSince(before));
+  }
+
+  @Test
+  @Tag("system")
+  void aNodesCpuTimeIncludesWhatItsLauncherRan() throws IOException {
+    // The subshell spins until it has used one second of CPU time.
+    writeLauncher("(ulimit -t 1; while :; do :; done); echo; exec cat");
+    Process node = new ProcessBuilder("sh", temp.resolve("home/bin/mallard").toString()).start();
+    try {
+      assertEquals('\n', node.getInputStream().read());
+      var running = new NetworkState.Running("node", node.pid(), 0, "");
+      double seconds = CpuSample.ofProcesses(List.of(running)).seconds();
+      assertTrue(seconds > 0.5, seconds + " s");
+    } finally {
+      node.destroyForcibly();
+    }
   }
 
   /** The replay ends only if the chains pay out every transfer again without nodes. */
