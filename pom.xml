@@ -47,7 +47,7 @@
     <tests.order>reversealphabetical</tests.order>
     <!-- Bounded, so that several forks and the processes they start fit on a small machine. -->
     <tests.jvm>-Xmx768m -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</tests.jvm>
-    <!-- Most tests end before the optimizing compiler has paid for itself. Without it, the code cache would shrink to a fifth. -->
+    <!-- Most tests end before the optimizing compiler has paid for itself. Turning it off shrinks the default code cache, so its size is restored. -->
     <tests.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</tests.compiler>
     <!-- -Djacoco.skip=false measures coverage. -->
     <jacoco.skip>true</jacoco.skip>
