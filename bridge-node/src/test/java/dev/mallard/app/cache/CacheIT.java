@@ -105,7 +105,7 @@ final class CacheIT {
           file -> {
             try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
               open.seek(open.length() / 2);
-              open.writeBytes("corrupt");
+              open.write("corrupt".getBytes(ISO_8859_1));
             }
             assertFalse(usesCache(home, ""), name);
             Files.delete(file);

@@ -12,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -44,11 +45,14 @@ class NpmInstallTest {
     Files.writeString(project.resolve("package.json"), manifest);
     Files.writeString(
         project.resolve("package-lock.json"),
-        """
-        {"lockfileVersion": 3, "packages": {
-          "": %s, "node_modules/duck": {"version": "1.0.0", "resolved": "%s/duck.tgz"}}}
-        """
-            .formatted(manifest, url));
+        String.format(
+            Locale.ROOT,
+            """
+            {"lockfileVersion": 3, "packages": {
+              "": %s, "node_modules/duck": {"version": "1.0.0", "resolved": "%s/duck.tgz"}}}
+            """,
+            manifest,
+            url));
   }
 
   @AfterEach
