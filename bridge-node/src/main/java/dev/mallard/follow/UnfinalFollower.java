@@ -42,6 +42,9 @@ public final class UnfinalFollower {
   private int entries;
   private @Nullable BlockHead last;
 
+  /** The first block that was not finalized at the last read; 0 if that read failed. */
+  private long firstUnfinalized;
+
   public UnfinalFollower(ChainConnector chain, MessageIndex index) {
     this.chain = chain;
     this.index = index;
@@ -60,16 +63,19 @@ public final class UnfinalFollower {
             Math.max(0, number - BLOCKS_MAX + 1),
             heads.finalized().ref().number() - FINAL_BLOCKS + 1);
     try {
-      List<UnfinalEntries> read = chain.unfinal(isNext ? number : oldest, latest);
-      if (!isNext) { // Blocks were skipped, or a reorg has replaced them.
-        seen.clear();
-        entries = 0;
+      // After skipped blocks or a reorg, only the blocks that were finalized still count as read.
+      long from = isNext ? number : Math.min(number, Math.max(oldest, firstUnfinalized));
+      List<UnfinalEntries> read = chain.unfinal(from, latest);
+      while (!seen.isEmpty() && seen.getLast().block().number() >= from) {
+        entries -= seen.removeLast().entries().size();
       }
       read.forEach(this::keep);
       last = latest;
+      firstUnfinalized = heads.finalized().ref().number() + 1;
     } catch (ChainUnavailableException e) {
       LOG.debug("{}", e.getMessage());
       last = null;
+      firstUnfinalized = 0;
     }
     while (!seen.isEmpty() && seen.getFirst().block().number() < oldest) {
       dropOldest();

@@ -92,8 +92,18 @@ class UnfinalFollowerTest {
 
     chain.unfinal = List.of(sent(101, 0, 1), sent(104, 1, 1));
     poll(104, 1, 1);
-    assertEquals(93, chain.unfinalFrom.getLast(), "all blocks are read again");
+    assertEquals(101, chain.unfinalFrom.getLast(), "all unfinalized blocks are read again");
     assertEquals(List.of(101L, 104L), shown());
+  }
+
+  @Test
+  void finalizedBlocksAreNotReadAgainAfterASkippedBlock() {
+    chain.unfinal = List.of(sent(100, 0, 1), sent(101, 0, 1));
+    poll(101, 0, 0);
+    chain.unfinal = List.of(sent(102, 1, 1));
+    poll(103, 1, 1);
+    assertEquals(List.of(93L, 101L), chain.unfinalFrom);
+    assertEquals(List.of(100L, 102L), shown());
   }
 
   @Test

@@ -60,6 +60,7 @@ public final class ChainMonitor implements ChainListener {
   private final Settings settings;
   private final NodeClock clock;
   private final Consumer<ChainHeads> onHeads;
+  private boolean hasNewHeads;
   private final AccountWatch accounts;
   private final ChainFollower follower;
   private final List<LinkMonitor> links = new CopyOnWriteArrayList<>();
@@ -197,7 +198,7 @@ public final class ChainMonitor implements ChainListener {
   public void onHeads(ChainHeads heads) {
     status.onHeads(heads, clock.nowMillis(), clock.wallMillis());
     refreshIfDue();
-    onHeads.accept(heads);
+    hasNewHeads = true;
   }
 
   @Override
@@ -221,6 +222,11 @@ public final class ChainMonitor implements ChainListener {
   }
 
   private void afterPoll() {
+    if (hasNewHeads) {
+      // The poll has cached the new blocks' logs, so their reader need not request them again.
+      hasNewHeads = false;
+      status.heads().ifPresent(onHeads);
+    }
     long now = clock.nowMillis();
     links.forEach(link -> link.onPoll(now));
     if (status.millisSinceBlock(now) >= REFRESH_MILLIS) {

@@ -330,9 +330,7 @@ public final class EvmConnector implements ChainConnector {
       return List.of();
     }
     Optional<List<UnfinalEntries>> cached =
-        fromBlock == latest.ref().number()
-            ? recent.unfinal(rsm(), stateCache.watched(), latest)
-            : Optional.empty();
+        recent.unfinal(rsm(), stateCache.watched(), fromBlock, latest);
     return cached.isPresent()
         ? cached.get()
         : unfinalReaders.get(pool.indexInUse()).read(fromBlock, latest);

@@ -93,6 +93,74 @@ final class RecentBlocksTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 4})
+  void skippedBlocksAreFetchedTogether(int skipped) throws Exception {
+    connect(1, ChainProfile.NONE);
+    mineBusy(3);
+    long first = heads.latest().ref().number();
+    long before = proxy.requests();
+    for (int i = 0; i < skipped; i++) {
+      mineUnpolled(3);
+    }
+    mineBusy(3);
+    assertEquals(skipped + 2, chain.unfinal(first, heads.latest()).size());
+    assertEquals(skipped, confirm().count());
+    requireTrueReads();
+    assertEquals(3L * skipped, cursor.count());
+    assertEquals(5, proxy.requests() - before, "the heads twice, headers, states and logs");
+  }
+
+  @Test
+  void skippedQuietBlocksAreNotFetched() throws Exception {
+    connect(1, ChainProfile.NONE);
+    long before = proxy.requests();
+    anvil.mine(3);
+    poll();
+    assertEquals(2, proxy.requests() - before, "the heads twice");
+  }
+
+  @Test
+  void aReorgAmongSkippedBlocksLeavesNoOldLogs() throws Exception {
+    connect(1, ChainProfile.NONE);
+    String snapshot = anvil.rpc("evm_snapshot").stringValue();
+    mineBusy(5);
+    anvil.rpc("evm_revert", snapshot);
+    bridge.send(2);
+    anvil.mine(2);
+    poll();
+    requireTrueReads();
+    assertEquals(2, cursor.count());
+    assertEquals(0, confirm().count());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"empty", "missing", "block", "data"})
+  void wrongLogsOfASkippedBlockDoNotPersist(String fault) throws Exception {
+    connect(1, ChainProfile.NONE);
+    proxy.inject(spoil(bridge.outbox(), fault));
+    mineUnpolled(3);
+    mineEmpty(1);
+    proxy.clearFaults();
+    mineEmpty(1);
+    requireTrueReads();
+    assertEquals(3, cursor.count());
+  }
+
+  @Test
+  void thePauseGrowsWhileRefusalsLast() throws Exception {
+    connect(1, ChainProfile.NONE);
+    proxy.inject(spoil(bridge.outbox(), "error"));
+    List<Boolean> attempts = new ArrayList<>();
+    for (int i = 0; i < 4; i++) {
+      long before = proxy.requests();
+      mineBusy(1);
+      attempts.add(proxy.requests() - before > 1);
+      now = now.plusSeconds(5);
+    }
+    assertEquals(List.of(true, true, false, true), attempts);
+  }
+
   @Test
   void instantFinalityAlsoCostsTwoRequests() throws Exception {
     connect(1, ChainProfile.INSTANT);
@@ -343,12 +411,16 @@ final class RecentBlocksTest {
 
   /** Mines and polls a block that has entries and a delivery. */
   private void mineBusy(int entries) throws Exception {
+    mineUnpolled(entries);
+    poll();
+  }
+
+  private void mineUnpolled(int entries) throws Exception {
     delivered++;
     anvil.rpc("evm_setAutomine", false);
     bridge.enqueue(entries, bridge.delivery(delivered, delivered));
     anvil.mine(1);
     anvil.rpc("evm_setAutomine", true);
-    poll();
   }
 
   private void mineEmpty(int blocks) throws Exception {

@@ -9,6 +9,7 @@ import dev.mallard.chain.evm.RpcEnvironment;
 import dev.mallard.chain.evm.internal.abi.BridgeAbi;
 import dev.mallard.chain.evm.internal.abi.SentLog;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
+import dev.mallard.chain.evm.internal.rpc.BlockReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.LogRecord;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
@@ -23,13 +24,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Fetches the newest block's logs into {@link RecentBlocks}, with one request for each remote chain
- * whose streams have advanced in that block. The logs are never requested together with the
- * contracts' state: each is checked against the other, so one wrong response must not supply both.
+ * whose streams have advanced in that block. Blocks that the polls skipped take two more requests,
+ * for their headers and their state. The logs are never requested together with the contracts'
+ * state: each is checked against the other, so one wrong response must not supply both.
  *
  * <p>A failure only pauses prefetching. The readers then make their own requests, which have
  * retries and failover, and report the endpoint's faults. A rate limit applies to both.
@@ -38,7 +41,7 @@ import org.slf4j.LoggerFactory;
 public final class LogPrefetcher {
   private static final int RESPONSE_BYTES_MAX = 4 << 20;
 
-  /** A block with more entries is left to {@link OutboxScan}, which reads it in parts. */
+  /** More entries are left to {@link OutboxScan}, which reads them in parts. */
   private static final int ENTRIES_MAX = 2_048;
 
   /** The approximate memory that a decoded log takes, apart from its data. */
@@ -47,8 +50,10 @@ public final class LogPrefetcher {
   /** If finality lags by more blocks, logs might leave the cache before they are final. */
   private static final int FINALITY_BLOCKS_MAX = 16;
 
+  private static final int SKIPPED_BLOCKS_MAX = 6;
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
-  private static final Duration PAUSE = Duration.ofSeconds(60);
+  private static final int PAUSE_SECONDS_MIN = 4;
+  private static final int PAUSE_SECONDS_MAX = 60;
   private static final Logger LOG = LoggerFactory.getLogger(LogPrefetcher.class);
 
   private final EvmOptions options;
@@ -58,9 +63,21 @@ public final class LogPrefetcher {
   private final InboxReader inbox;
   private final InstantSource clock;
   private volatile Instant pausedUntil = Instant.MIN;
+  private final AtomicInteger pauseSeconds = new AtomicInteger(PAUSE_SECONDS_MIN);
 
   /** The state of both streams with a remote chain, after one block. */
   private record Streams(InboxStateVerifier.Position inbox, OutboxLogs.StreamState outbox) {}
+
+  /** A block, with the state before and after it. */
+  private record Step(BlockHead block, Streams before, Streams after) {
+    boolean hasDeliveries() {
+      return after.inbox().count() > before.inbox().count();
+    }
+
+    boolean hasEntries() {
+      return !after.outbox().equals(before.outbox());
+    }
+  }
 
   public LogPrefetcher(
       EvmOptions options,
@@ -89,7 +106,7 @@ public final class LogPrefetcher {
     states.watched().forEach(this::prefetch);
   }
 
-  /** Fetches the latest block's logs, if the state at that block and its parent is cached. */
+  /** Fetches the logs of the blocks since the last poll, if the state at both ends is cached. */
   public void prefetch(RsmId other) {
     Optional<RecentBlocks.Ticket> ticket = recent.ticket(other);
     if (ticket.isEmpty()
@@ -98,23 +115,36 @@ public final class LogPrefetcher {
       return;
     }
     BlockHead block = ticket.get().heads().latest();
-    List<RpcResponse> atParent = states.evenIfExpired(other, RecentBlocks.parent(block));
+    BlockRef parent = RecentBlocks.parent(block);
+    BlockRef base =
+        ticket
+            .get()
+            .previous()
+            .filter(it ->
+                it.number() < parent.number()
+                    && parent.number() - it.number() <= SKIPPED_BLOCKS_MAX)
+            .orElse(parent);
+    List<RpcResponse> atBase = states.evenIfExpired(other, base);
     List<RpcResponse> atBlock = states.responses(other, block.ref()).orElse(List.of());
-    if (atParent.isEmpty() || atBlock.isEmpty()) {
+    if (atBase.isEmpty() || atBlock.isEmpty()) {
       return;
     }
     try {
-      Streams before = streams(atParent);
+      Streams before = streams(atBase);
       Streams after = streams(atBlock);
-      if (after.outbox().count() - before.outbox().count() <= ENTRIES_MAX) {
-        RpcEndpoint endpoint = endpoints.get(ticket.get().endpoint());
-        recent.put(
-            ticket.get(), other, fetch(endpoint, BridgeAbi.topic(other), block, before, after));
+      if (after.outbox().count() - before.outbox().count() > ENTRIES_MAX) {
+        return;
+      }
+      if (base.equals(parent)) {
+        fetch(ticket.get(), other, List.of(new Step(block, before, after)));
+      } else if (!before.equals(after)) {
+        fetch(ticket.get(), other, stepsSince(base, ticket.get(), other, before, after));
       }
     } catch (EndpointFaultException | RuntimeException e) {
       // A malformed event may cause an unchecked exception, which must not stop the poll.
       LOG.debug("could not prefetch the logs of block {}: {}", block.ref(), e.getMessage());
-      pausedUntil = clock.instant().plus(PAUSE);
+      int seconds = pauseSeconds.getAndUpdate(last -> Math.min(PAUSE_SECONDS_MAX, 2 * last));
+      pausedUntil = clock.instant().plusSeconds(seconds);
       recent.clear();
     }
   }
@@ -132,34 +162,93 @@ public final class LogPrefetcher {
         OutboxLogs.parseState(responses.getLast(), options.outbox()));
   }
 
-  private BlockLogs fetch(
-      RpcEndpoint endpoint, Hash32 other, BlockHead block, Streams before, Streams after)
+  /** Reads the headers and the state of the blocks between {@code base} and the latest block. */
+  private List<Step> stepsSince(
+      BlockRef base, RecentBlocks.Ticket ticket, RsmId other, Streams atBase, Streams atLatest)
       throws EndpointFaultException {
-    boolean hasDeliveries = after.inbox().count() > before.inbox().count();
-    boolean hasEntries = !after.outbox().equals(before.outbox());
-    if (!hasDeliveries && !hasEntries) {
-      return new BlockLogs(after.outbox(), List.of(), Optional.empty(), 0);
+    RpcEndpoint endpoint = endpoints.get(ticket.endpoint());
+    BlockHead latest = ticket.heads().latest();
+    List<BlockHead> skipped =
+        BlockReader.linked(endpoint, base.number() + 1, latest.ref().number() - 1);
+    BlockReader.checkLink(base, skipped.getFirst());
+    BlockReader.checkLink(skipped.getLast().ref(), latest);
+    List<HeadStateCache.Query> queries =
+        skipped.stream().map(block -> states.watch(other, block.ref())).toList();
+    List<List<RpcResponse>> responses =
+        sendTogether(endpoint, queries.stream().map(HeadStateCache.Query::calls).toList());
+    List<Step> steps = new ArrayList<>();
+    Streams before = atBase;
+    for (int i = 0; i < skipped.size(); i++) {
+      Streams after = streams(responses.get(i));
+      states.put(queries.get(i), skipped.get(i).ref(), responses.get(i));
+      steps.add(new Step(skipped.get(i), before, after));
+      before = after;
     }
+    steps.add(new Step(latest, before, atLatest));
+    return steps;
+  }
+
+  private void fetch(RecentBlocks.Ticket ticket, RsmId other, List<Step> steps)
+      throws EndpointFaultException {
+    Hash32 topic = BridgeAbi.topic(other);
+    List<List<RpcResponse>> responses =
+        sendTogether(
+            endpoints.get(ticket.endpoint()),
+            steps.stream().map(step -> logCalls(step, topic)).toList());
+    List<BlockLogs> logs = new ArrayList<>();
+    for (int i = 0; i < steps.size(); i++) {
+      logs.add(decode(steps.get(i), topic, responses.get(i)));
+    }
+    for (int i = 0; i < steps.size(); i++) {
+      recent.put(ticket, other, steps.get(i).block(), logs.get(i));
+      if (!responses.get(i).isEmpty()) {
+        pauseSeconds.set(PAUSE_SECONDS_MIN);
+      }
+    }
+  }
+
+  /** Sends groups of calls as one batch, and returns each group's responses. */
+  private static List<List<RpcResponse>> sendTogether(
+      RpcEndpoint endpoint, List<List<RpcCall>> groups) throws EndpointFaultException {
+    List<RpcCall> calls = groups.stream().flatMap(List::stream).toList();
+    List<RpcResponse> responses = calls.isEmpty() ? List.of() : endpoint.send(calls);
+    List<List<RpcResponse>> grouped = new ArrayList<>();
+    int next = 0;
+    for (List<RpcCall> group : groups) {
+      grouped.add(responses.subList(next, next + group.size()));
+      next += group.size();
+    }
+    return grouped;
+  }
+
+  /** Returns the Inbox's queries and then the Outbox's, each only if its state has changed. */
+  private List<RpcCall> logCalls(Step step, Hash32 other) {
+    BlockRef block = step.block().ref();
     List<RpcCall> calls =
-        new ArrayList<>(hasDeliveries ? inbox.logCalls(other, block.ref()) : List.of());
-    int inboxCalls = calls.size();
-    if (hasEntries) {
+        new ArrayList<>(step.hasDeliveries() ? inbox.logCalls(other, block) : List.of());
+    if (step.hasEntries()) {
       calls.add(
-          RpcCall.logs(
-              options.outbox(), List.of(BridgeAbi.SENT.toHex(), other.toHex()), block.ref()));
+          RpcCall.logs(options.outbox(), List.of(BridgeAbi.SENT.toHex(), other.toHex()), block));
     }
-    List<RpcResponse> responses = endpoint.send(calls);
+    return calls;
+  }
+
+  private BlockLogs decode(Step step, Hash32 other, List<RpcResponse> responses)
+      throws EndpointFaultException {
+    int inboxCalls = responses.size() - (step.hasEntries() ? 1 : 0);
     List<LogRecord> events =
-        hasDeliveries ? inbox.logs(responses.subList(0, inboxCalls), other) : List.of();
+        step.hasDeliveries() ? inbox.logs(responses.subList(0, inboxCalls), other) : List.of();
     List<LogRecord> sent =
-        hasEntries
+        step.hasEntries()
             ? LogRecord.read(responses.getLast(), options.outbox(), List.of(BridgeAbi.SENT), other)
             : List.of();
-    long bytes = checkedSize(events, block.ref()) + checkedSize(sent, block.ref());
+    long bytes = checkedSize(events, step.block().ref()) + checkedSize(sent, step.block().ref());
     return new BlockLogs(
-        after.outbox(),
-        entries(sent, before.outbox(), after.outbox()),
-        hasDeliveries ? Optional.of(deliveries(events, block, before, after)) : Optional.empty(),
+        step.after().outbox(),
+        entries(sent, step.before().outbox(), step.after().outbox()),
+        step.hasDeliveries()
+            ? Optional.of(deliveries(events, step.block(), step.before(), step.after()))
+            : Optional.empty(),
         bytes);
   }
 

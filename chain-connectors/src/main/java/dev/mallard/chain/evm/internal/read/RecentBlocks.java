@@ -48,6 +48,7 @@ public final class RecentBlocks {
   private final InstantSource clock;
   private final SequencedMap<BlockRef, Cached> blocks = new LinkedHashMap<>();
   private @Nullable ChainHeads heads;
+  private Optional<BlockRef> previous = Optional.empty();
   private int endpoint;
   private long faults;
   private long generation;
@@ -56,11 +57,12 @@ public final class RecentBlocks {
   private record Cached(BlockHead head, Instant expiresAt, Map<RsmId, BlockLogs> logs) {}
 
   /**
-   * A permission to cache logs of the latest block, which lapses when the cache is emptied.
+   * A permission to cache logs up to the latest block, which lapses when the cache is emptied.
    *
+   * @param previous the block that was the latest before
    * @param endpoint the index of the endpoint that must serve them
    */
-  record Ticket(ChainHeads heads, int endpoint, long generation) {}
+  record Ticket(ChainHeads heads, Optional<BlockRef> previous, int endpoint, long generation) {}
 
   /**
    * The cached part of the blocks that an {@link OutboxScan} covers.
@@ -94,11 +96,17 @@ public final class RecentBlocks {
     if (pool.quorum() > 1 || isOutdated) {
       return;
     }
+    if (heads != null && !heads.latest().equals(next.latest())) {
+      previous = Optional.of(heads.latest().ref());
+    }
     heads = next;
     dropInvalid();
     add(next.finalized());
     add(next.latest());
-    BlockRef finalized = next.finalized().ref();
+    clearIfForked(next.finalized().ref());
+  }
+
+  private void clearIfForked(BlockRef finalized) {
     if (ancestorOfLatest(finalized.number()).filter(it -> !it.equals(finalized)).isPresent()) {
       clear(); // One of the two heads is on an abandoned fork, whose logs may be cached.
     }
@@ -120,14 +128,18 @@ public final class RecentBlocks {
             || !blocks.containsKey(heads.latest().ref())
             || logs(other, heads.latest().ref()) != null
         ? Optional.empty()
-        : Optional.of(new Ticket(heads, endpoint, generation));
+        : Optional.of(new Ticket(heads, previous, endpoint, generation));
   }
 
-  synchronized void put(Ticket ticket, RsmId other, BlockLogs logs) {
-    @Nullable Cached block = blocks.get(ticket.heads().latest().ref());
-    if (ticket.generation() == generation
-        && block != null
-        && block.logs().putIfAbsent(other, logs) == null) {
+  /** Caches the logs of the ticket's latest block or of one of its ancestors. */
+  synchronized void put(Ticket ticket, RsmId other, BlockHead head, BlockLogs logs) {
+    if (ticket.generation() != generation || heads == null) {
+      return;
+    }
+    add(head);
+    clearIfForked(heads.finalized().ref());
+    @Nullable Cached block = blocks.get(head.ref());
+    if (block != null && block.logs().putIfAbsent(other, logs) == null) {
       bytes += logs.bytes();
     }
     dropInvalid();
@@ -222,21 +234,24 @@ public final class RecentBlocks {
     return Optional.of(events);
   }
 
-  /** Returns a block's entries to the given chains for display, if all of them are cached. */
+  /** Returns some blocks' entries to the given chains for display, if all of them are cached. */
   public synchronized Optional<List<UnfinalEntries>> unfinal(
-      RsmId chain, List<RsmId> others, BlockHead block) {
+      RsmId chain, List<RsmId> others, long from, BlockHead latest) {
     dropInvalid();
+    List<BlockHead> wanted = chain(from, latest);
     List<UnfinalEntries> entries = new ArrayList<>();
-    for (RsmId other : others) {
-      @Nullable BlockLogs logs = logs(other, block.ref());
-      if (logs == null) {
-        return Optional.empty();
-      }
-      if (!logs.sent().isEmpty()) {
-        entries.add(UnfinalReader.entries(new StreamId(chain, other), block, logs.sent()));
+    for (BlockHead block : wanted) {
+      for (RsmId other : others) {
+        @Nullable BlockLogs logs = logs(other, block.ref());
+        if (logs == null) {
+          return Optional.empty();
+        }
+        if (!logs.sent().isEmpty()) {
+          entries.add(UnfinalReader.entries(new StreamId(chain, other), block, logs.sent()));
+        }
       }
     }
-    return others.isEmpty() ? Optional.empty() : Optional.of(entries);
+    return others.isEmpty() || wanted.isEmpty() ? Optional.empty() : Optional.of(entries);
   }
 
   /** Returns the block at a height on the latest block's chain, unless a header is missing. */
