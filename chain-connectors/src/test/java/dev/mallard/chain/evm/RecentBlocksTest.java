@@ -111,10 +111,47 @@ final class RecentBlocksTest {
     assertEquals(5, proxy.requests() - before, "the heads twice, headers, states and logs");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aReplacedBlockDoesNotBecomeFinalAcrossAMissingHeader(boolean isCursorAtParent)
+      throws Exception {
+    connect(1, ChainProfile.NONE);
+    mineEmpty(2);
+    JsonNode parent = anvil.rpc("eth_getBlockByNumber", "latest", false);
+    String snapshot = anvil.rpc("evm_snapshot").stringValue();
+    mineBusy(1);
+    BlockHead replaced = heads.latest();
+    JsonNode header = anvil.rpc("eth_getBlockByNumber", "latest", false);
+    mineEmpty(1);
+    if (isCursorAtParent) {
+      assertEquals(List.of(), readAll());
+    }
+    anvil.rpc("evm_revert", snapshot);
+    anvil.mine(2);
+    mineReportingAsFinal(parent);
+    mineReportingAsFinal(header);
+    assertEquals(replaced, heads.finalized());
+
+    assertInstanceOf(
+        OutboxRead.Suspect.class,
+        chain.readOutbox(bridge.outgoing(), cursor, heads.finalized(), 32));
+  }
+
   @Test
-  void skippedQuietBlocksAreNotFetched() throws Exception {
+  void theLastBlockOfAnIdleChainIsFetchedOnce() throws Exception {
+    connect(1, ChainProfile.NONE);
+    mineBusy(1);
+    now = now.plusSeconds(61);
+    long before = proxy.requests();
+    poll();
+    assertEquals(1, proxy.requests() - before);
+  }
+
+  @Test
+  void skippedBlocksWithFewEntriesAreNotFetched() throws Exception {
     connect(1, ChainProfile.NONE);
     long before = proxy.requests();
+    bridge.send(1);
     anvil.mine(3);
     poll();
     assertEquals(2, proxy.requests() - before, "the heads twice");
@@ -126,11 +163,11 @@ final class RecentBlocksTest {
     String snapshot = anvil.rpc("evm_snapshot").stringValue();
     mineBusy(5);
     anvil.rpc("evm_revert", snapshot);
-    bridge.send(2);
+    bridge.send(9);
     anvil.mine(2);
     poll();
     requireTrueReads();
-    assertEquals(2, cursor.count());
+    assertEquals(9, cursor.count());
     assertEquals(0, confirm().count());
   }
 
@@ -272,6 +309,11 @@ final class RecentBlocksTest {
       poll();
     }
     mineEmpty(1);
+    mineReportingAsFinal(header);
+    assertEquals(replaced, heads.finalized());
+  }
+
+  private void mineReportingAsFinal(JsonNode header) throws Exception {
     proxy.inject((_, params, response) -> {
       if (params.path(0).stringValue("").equals("finalized")) {
         response.set("result", header);
@@ -279,7 +321,6 @@ final class RecentBlocksTest {
     });
     mineEmpty(1);
     proxy.clearFaults();
-    assertEquals(replaced, heads.finalized());
   }
 
   @Test

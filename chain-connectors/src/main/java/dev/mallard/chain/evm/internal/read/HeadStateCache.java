@@ -159,6 +159,11 @@ public final class HeadStateCache {
     cache.remove(block);
   }
 
+  /** Evicts the blocks after the given one, because their logs did not confirm their state. */
+  synchronized void evictAfter(BlockRef block) {
+    cache.keySet().removeIf(cached -> cached.number() > block.number());
+  }
+
   /** Returns the Inbox's cached response about the stream from a remote chain at a block. */
   synchronized Optional<RpcResponse> inbox(RsmId other, BlockRef at) {
     return responses(other, at).map(List::getFirst);

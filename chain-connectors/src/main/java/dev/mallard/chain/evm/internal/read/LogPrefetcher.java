@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,11 +63,19 @@ public final class LogPrefetcher {
   private final RecentBlocks recent;
   private final InboxReader inbox;
   private final InstantSource clock;
+
+  /** The last block that was tried for each remote chain. An idle chain's is not fetched again. */
+  private final Map<RsmId, BlockRef> tried = new ConcurrentHashMap<>();
+
   private volatile Instant pausedUntil = Instant.MIN;
   private final AtomicInteger pauseSeconds = new AtomicInteger(PAUSE_SECONDS_MIN);
 
   /** The state of both streams with a remote chain, after one block. */
-  private record Streams(InboxStateVerifier.Position inbox, OutboxLogs.StreamState outbox) {}
+  private record Streams(InboxStateVerifier.Position inbox, OutboxLogs.StreamState outbox) {
+    long entries() {
+      return inbox.count() + outbox.count();
+    }
+  }
 
   /** A block, with the state before and after it. */
   private record Step(BlockHead block, Streams before, Streams after) {
@@ -126,7 +135,9 @@ public final class LogPrefetcher {
             .orElse(parent);
     List<RpcResponse> atBase = states.evenIfExpired(other, base);
     List<RpcResponse> atBlock = states.responses(other, block.ref()).orElse(List.of());
-    if (atBase.isEmpty() || atBlock.isEmpty()) {
+    if (atBase.isEmpty()
+        || atBlock.isEmpty()
+        || block.ref().equals(tried.put(other, block.ref()))) {
       return;
     }
     try {
@@ -137,7 +148,8 @@ public final class LogPrefetcher {
       }
       if (base.equals(parent)) {
         fetch(ticket.get(), other, List.of(new Step(block, before, after)));
-      } else if (!before.equals(after)) {
+      } else if (after.entries() - before.entries() >= block.ref().number() - base.number()) {
+        // With fewer entries than blocks, the readers' own range queries take fewer calls.
         fetch(ticket.get(), other, stepsSince(base, ticket.get(), other, before, after));
       }
     } catch (EndpointFaultException | RuntimeException e) {
@@ -146,6 +158,9 @@ public final class LogPrefetcher {
       int seconds = pauseSeconds.getAndUpdate(last -> Math.min(PAUSE_SECONDS_MAX, 2 * last));
       pausedUntil = clock.instant().plusSeconds(seconds);
       recent.clear();
+      if (!base.equals(parent)) {
+        states.evictAfter(base);
+      }
     }
   }
 

@@ -120,8 +120,9 @@ public final class OutboxReader {
             ? Optional.empty()
             : cached(logs.stream(), finalized.ref())
                 .filter(it ->
-                    isNext(cursor, finalized)
-                        || (!span.linked().isEmpty() && it.count() > cursor.count()));
+                    it.count() > cursor.count()
+                        ? !span.linked().isEmpty()
+                        : isNext(cursor, finalized));
     if (state.isPresent() || !span.isEmpty()) {
       try {
         return new OutboxScan(

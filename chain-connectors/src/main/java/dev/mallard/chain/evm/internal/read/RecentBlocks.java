@@ -169,9 +169,13 @@ public final class RecentBlocks {
     return found;
   }
 
-  /** Returns what the given endpoint has served of the blocks after a cursor. */
+  /**
+   * Returns what the given endpoint has served of the blocks after a cursor. It is nothing unless
+   * parent hashes lead from the latest block to the finalized one, which a wrong response may have
+   * taken from an abandoned fork.
+   */
   synchronized Span span(RpcEndpoint reader, RsmId other, BlockRef cursor, BlockHead finalized) {
-    if (!isFrom(reader)) {
+    if (!isFrom(reader) || !isCanonical(finalized.ref())) {
       return Span.NONE;
     }
     Map<BlockRef, BlockLogs> found = new HashMap<>();
@@ -193,7 +197,7 @@ public final class RecentBlocks {
    */
   synchronized Optional<BlockLogs.Deliveries> deliveries(RsmId source, BlockRef block) {
     dropInvalid();
-    if (!ancestorOfLatest(block.number()).equals(Optional.of(block))) {
+    if (!isCanonical(block)) {
       return Optional.empty();
     }
     return Optional.ofNullable(logs(source, block)).flatMap(BlockLogs::deliveries);
@@ -214,12 +218,10 @@ public final class RecentBlocks {
   /** Returns the events of the canonical blocks {@code from..to}, if all of them are cached. */
   synchronized Optional<List<InboxEvent>> events(RsmId source, long from, long to) {
     dropInvalid();
-    if (heads == null || from > to) {
+    if (heads == null || from > to || !isCanonical(heads.finalized().ref())) {
       return Optional.empty();
     }
-    // The latest block may be on a fork, so finalized blocks are found from the finalized head.
-    List<BlockHead> chain =
-        chain(from, to <= heads.finalized().ref().number() ? heads.finalized() : heads.latest());
+    List<BlockHead> chain = chain(from, heads.latest());
     if (chain.size() <= to - from) {
       return Optional.empty();
     }
@@ -252,6 +254,10 @@ public final class RecentBlocks {
       }
     }
     return others.isEmpty() || wanted.isEmpty() ? Optional.empty() : Optional.of(entries);
+  }
+
+  private boolean isCanonical(BlockRef block) {
+    return ancestorOfLatest(block.number()).equals(Optional.of(block));
   }
 
   /** Returns the block at a height on the latest block's chain, unless a header is missing. */
