@@ -32,6 +32,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -142,9 +143,12 @@ final class RecentBlocksTest {
     connect(1, ChainProfile.NONE);
     mineBusy(1);
     now = now.plusSeconds(61);
-    long before = proxy.requests();
+    List<String> methods = new CopyOnWriteArrayList<>();
+    proxy.inject((method, _, _) -> methods.add(method));
     poll();
-    assertEquals(1, proxy.requests() - before);
+    assertTrue(
+        methods.contains("eth_getBlockByNumber") && !methods.contains("eth_getLogs"),
+        methods::toString);
   }
 
   @Test
