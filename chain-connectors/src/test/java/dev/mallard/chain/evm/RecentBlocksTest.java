@@ -1,44 +1,28 @@
 package dev.mallard.chain.evm;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.BlockHead;
-import dev.mallard.chain.ChainConnector;
-import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.DeliverySubmitter;
-import dev.mallard.chain.FinalityProof;
-import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
-import dev.mallard.chain.KeccakAccumulator;
-import dev.mallard.chain.OutboxCursor;
-import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
-import dev.mallard.chain.evm.internal.rpc.NewHeadSubscriptionTest;
 import dev.mallard.chain.kit.Submissions;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
-import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,32 +34,10 @@ import tools.jackson.databind.node.ObjectNode;
  * Tests the requests that a busy block costs, and the cache behind them under reorgs and faults.
  */
 @Tag("OUT-2")
-final class RecentBlocksTest {
-  @AutoClose private Anvil anvil;
-  @AutoClose private MisbehavingRpc proxy;
-  @AutoClose private MisbehavingRpc backup;
-  @AutoClose private ChainConnector chain;
-  private TestBridge bridge;
-  private Consumer<Optional<Hash32>> onNewHead;
-  private boolean isNotified = true;
-  private Instant now = Instant.now();
-  private Duration slept = Duration.ZERO;
-  private ChainHeads heads;
-  private OutboxCursor cursor;
-  private long delivered;
-
-  @BeforeEach
-  void start(@TempDir Path folder) throws Exception {
-    anvil = Anvil.start(folder, 7001);
-    anvil.rpc("anvil_setBlockTimestampInterval", 1);
-    bridge = new TestBridge(anvil);
-    proxy = MisbehavingRpc.inFrontOf(anvil);
-    backup = MisbehavingRpc.inFrontOf(anvil);
-  }
-
+final class RecentBlocksTest extends PolledConnectorFixture {
   @ParameterizedTest
   @CsvSource({"true, 2", "false, 3"})
-  void aBusyBlockCostsOneLogRequest(boolean hasNotifications, int requests) throws Exception {
+  void aBusyBlocksEntriesAreFetchedOnce(boolean hasNotifications, int requests) throws Exception {
     isNotified = hasNotifications;
     connect(1, ChainProfile.NONE);
     for (int block = 1; block <= 5; block++) {
@@ -90,7 +52,8 @@ final class RecentBlocksTest {
         assertEquals(2, events(heads.finalized()).size());
         assertEquals(150, readAll().size());
       }
-      assertEquals(requests, proxy.requests() - before, "block " + block);
+      // Finality adds the delivery check, the events, and headers for each of two Outbox reads.
+      assertEquals(requests + (block > 2 ? 4 : 0), proxy.requests() - before, "block " + block);
     }
   }
 
@@ -106,10 +69,11 @@ final class RecentBlocksTest {
     }
     mineBusy(3);
     assertEquals(skipped + 2, chain.unfinal(first, heads.latest()).size());
+    assertEquals(5, proxy.requests() - before, "the heads twice, headers, states and logs");
     assertEquals(skipped, confirm().count());
     requireTrueReads();
     assertEquals(3L * skipped, cursor.count());
-    assertEquals(5, proxy.requests() - before, "the heads twice, headers, states and logs");
+    assertEquals(5 + 3, proxy.requests() - before, "with the three requests that check finality");
   }
 
   @ParameterizedTest
@@ -136,6 +100,38 @@ final class RecentBlocksTest {
     assertInstanceOf(
         OutboxRead.Suspect.class,
         chain.readOutbox(bridge.outgoing(), cursor, heads.finalized(), 32));
+  }
+
+  @Test
+  @Tag("GC-3")
+  void aResponseWithBothHeadsOfAnAbandonedForkFinalizesNothing() throws Exception {
+    connect(1, ChainProfile.NONE);
+    String snapshot = anvil.rpc("evm_snapshot").stringValue();
+    mineBusy(1);
+    BlockHead replaced = heads.latest();
+    JsonNode finalized = anvil.rpc("eth_getBlockByNumber", "latest", false);
+    mineEmpty(1);
+    JsonNode latest = anvil.rpc("eth_getBlockByNumber", "latest", false);
+    anvil.rpc("evm_revert", snapshot);
+    anvil.mine(3);
+    proxy.inject((_, params, response) -> {
+      switch (params.path(0).stringValue("")) {
+        case "finalized" -> response.set("result", finalized);
+        case "latest" -> response.set("result", latest);
+        default -> {}
+      }
+    });
+    heads = chain.heads();
+    proxy.clearFaults();
+    assertEquals(replaced, heads.finalized());
+
+    assertAll(
+        () -> assertEquals(List.of(), events(replaced)),
+        () ->
+            assertInstanceOf(
+                OutboxRead.Suspect.class,
+                chain.readOutbox(bridge.outgoing(), cursor, replaced, 32)),
+        () -> assertThrows(ChainUnavailableException.class, this::confirm));
   }
 
   @Test
@@ -203,18 +199,18 @@ final class RecentBlocksTest {
   }
 
   @Test
-  void instantFinalityAlsoCostsTwoRequests() throws Exception {
+  void instantFinalityNeedsNoPrefetch() throws Exception {
     connect(1, ChainProfile.INSTANT);
     long before = proxy.requests();
     mineBusy(3);
     assertEquals(1, confirm().count());
     assertEquals(2, events(heads.finalized()).size());
     assertEquals(3, readAll().size());
-    assertEquals(2, proxy.requests() - before);
+    assertEquals(5, proxy.requests() - before, "heads, delivery check, events, header, entries");
   }
 
   @Test
-  void aLaggingCursorReadsCachedBlocksWithoutARequest() throws Exception {
+  void aLaggingCursorRequestsOnlyHeaders() throws Exception {
     connect(1, ChainProfile.NONE);
     mineBusy(150);
     mineEmpty(1);
@@ -222,7 +218,7 @@ final class RecentBlocksTest {
     mineEmpty(2);
     long before = proxy.requests();
     requireTrueReads();
-    assertEquals(before, proxy.requests());
+    assertEquals(3, proxy.requests() - before, "the events, and headers for two Outbox reads");
     assertEquals(152, cursor.count());
   }
 
@@ -273,7 +269,7 @@ final class RecentBlocksTest {
 
   @Test
   @Tag("GC-3")
-  void aCachedDeliveryConfirmsOnlyItsOwnState() throws Exception {
+  void aDeliveryConfirmsOnlyItsOwnState() throws Exception {
     connect(1, ChainProfile.INSTANT);
     mineBusy(1);
     InboxState real = chain.inbox(bridge.incoming(), heads.finalized().ref());
@@ -350,7 +346,7 @@ final class RecentBlocksTest {
   @ParameterizedTest
   @ValueSource(strings = {"drop", "expiry", "failover"})
   void anUndetectedErrorLeavesTheCache(String cause) throws Exception {
-    connect(1, ChainProfile.INSTANT);
+    connect(1, ChainProfile.NONE);
     proxy.inject(spoil(bridge.inbox(), "transaction"));
     mineBusy(1);
     proxy.clearFaults();
@@ -363,7 +359,7 @@ final class RecentBlocksTest {
         heads = chain.heads();
       }
     }
-    requireTrueReads();
+    assertNotEquals(Hash32.ZERO, events(heads.latest()).getFirst().transaction());
   }
 
   @Test
@@ -433,145 +429,6 @@ final class RecentBlocksTest {
       case "rate" ->
           response.putObject("error").put("code", 429).put("message", "rate limit exceeded");
       default -> response.putObject("error").put("code", -32000).put("message", "too many logs");
-    }
-  }
-
-  private void connect(int quorum, ChainProfile profile) throws Exception {
-    EvmOptions options =
-        NewHeadSubscriptionTest.withWebSocket(
-            bridge.options(List.of(proxy.url(), backup.url())), anvil.port());
-    chain =
-        new EvmConnector(
-            options,
-            profile,
-            FinalityProof.NODE_IS_TRUSTED,
-            new KeccakAccumulator(),
-            new CredentialsSigner(TestBridge.KEY),
-            quorum,
-            new Environment());
-    cursor = chain.start(bridge.outgoing());
-    mineEmpty(3);
-    assertEquals(List.of(), readAll());
-  }
-
-  /** Mines and polls a block that has entries and a delivery. */
-  private void mineBusy(int entries) throws Exception {
-    mineUnpolled(entries);
-    poll();
-  }
-
-  private void mineUnpolled(int entries) throws Exception {
-    delivered++;
-    anvil.rpc("evm_setAutomine", false);
-    bridge.enqueue(entries, bridge.delivery(delivered, delivered));
-    anvil.mine(1);
-    anvil.rpc("evm_setAutomine", true);
-  }
-
-  private void mineEmpty(int blocks) throws Exception {
-    for (int i = 0; i < blocks; i++) {
-      anvil.mine(1);
-      poll();
-    }
-  }
-
-  private void poll() throws Exception {
-    if (isNotified) {
-      onNewHead.accept(
-          Optional.of(
-              Hash32.fromHex(
-                  anvil.rpc("eth_getBlockByNumber", "latest", false).get("hash").stringValue())));
-    }
-    heads = chain.heads();
-    chain.inbox(bridge.incoming(), heads.latest().ref());
-  }
-
-  private InboxState confirm() throws Exception {
-    return chain.confirmInbox(
-        bridge.incoming(), chain.inbox(bridge.incoming(), heads.finalized().ref()));
-  }
-
-  private List<InboxEvent> events(BlockHead block) throws Exception {
-    return chain.inboxEvents(bridge.incoming(), block.ref().number(), block.ref().number());
-  }
-
-  private List<OutboxEntry> readAll() throws Exception {
-    return readAll(chain).stream().flatMap(block -> block.entries().stream()).toList();
-  }
-
-  private List<BlockEntries> readAll(ChainConnector reader) throws Exception {
-    List<BlockEntries> blocks = new ArrayList<>();
-    OutboxRead.Progress read;
-    do {
-      read =
-          assertInstanceOf(
-              OutboxRead.Progress.class,
-              reader.readOutbox(bridge.outgoing(), cursor, heads.finalized(), 32));
-      blocks.addAll(read.blocks());
-      cursor = read.next();
-    } while (read.isLastOpen());
-    return blocks;
-  }
-
-  /**
-   * Compares the finalized events and entries with those of a connector that has cached nothing.
-   */
-  private void requireTrueReads() throws Exception {
-    try (ChainConnector direct = bridge.connectorWithDefaultLimits(anvil.url())) {
-      long block = heads.finalized().ref().number();
-      assertEquals(direct.inboxEvents(bridge.incoming(), block, block), events(heads.finalized()));
-      OutboxCursor from = cursor;
-      List<BlockEntries> expected = readAll(direct);
-      cursor = from;
-      assertEquals(expected, readAll(chain));
-    }
-  }
-
-  /** Real HTTP, with the test's clock and notifications, and without background checks. */
-  private final class Environment implements RpcEnvironment, RpcEnvironment.Timer {
-    private final RpcEnvironment system = RpcEnvironment.system(RpcLimits.DEFAULT);
-
-    @Override
-    public Transport connect(URI url, Duration timeout, int responseBytesMax) {
-      return system.connect(url, Duration.ofMinutes(1), responseBytesMax);
-    }
-
-    @Override
-    public RpcEnvironment.Timer timer() {
-      return this;
-    }
-
-    @Override
-    public long nanoTime() {
-      return slept.toNanos();
-    }
-
-    @Override
-    public void sleep(Duration duration) {
-      slept = slept.plus(duration);
-    }
-
-    @Override
-    public InstantSource wallClock() {
-      return () -> now;
-    }
-
-    @Override
-    public InstantSource steadyClock() {
-      return () -> now;
-    }
-
-    @Override
-    public void execute(Runnable task) {}
-
-    @Override
-    public void watchHeads(URI url, Consumer<Optional<Hash32>> listener) {
-      onNewHead = listener;
-    }
-
-    @Override
-    public void close() {
-      system.close();
     }
   }
 }

@@ -11,21 +11,14 @@ import java.util.Optional;
  *
  * @param outbox the Outbox's state after the block, from an earlier response than the logs
  * @param sent the block's entries, whose accumulator has not been recomputed
- * @param deliveries empty if the Inbox accepted no entries; its other events are then unknown
+ * @param deliveries all of the Inbox's events, which are unknown if it accepted no entries
  * @param bytes an estimate of the memory that the logs take
  */
 record BlockLogs(
     OutboxLogs.StreamState outbox,
     List<SentLog> sent,
-    Optional<Deliveries> deliveries,
+    Optional<List<InboxEvent>> deliveries,
     long bytes) {
-  /**
-   * All events of a block that has a delivery.
-   *
-   * @param last the position in the block's last {@code Delivered} log
-   */
-  record Deliveries(List<InboxEvent> events, InboxStateVerifier.Position last) {}
-
   /** Returns the block's entries within an index range. */
   List<SentLog> sentIn(OutboxLogs.IndexRange range) {
     long first = outbox.count() - sent.size() + 1;
@@ -35,7 +28,6 @@ record BlockLogs(
 
   boolean hasEventsOf(Hash32 transaction) {
     return deliveries.isPresent()
-        && deliveries.get().events().stream()
-            .anyMatch(event -> event.transaction().equals(transaction));
+        && deliveries.get().stream().anyMatch(event -> event.transaction().equals(transaction));
   }
 }

@@ -122,9 +122,7 @@ public final class InboxReader {
     RpcPool.Reading<InboxState> readState =
         endpoint ->
             pool.quorum() > 1 ? claimed : state(stream, claimed.at(), endpoint.send(call.get()));
-    Optional<InboxStateVerifier.Position> logged =
-        recent.deliveries(stream.source(), claimed.at()).map(BlockLogs.Deliveries::last);
-    InboxState confirmed = verifier.confirm(pool, stream.source(), claimed, logged, readState);
+    InboxState confirmed = verifier.confirm(pool, stream.source(), claimed, readState);
     if (!confirmed.equals(claimed)) {
       stateCache.evict(claimed.at());
       recent.clear();

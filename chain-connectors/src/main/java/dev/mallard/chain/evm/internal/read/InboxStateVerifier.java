@@ -90,16 +90,11 @@ public final class InboxStateVerifier {
    * if it passes, or else the endpoint's own state at the same block if that passes. A state with
    * the same {@link Position} as the last verified one passes without a request.
    *
-   * @param logged the position in the last delivery log of that block, if the log is cached
    * @param readState reads an endpoint's own state at that block. It is called if the logs
    *     contradict {@code claimed}, or if no recent delivery log exists to compare with
    */
   InboxState confirm(
-      RpcPool pool,
-      RsmId source,
-      InboxState claimed,
-      Optional<Position> logged,
-      RpcPool.Reading<InboxState> readState)
+      RpcPool pool, RsmId source, InboxState claimed, RpcPool.Reading<InboxState> readState)
       throws ChainUnavailableException {
     @Nullable Verified before = verified.get(source);
     RpcPool.Reading<Verified> reading =
@@ -118,8 +113,6 @@ public final class InboxStateVerifier {
     Verified now;
     if (before != null && Position.of(before.state()).equals(position)) {
       now = new Verified(claimed, before.delivery());
-    } else if (logged.equals(Optional.of(position))) {
-      now = new Verified(claimed, Optional.of(new Delivered(position, claimed.at())));
     } else {
       now = pool.read("the Inbox's last delivery at block " + claimed.at(), reading);
     }

@@ -3,6 +3,7 @@ package dev.mallard.chain.evm.internal.read;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHeads;
+import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.EvmOptions;
 import dev.mallard.chain.evm.RpcEnvironment;
@@ -164,8 +165,10 @@ public final class LogPrefetcher {
     }
   }
 
+  /** A block that is final at once is read only once, so caching it would save nothing. */
   private static boolean isFinalSoon(ChainHeads heads) {
-    return heads.latest().ref().number() - heads.finalized().ref().number() <= FINALITY_BLOCKS_MAX
+    return !heads.latest().equals(heads.finalized())
+        && heads.latest().ref().number() - heads.finalized().ref().number() <= FINALITY_BLOCKS_MAX
         && heads.latest().timestampSeconds() - heads.finalized().timestampSeconds()
             < RecentBlocks.LIFETIME.toSeconds();
   }
@@ -299,7 +302,7 @@ public final class LogPrefetcher {
   }
 
   /** Decodes events, whose deliveries must lead from one state to the other without a gap. */
-  private static BlockLogs.Deliveries deliveries(
+  private static List<InboxEvent> deliveries(
       List<LogRecord> logs, BlockHead block, Streams before, Streams after)
       throws EndpointFaultException {
     InboxStateVerifier.Position position = before.inbox();
@@ -310,7 +313,7 @@ public final class LogPrefetcher {
       }
     }
     require(position.equals(after.inbox()), "the Inbox's state");
-    return new BlockLogs.Deliveries(InboxReader.decode(logs, Map.of(block.ref(), block)), position);
+    return InboxReader.decode(logs, Map.of(block.ref(), block));
   }
 
   private static void require(boolean isConsistent, String expected) throws EndpointFaultException {

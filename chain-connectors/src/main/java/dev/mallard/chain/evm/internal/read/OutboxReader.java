@@ -112,8 +112,8 @@ public final class OutboxReader {
   private OutboxRead.Progress scan(
       OutboxLogs logs, OutboxCursor cursor, BlockHead finalized, int blocksMax)
       throws EndpointFaultException {
-    RecentBlocks.Span span =
-        recent.span(logs.endpoint(), logs.stream().destination(), cursor.block(), finalized);
+    Map<BlockRef, BlockLogs> blocks =
+        recent.logsByBlock(logs.endpoint(), logs.stream().destination());
     // A cached state without new entries may be stale, so it moves the cursor by one block at most.
     Optional<OutboxLogs.StreamState> state =
         pool.quorum() > 1
@@ -121,12 +121,18 @@ public final class OutboxReader {
             : cached(logs.stream(), finalized.ref())
                 .filter(it ->
                     it.count() > cursor.count()
-                        ? !span.linked().isEmpty()
+                        ? finalized.ref().number() - cursor.block().number()
+                            <= OutboxScan.LINKED_BLOCKS_MAX
                         : isNext(cursor, finalized));
-    if (state.isPresent() || !span.isEmpty()) {
+    if (state.isPresent() || !blocks.isEmpty()) {
       try {
         return new OutboxScan(
-                logs, accumulator, cursor, finalized, blocksMax, new OutboxScan.Cached(state, span))
+                logs,
+                accumulator,
+                cursor,
+                finalized,
+                blocksMax,
+                new OutboxScan.Cached(state, blocks))
             .run();
       } catch (EndpointFaultException.Suspect suspect) {
         recent.clear();

@@ -16,6 +16,7 @@ import dev.mallard.stake.Hash32;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -68,12 +69,12 @@ public final class OutboxScan {
   /**
    * Earlier responses, which the scan does not request again. It checks them like new ones.
    *
-   * @param state the stream's state at the finalized head, given only if known parent hashes lead
-   *     from that head to the cursor. The scan then also skips the request for the headers of those
-   *     two blocks
+   * @param state the stream's state at the finalized head, given only if the cursor is at most
+   *     {@link #LINKED_BLOCKS_MAX} blocks behind. Before it returns an entry, the scan requests the
+   *     headers of those blocks by number, which shows that both ends are on the endpoint's chain
    */
-  record Cached(Optional<OutboxLogs.StreamState> state, RecentBlocks.Span blocks) {
-    static final Cached NONE = new Cached(Optional.empty(), RecentBlocks.Span.NONE);
+  record Cached(Optional<OutboxLogs.StreamState> state, Map<BlockRef, BlockLogs> blocks) {
+    static final Cached NONE = new Cached(Optional.empty(), Map.of());
   }
 
   OutboxScan(
@@ -130,6 +131,9 @@ public final class OutboxScan {
     try {
       read = readVerified(candidates(range), range);
     } catch (EndpointFaultException.Pruned e) {
+      if (cached.state().isPresent()) {
+        var _ = checkEndsAndReadState();
+      }
       read =
           readVerified(
               locateCandidates(cursor.block().number() + 1, finalized.ref().number(), range),
@@ -189,10 +193,11 @@ public final class OutboxScan {
     if (isCursorPruned || to - from >= LINKED_BLOCKS_MAX) {
       return locateCandidates(from, to, range);
     }
-    List<BlockHead> heads = from == to ? List.of(finalized) : cached.blocks().linked();
-    if (heads.isEmpty()) {
-      heads = BlockReader.linked(logs.endpoint(), from, to);
-    }
+    boolean areEndsChecked = cached.state().isEmpty();
+    List<BlockHead> heads =
+        from == to && areEndsChecked
+            ? List.of(finalized)
+            : BlockReader.linked(logs.endpoint(), from, to);
     BlockReader.checkLink(cursor.block(), heads.getFirst());
     if (!heads.getLast().ref().equals(finalized.ref())) {
       throw new EndpointFaultException.Suspect(
@@ -291,7 +296,7 @@ public final class OutboxScan {
     List<List<SentLog>> sent = new ArrayList<>(Collections.nCopies(blocks.size(), List.of()));
     long missing = candidates.last() - cursor.count();
     for (int i = 0; i < blocks.size(); i++) {
-      @Nullable BlockLogs known = cached.blocks().logs().get(blocks.get(i));
+      @Nullable BlockLogs known = cached.blocks().get(blocks.get(i));
       if (known != null) {
         sent.set(i, known.sentIn(range));
         missing -= sent.get(i).size();
@@ -389,7 +394,7 @@ public final class OutboxScan {
       throws EndpointFaultException {
     List<Optional<OutboxLogs.StreamState>> states = new ArrayList<>();
     for (BlockRef block : blocks) {
-      @Nullable BlockLogs known = cached.blocks().logs().get(block);
+      @Nullable BlockLogs known = cached.blocks().get(block);
       if (known == null) {
         return logs.retainedStates(blocks);
       }

@@ -28,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  * Caches the headers and logs of recent blocks by hash, from when a block is the newest until it
  * has been read as a finalized one. {@link LogPrefetcher} fills it.
  *
+ * <p>The cache says what a block contains, and never that the block is final: one wrong response
+ * can name the heads of an abandoned fork. Whatever is signed, pruned or indexed as final therefore
+ * needs a new request by block number.
+ *
  * <p>All logs come from the endpoint in use. The cache is emptied when that endpoint has a fault or
  * is replaced, and stays empty with an RPC quorum above one. Thread-safe.
  */
@@ -41,7 +45,7 @@ public final class RecentBlocks {
   /** The maximum size of the cached logs ([G-4]). */
   private static final int BYTES_MAX = 8 << 20;
 
-  /** Logs stay this many blocks behind the Outbox's cursor, because events are read later. */
+  /** Logs stay this many blocks behind the Outbox's cursor, because they are displayed later. */
   private static final int READ_BLOCKS_KEPT = 3;
 
   private final RpcPool pool;
@@ -64,19 +68,6 @@ public final class RecentBlocks {
    */
   record Ticket(ChainHeads heads, Optional<BlockRef> previous, int endpoint, long generation) {}
 
-  /**
-   * The cached part of the blocks that an {@link OutboxScan} covers.
-   *
-   * @param linked all headers after the cursor up to the finalized head, or none if one is missing
-   */
-  record Span(List<BlockHead> linked, Map<BlockRef, BlockLogs> logs) {
-    static final Span NONE = new Span(List.of(), Map.of());
-
-    boolean isEmpty() {
-      return linked.isEmpty() && logs.isEmpty();
-    }
-  }
-
   public RecentBlocks(RpcPool pool, InstantSource clock) {
     this.pool = pool;
     this.clock = clock;
@@ -89,7 +80,7 @@ public final class RecentBlocks {
     generation++;
   }
 
-  /** Records checked heads, whose ancestors count as the canonical chain from now on. */
+  /** Records checked heads, whose ancestors are displayed from now on. */
   synchronized void onHeads(ChainHeads next) {
     boolean isOutdated =
         heads != null && next.finalized().ref().number() < heads.finalized().ref().number();
@@ -103,13 +94,6 @@ public final class RecentBlocks {
     dropInvalid();
     add(next.finalized());
     add(next.latest());
-    clearIfForked(next.finalized().ref());
-  }
-
-  private void clearIfForked(BlockRef finalized) {
-    if (ancestorOfLatest(finalized.number()).filter(it -> !it.equals(finalized)).isPresent()) {
-      clear(); // One of the two heads is on an abandoned fork, whose logs may be cached.
-    }
   }
 
   private void add(BlockHead head) {
@@ -133,11 +117,10 @@ public final class RecentBlocks {
 
   /** Caches the logs of the ticket's latest block or of one of its ancestors. */
   synchronized void put(Ticket ticket, RsmId other, BlockHead head, BlockLogs logs) {
-    if (ticket.generation() != generation || heads == null) {
+    if (ticket.generation() != generation) {
       return;
     }
     add(head);
-    clearIfForked(heads.finalized().ref());
     @Nullable Cached block = blocks.get(head.ref());
     if (block != null && block.logs().putIfAbsent(other, logs) == null) {
       bytes += logs.bytes();
@@ -169,38 +152,18 @@ public final class RecentBlocks {
     return found;
   }
 
-  /**
-   * Returns what the given endpoint has served of the blocks after a cursor. It is nothing unless
-   * parent hashes lead from the latest block to the finalized one, which a wrong response may have
-   * taken from an abandoned fork.
-   */
-  synchronized Span span(RpcEndpoint reader, RsmId other, BlockRef cursor, BlockHead finalized) {
-    if (!isFrom(reader) || !isCanonical(finalized.ref())) {
-      return Span.NONE;
-    }
+  /** Returns the logs that the given endpoint has served, of canonical and of replaced blocks. */
+  synchronized Map<BlockRef, BlockLogs> logsByBlock(RpcEndpoint reader, RsmId other) {
     Map<BlockRef, BlockLogs> found = new HashMap<>();
-    for (BlockRef ref : blocks.keySet()) {
-      @Nullable BlockLogs logs = ref.number() > cursor.number() ? logs(other, ref) : null;
-      if (logs != null) {
-        found.put(ref, logs);
+    if (isFrom(reader)) {
+      for (BlockRef ref : blocks.keySet()) {
+        @Nullable BlockLogs logs = logs(other, ref);
+        if (logs != null) {
+          found.put(ref, logs);
+        }
       }
     }
-    List<BlockHead> chain = chain(cursor.number() + 1, finalized);
-    boolean isLinked = !chain.isEmpty() && parent(chain.getFirst()).equals(cursor);
-    return new Span(isLinked ? chain : List.of(), found);
-  }
-
-  /**
-   * Returns a block's deliveries, if parent hashes lead to it from the latest block. Otherwise, one
-   * response that names a replaced block as finalized could make the node prune undelivered bundles
-   * ([GC-3]).
-   */
-  synchronized Optional<BlockLogs.Deliveries> deliveries(RsmId source, BlockRef block) {
-    dropInvalid();
-    if (!isCanonical(block)) {
-      return Optional.empty();
-    }
-    return Optional.ofNullable(logs(source, block)).flatMap(BlockLogs::deliveries);
+    return found;
   }
 
   /** Returns whether a cached block, which need not be canonical, has events of a transaction. */
@@ -215,10 +178,10 @@ public final class RecentBlocks {
     return false;
   }
 
-  /** Returns the events of the canonical blocks {@code from..to}, if all of them are cached. */
+  /** Returns the events of the unfinalized blocks {@code from..to}, if all of them are cached. */
   synchronized Optional<List<InboxEvent>> events(RsmId source, long from, long to) {
     dropInvalid();
-    if (heads == null || from > to || !isCanonical(heads.finalized().ref())) {
+    if (heads == null || from > to || from <= heads.finalized().ref().number()) {
       return Optional.empty();
     }
     List<BlockHead> chain = chain(from, heads.latest());
@@ -231,7 +194,7 @@ public final class RecentBlocks {
       if (logs == null || logs.deliveries().isEmpty()) {
         return Optional.empty();
       }
-      events.addAll(logs.deliveries().get().events());
+      events.addAll(logs.deliveries().get());
     }
     return Optional.of(events);
   }
@@ -254,20 +217,6 @@ public final class RecentBlocks {
       }
     }
     return others.isEmpty() || wanted.isEmpty() ? Optional.empty() : Optional.of(entries);
-  }
-
-  private boolean isCanonical(BlockRef block) {
-    return ancestorOfLatest(block.number()).equals(Optional.of(block));
-  }
-
-  /** Returns the block at a height on the latest block's chain, unless a header is missing. */
-  private Optional<BlockRef> ancestorOfLatest(long number) {
-    if (heads == null) {
-      return Optional.empty();
-    }
-    return number == heads.latest().ref().number()
-        ? Optional.of(heads.latest().ref())
-        : chain(number + 1, heads.latest()).stream().findFirst().map(RecentBlocks::parent);
   }
 
   /** Returns the blocks from a height up to a head, by parent hash, or none if one is missing. */
