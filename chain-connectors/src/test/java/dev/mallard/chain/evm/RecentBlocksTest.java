@@ -52,8 +52,13 @@ final class RecentBlocksTest extends PolledConnectorFixture {
         assertEquals(2, events(heads.finalized()).size());
         assertEquals(150, readAll().size());
       }
-      // Finality adds the delivery check, the events, and headers for each of two Outbox reads.
-      assertEquals(requests + (block > 2 ? 4 : 0), proxy.requests() - before, "block " + block);
+      // The cursor lags at first, so the first read of block 3 also requests the state.
+      // Finality adds the delivery check, the events, their header, and headers for each of two
+      // Outbox reads.
+      assertEquals(
+          requests + (block == 3 ? 6 : block > 3 ? 5 : 0),
+          proxy.requests() - before,
+          "block " + block);
     }
   }
 
@@ -73,7 +78,7 @@ final class RecentBlocksTest extends PolledConnectorFixture {
     assertEquals(skipped, confirm().count());
     requireTrueReads();
     assertEquals(3L * skipped, cursor.count());
-    assertEquals(5 + 3, proxy.requests() - before, "with the three requests that check finality");
+    assertEquals(5 + 5, proxy.requests() - before, "with the five requests that check finality");
   }
 
   @ParameterizedTest
@@ -206,11 +211,12 @@ final class RecentBlocksTest extends PolledConnectorFixture {
     assertEquals(1, confirm().count());
     assertEquals(2, events(heads.finalized()).size());
     assertEquals(3, readAll().size());
-    assertEquals(5, proxy.requests() - before, "heads, delivery check, events, header, entries");
+    assertEquals(
+        6, proxy.requests() - before, "heads, delivery check, events, two headers, entries");
   }
 
   @Test
-  void aLaggingCursorRequestsOnlyHeaders() throws Exception {
+  void aLaggingCursorRequestsNoEntries() throws Exception {
     connect(1, ChainProfile.NONE);
     mineBusy(150);
     mineEmpty(1);
@@ -218,7 +224,7 @@ final class RecentBlocksTest extends PolledConnectorFixture {
     mineEmpty(2);
     long before = proxy.requests();
     requireTrueReads();
-    assertEquals(3, proxy.requests() - before, "the events, and headers for two Outbox reads");
+    assertEquals(6, proxy.requests() - before, "two for the events, and for each Outbox read");
     assertEquals(152, cursor.count());
   }
 

@@ -33,7 +33,6 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.Validator;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -261,7 +260,7 @@ public final class InboxReader {
     return payouts.isEmpty() ? List.of(own) : List.of(own, payouts.get().call(block));
   }
 
-  List<InboxEvent> events(RpcEndpoint endpoint, List<LogRecord> logs, long from, long to)
+  static List<InboxEvent> events(RpcEndpoint endpoint, List<LogRecord> logs, long from, long to)
       throws EndpointFaultException {
     Set<BlockRef> blocks = new LinkedHashSet<>();
     for (LogRecord log : logs) {
@@ -270,10 +269,7 @@ public final class InboxReader {
       }
       blocks.add(log.block());
     }
-    Map<BlockRef, BlockHead> heads = new HashMap<>(recent.headers(endpoint, blocks));
-    blocks.removeAll(heads.keySet());
-    heads.putAll(BlockReader.byHash(endpoint, blocks));
-    return decode(logs, heads);
+    return decode(logs, BlockReader.byHash(endpoint, blocks));
   }
 
   static List<InboxEvent> decode(List<LogRecord> logs, Map<BlockRef, BlockHead> heads)

@@ -114,16 +114,11 @@ public final class OutboxReader {
       throws EndpointFaultException {
     Map<BlockRef, BlockLogs> blocks =
         recent.logsByBlock(logs.endpoint(), logs.stream().destination());
-    // A cached state without new entries may be stale, so it moves the cursor by one block at most.
+    // A cached state may be stale, so it moves the cursor by one block at most.
     Optional<OutboxLogs.StreamState> state =
-        pool.quorum() > 1
-            ? Optional.empty()
-            : cached(logs.stream(), finalized.ref())
-                .filter(it ->
-                    it.count() > cursor.count()
-                        ? finalized.ref().number() - cursor.block().number()
-                            <= OutboxScan.LINKED_BLOCKS_MAX
-                        : isNext(cursor, finalized));
+        pool.quorum() == 1 && isNext(cursor, finalized)
+            ? cached(logs.stream(), finalized.ref())
+            : Optional.empty();
     if (state.isPresent() || !blocks.isEmpty()) {
       try {
         return new OutboxScan(

@@ -69,9 +69,8 @@ public final class OutboxScan {
   /**
    * Earlier responses, which the scan does not request again. It checks them like new ones.
    *
-   * @param state the stream's state at the finalized head, given only if the cursor is at most
-   *     {@link #LINKED_BLOCKS_MAX} blocks behind. Before it returns an entry, the scan requests the
-   *     headers of those blocks by number, which shows that both ends are on the endpoint's chain
+   * @param state the stream's state at the finalized head, given only if the cursor is at that
+   *     head's parent. Before it returns an entry, the scan requests that head by number
    */
   record Cached(Optional<OutboxLogs.StreamState> state, Map<BlockRef, BlockLogs> blocks) {
     static final Cached NONE = new Cached(Optional.empty(), Map.of());

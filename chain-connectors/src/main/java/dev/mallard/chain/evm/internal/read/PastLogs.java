@@ -47,7 +47,8 @@ public record PastLogs(
           Page<LogRecord> page =
               newest(endpoint, from, to, (first, last) -> inbox.logs(endpoint, other, first, last));
           return new Page<>(
-              page.first(), inbox.events(endpoint, page.items(), page.first().ref().number(), to));
+              page.first(),
+              InboxReader.events(endpoint, page.items(), page.first().ref().number(), to));
         });
   }
 

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -136,20 +135,6 @@ public final class RecentBlocks {
         bytes -= freed == null ? 0 : freed.bytes();
       }
     }
-  }
-
-  /** Returns the cached headers among the given blocks, for a read at the given endpoint. */
-  synchronized Map<BlockRef, BlockHead> headers(RpcEndpoint reader, Set<BlockRef> wanted) {
-    Map<BlockRef, BlockHead> found = new HashMap<>();
-    if (isFrom(reader)) {
-      for (BlockRef ref : wanted) {
-        @Nullable Cached block = blocks.get(ref);
-        if (block != null) {
-          found.put(ref, block.head());
-        }
-      }
-    }
-    return found;
   }
 
   /** Returns the logs that the given endpoint has served, of canonical and of replaced blocks. */
