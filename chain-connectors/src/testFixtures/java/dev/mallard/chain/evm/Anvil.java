@@ -153,7 +153,8 @@ public final class Anvil implements TestNode, AutoCloseable {
     command.addAll(List.of("--host", "127.0.0.1", "--port", Integer.toString(port)));
     command.addAll(List.of("--chain-id", Long.toString(chainId)));
     command.addAll(List.of("--slots-in-an-epoch", "1", "--accounts", "2"));
-    // As many states as by default, but all in memory: anvil would leave gigabytes in the home folder.
+    // As many states as by default, but all in memory: anvil would leave gigabytes in the home
+    // folder.
     command.add("--prune-history=4100");
     command.addAll(List.of("--state", folder.resolve("state-" + port + ".json").toString()));
     return new ProcessBuilder(command)
