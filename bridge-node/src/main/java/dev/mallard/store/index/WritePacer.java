@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
  */
 final class WritePacer {
   /** The load is heavy if the updates of the current or the previous window weigh this much. */
-  static final int BUSY_MESSAGES = 2_000;
+  static final int BUSY_MESSAGES = 200;
 
   static final Duration WINDOW = Duration.ofSeconds(1);
 
