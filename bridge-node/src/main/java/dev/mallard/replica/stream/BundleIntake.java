@@ -175,7 +175,7 @@ public final class BundleIntake {
     }
     BlockEntries first = heldBack.get();
     List<BlockEntries> all = new ArrayList<>(read);
-    if (!read.isEmpty() && read.getFirst().block().equals(first.block())) {
+    if (!read.isEmpty() && read.getFirst().block().ref().equals(first.block().ref())) {
       first = first.and(all.removeFirst());
     }
     all.addFirst(first);

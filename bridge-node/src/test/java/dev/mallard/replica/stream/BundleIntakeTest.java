@@ -8,6 +8,7 @@ import dev.mallard.bundle.Blocks;
 import dev.mallard.bundle.BuiltBundle;
 import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.chain.BlockEntries;
+import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.OutboxCursor;
@@ -143,6 +144,23 @@ class BundleIntakeTest {
         assertEquals(whole, builtWithCrash(readings, crash), entriesMax + ", crash " + crash);
       }
     }
+  }
+
+  @Test
+  @Tag("OUT-3")
+  void aWrongTimestampInOneReadDoesNotMoveABundleBoundary() {
+    List<OutboxRead.Progress> readings = readings(7);
+    List<BuiltBundle> expected = built(readings, fresh(Optional.empty(), 0));
+    BlockEntries part = readings.get(2).blocks().getFirst();
+    BlockHead wrong =
+        new BlockHead(
+            part.block().ref(), part.block().parentHash(), part.block().timestampSeconds() + 1);
+    readings.set(
+        2,
+        new OutboxRead.Progress(
+            List.of(new BlockEntries(wrong, part.entries(), part.transactions())),
+            readings.get(2).next()));
+    assertEquals(expected, built(readings, fresh(Optional.empty(), 0)));
   }
 
   private static List<BuiltBundle> built(List<OutboxRead.Progress> readings, BundleIntake intake) {

@@ -124,7 +124,10 @@ abstract class PolledConnectorFixture {
           assertInstanceOf(
               OutboxRead.Progress.class,
               reader.readOutbox(bridge.outgoing(), cursor, heads.finalized(), 32));
-      blocks.addAll(read.blocks());
+      for (BlockEntries part : read.blocks()) {
+        boolean isContinued = !blocks.isEmpty() && blocks.getLast().block().equals(part.block());
+        blocks.add(isContinued ? blocks.removeLast().and(part) : part);
+      }
       cursor = read.next();
     } while (read.isLastOpen());
     return blocks;

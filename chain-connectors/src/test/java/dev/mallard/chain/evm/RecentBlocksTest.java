@@ -53,8 +53,8 @@ final class RecentBlocksTest extends PolledConnectorFixture {
         assertEquals(150, readAll().size());
       }
       // The cursor lags at first, so the first read of block 3 also requests the state.
-      // Finality adds the delivery check, the events, their header, and headers for each of two
-      // Outbox reads.
+      // Finality adds the tag's second request, the delivery check, the events, their header, and
+      // the Outbox's headers.
       assertEquals(
           requests + (block == 3 ? 6 : block > 3 ? 5 : 0),
           proxy.requests() - before,
@@ -74,11 +74,11 @@ final class RecentBlocksTest extends PolledConnectorFixture {
     }
     mineBusy(3);
     assertEquals(skipped + 2, chain.unfinal(first, heads.latest()).size());
-    assertEquals(5, proxy.requests() - before, "the heads twice, headers, states and logs");
+    assertEquals(6, proxy.requests() - before, "the heads three times, headers, states and logs");
     assertEquals(skipped, confirm().count());
     requireTrueReads();
     assertEquals(3L * skipped, cursor.count());
-    assertEquals(5 + 5, proxy.requests() - before, "with the five requests that check finality");
+    assertEquals(6 + 5, proxy.requests() - before, "with the five requests that check finality");
   }
 
   @ParameterizedTest
@@ -159,7 +159,7 @@ final class RecentBlocksTest extends PolledConnectorFixture {
     bridge.send(1);
     anvil.mine(3);
     poll();
-    assertEquals(2, proxy.requests() - before, "the heads twice");
+    assertEquals(3, proxy.requests() - before, "the heads three times");
   }
 
   @Test
@@ -192,12 +192,18 @@ final class RecentBlocksTest extends PolledConnectorFixture {
   @Test
   void thePauseGrowsWhileRefusalsLast() throws Exception {
     connect(1, ChainProfile.NONE);
-    proxy.inject(spoil(bridge.outbox(), "error"));
+    List<String> methods = new CopyOnWriteArrayList<>();
+    proxy.inject((method, _, response) -> {
+      methods.add(method);
+      if (method.equals("eth_getLogs") && !response.get("result").isEmpty()) {
+        spoil(response, "error");
+      }
+    });
     List<Boolean> attempts = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
-      long before = proxy.requests();
+      methods.clear();
       mineBusy(1);
-      attempts.add(proxy.requests() - before > 1);
+      attempts.add(methods.contains("eth_getLogs"));
       now = now.plusSeconds(5);
     }
     assertEquals(List.of(true, true, false, true), attempts);
@@ -224,7 +230,7 @@ final class RecentBlocksTest extends PolledConnectorFixture {
     mineEmpty(2);
     long before = proxy.requests();
     requireTrueReads();
-    assertEquals(6, proxy.requests() - before, "two for the events, and for each Outbox read");
+    assertEquals(4, proxy.requests() - before, "two for the events, and two for the Outbox");
     assertEquals(152, cursor.count());
   }
 

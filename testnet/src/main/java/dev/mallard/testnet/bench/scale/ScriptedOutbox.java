@@ -26,7 +26,7 @@ import org.apache.tuweni.bytes.Bytes;
 final class ScriptedOutbox {
   /**
    * A read of the Outbox adds no further block once it has this many messages. The number equals
-   * the EVM connector's limit on the entries of one read.
+   * the EVM connector's limit on the entries that one read requests.
    */
   private static final int READ_MESSAGES_MAX = 128;
 

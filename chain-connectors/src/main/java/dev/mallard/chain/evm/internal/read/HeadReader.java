@@ -181,6 +181,9 @@ public final class HeadReader {
               HeadView own =
                   HeadView.read(
                       endpoint, known, finality, extras, newest, profile.isFinalityInstant());
+              if (isSingle && needsSecondResponse(own, known, expected)) {
+                own.requireStillFinal();
+              }
               onPassed.accept(endpoint);
               if (isSingle) {
                 pool.tip().requireNotBehind(own.latestNumber());
@@ -193,6 +196,31 @@ public final class HeadReader {
     isAvalanche = view.isAvalanche();
     latestHead = Optional.of(view.heads().latest());
     return view;
+  }
+
+  /**
+   * Only the tag {@code finalized} shows that a block is final, so one wrong response must not
+   * advance it ([OUT-5]). An advance by one block that changes no stream is exempt: the node signs
+   * and prunes nothing for it, and an idle node saves the call.
+   */
+  private boolean needsSecondResponse(
+      HeadView view, HeadView.Known known, Optional<HeadStateCache.Query> query) {
+    BlockHead finalized = view.heads().finalized();
+    Optional<BlockRef> before = known.anchor().map(FinalizedAnchor.Block::ref);
+    if (profile.isFinalityInstant() || before.equals(Optional.of(finalized.ref()))) {
+      return false;
+    }
+    BlockRef parent = RecentBlocks.parent(finalized);
+    // The state must come from an earlier request, unless blocks are final as soon as they appear.
+    Optional<List<RpcResponse>> state =
+        query
+            .filter(_ -> before.equals(known.latest()))
+            .filter(it -> it.block().equals(finalized.ref().hash()))
+            .map(_ -> view.extras())
+            .or(() -> stateCache.allEvenIfExpired(finalized.ref()));
+    return !before.equals(Optional.of(parent))
+        || state.isEmpty()
+        || !state.equals(stateCache.allEvenIfExpired(parent));
   }
 
   /** Reads one endpoint's heads and checks them against the blocks in {@code known}. */

@@ -209,6 +209,12 @@ public final class HeadStateCache {
     return known == null ? List.of() : known.responses();
   }
 
+  /** Returns a block's responses for all watched chains, in a query's order, if none is missing. */
+  synchronized Optional<List<RpcResponse>> allEvenIfExpired(BlockRef at) {
+    List<RpcResponse> all = watched.stream().flatMap(it -> evenIfExpired(it, at).stream()).toList();
+    return Optional.of(all).filter(_ -> !all.isEmpty() && all.size() == 2 * watched.size());
+  }
+
   /** Returns the Inbox's and the Outbox's response at a block, unless they have expired. */
   synchronized Optional<List<RpcResponse>> responses(RsmId other, BlockRef at) {
     return Optional.ofNullable(cache.getOrDefault(at, Map.of()).get(other))

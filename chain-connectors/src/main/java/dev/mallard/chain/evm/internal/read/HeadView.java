@@ -187,6 +187,24 @@ record HeadView(
     }
   }
 
+  /**
+   * Requests the finalized head again, and fails unless it is the same or a later one on its chain.
+   */
+  void requireStillFinal() throws EndpointFaultException {
+    RpcResponse response = endpoint.send(RpcCall.block("finalized"));
+    BlockRef again = BlockReader.head(response, "finalized").ref();
+    if (again.number() < finalizedNumber()) {
+      // A load balancer causes this too, if one of its backends lags.
+      throw new EndpointFaultException.BlockUnknown(
+          "its finalized head was " + heads.finalized().ref() + ", then " + again);
+    }
+    requireSame(
+        heads.finalized(),
+        again.number() == finalizedNumber()
+            ? response
+            : endpoint.send(RpcCall.block(finalizedNumber())));
+  }
+
   long latestNumber() {
     return heads.latest().ref().number();
   }

@@ -15,6 +15,7 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -124,6 +125,50 @@ public record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId st
   boolean isInNewest(long index, long to, int blocks) throws EndpointFaultException {
     LogReader.Query<LogRecord> query = query(new IndexRange(index, index));
     return !endpoint.logs().newest(Math.max(0, to - blocks + 1), to, query).logs().isEmpty();
+  }
+
+  /** An entry's block and index, and the accumulator after it. */
+  record Located(BlockRef block, long index, Hash32 acc) {}
+
+  /**
+   * Requests the entries' logs, and fails unless they match. A backend that lags returns no log, so
+   * the missing ones are requested until several attempts in a row have found none.
+   */
+  void requireAgain(Collection<Located> entries) throws EndpointFaultException {
+    List<Located> open = List.copyOf(entries);
+    int emptyAttempts = 0;
+    while (!open.isEmpty()) {
+      List<RpcResponse> responses =
+          endpoint.send(
+              open.stream()
+                  .map(it ->
+                      RpcCall.logs(
+                          outbox, topics(new IndexRange(it.index(), it.index())), it.block()))
+                  .toList());
+      List<Located> missing = new ArrayList<>();
+      for (int i = 0; i < open.size(); i++) {
+        List<LogRecord> logs = read(responses.get(i));
+        if (logs.isEmpty()) {
+          missing.add(open.get(i));
+        } else if (!open.get(i).equals(located(logs.getFirst()))) {
+          throw new EndpointFaultException.Suspect(
+              "gave inconsistent logs for entry " + open.get(i).index());
+        }
+      }
+      emptyAttempts = missing.size() < open.size() ? 0 : emptyAttempts + 1;
+      if (emptyAttempts == LogReader.EMPTY_ATTEMPTS) {
+        throw new EndpointFaultException.Suspect(
+            "logs are missing: block "
+                + open.getFirst().block()
+                + " no longer has entry "
+                + open.getFirst().index());
+      }
+      open = missing;
+    }
+  }
+
+  private static Located located(LogRecord log) throws EndpointFaultException {
+    return new Located(log.block(), log.entryIndex(), SentLog.read(log).acc());
   }
 
   private static boolean isComplete(List<EntryBlock> found, IndexRange range) {

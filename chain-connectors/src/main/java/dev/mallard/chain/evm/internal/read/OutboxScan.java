@@ -15,9 +15,12 @@ import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.stake.Hash32;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +38,8 @@ import org.jspecify.annotations.Nullable;
  *       to the value that the contract reports.
  * </ol>
  *
- * <p>A scan returns at most {@link #ENTRIES_MAX} entries and may end within a block, so no block is
- * too large to read.
+ * <p>A scan requests at most {@link #ENTRIES_MAX} entries and may end within a block, so no block
+ * is too large to read. Cached blocks that directly follow the cursor are returned whole.
  */
 public final class OutboxScan {
   /**
@@ -46,12 +49,15 @@ public final class OutboxScan {
   static final int LINKED_BLOCKS_MAX = 32;
 
   /**
-   * The maximum number of entries in one scan ([G-4]), which is 4.5 MB of JSON with the longest
-   * payloads. If an endpoint refuses that much, the scan requests fewer.
+   * The maximum number of entries that one scan requests ([G-4]), which is 4.5 MB of JSON with the
+   * longest payloads. If an endpoint refuses that much, the scan requests fewer.
    */
   public static final int ENTRIES_MAX = 128;
 
   private static final int ENTRIES_DIVISOR = 4;
+
+  /** A scan takes no further cached block once it has this many bytes ([G-4]). */
+  private static final int CACHED_BYTES_ENOUGH = 1 << 20;
 
   private final OutboxLogs logs;
   private final Accumulator accumulator;
@@ -70,7 +76,7 @@ public final class OutboxScan {
    * Earlier responses, which the scan does not request again. It checks them like new ones.
    *
    * @param state the stream's state at the finalized head, given only if the cursor is at that
-   *     head's parent. Before it returns an entry, the scan requests that head by number
+   *     head's parent. Before it moves the cursor, the scan requests that head by number
    */
   record Cached(Optional<OutboxLogs.StreamState> state, Map<BlockRef, BlockLogs> blocks) {
     static final Cached NONE = new Cached(Optional.empty(), Map.of());
@@ -99,8 +105,9 @@ public final class OutboxScan {
   private record Candidates(List<BlockHead> heads, long last) {}
 
   OutboxRead.Progress run() throws EndpointFaultException {
+    boolean hasCachedEntries = cached.state().filter(it -> it.count() > cursor.count()).isPresent();
     OutboxLogs.StreamState target =
-        cached.state().isPresent() ? cached.state().get() : checkEndsAndReadState();
+        hasCachedEntries ? cached.state().orElseThrow() : checkEndsAndReadState();
     if (target.count() < cursor.count()) {
       throw new EndpointFaultException.Suspect(
           "the Outbox counts " + target.count() + " entries, " + cursor.count() + " were read");
@@ -256,7 +263,11 @@ public final class OutboxScan {
    */
   private List<BlockEntries> readVerified(Candidates candidates, OutboxLogs.IndexRange range)
       throws EndpointFaultException {
-    List<List<SentLog>> sent = sentIn(candidates, range);
+    List<List<SentLog>> sent = cachedPrefix(candidates.heads());
+    boolean isCached = sent.stream().anyMatch(inBlock -> !inBlock.isEmpty());
+    if (!isCached) {
+      sent = sentIn(candidates, range);
+    }
     List<BlockEntries> blocks = new ArrayList<>();
     long count = cursor.count();
     Hash32 acc = cursor.acc();
@@ -278,10 +289,25 @@ public final class OutboxScan {
                 accs));
       }
     }
-    if (blocks.isEmpty() || count > candidates.last()) {
+    if (blocks.isEmpty() || (!isCached && count > candidates.last())) {
       throw missingLogs(count, candidates.last());
     }
     return blocks;
+  }
+
+  /** Returns the unread logs of each block, up to the first block that is not cached. */
+  private List<List<SentLog>> cachedPrefix(List<BlockHead> heads) {
+    List<List<SentLog>> sent = new ArrayList<>();
+    long bytes = 0;
+    for (BlockHead head : heads) {
+      @Nullable BlockLogs known = cached.blocks().get(head.ref());
+      if (known == null || bytes >= CACHED_BYTES_ENOUGH) {
+        break;
+      }
+      sent.add(known.sentIn(new OutboxLogs.IndexRange(cursor.count() + 1, known.outbox().count())));
+      bytes += sent.getLast().isEmpty() ? 0 : known.bytes();
+    }
+    return sent;
   }
 
   /**
@@ -355,6 +381,13 @@ public final class OutboxScan {
             .filter(ref -> !ref.equals(finalized.ref()))
             .toList();
     List<Optional<OutboxLogs.StreamState>> states = statesAt(refs);
+    Set<Long> covered = new HashSet<>();
+    if (lastIndex(read.getLast()) >= target.count()) {
+      requireAcc(read.getLast().accs().getLast(), target.acc(), finalized.ref());
+      if (refs.size() < read.size()) {
+        covered.add(target.count());
+      }
+    }
     for (int i = 0; i < refs.size(); i++) {
       long count = lastIndex(read.get(i));
       boolean isOpen = i == read.size() - 1 && count < target.count();
@@ -365,9 +398,43 @@ public final class OutboxScan {
         }
         if (state.count() == count) {
           requireAcc(read.get(i).accs().getLast(), state.acc(), refs.get(i));
+          covered.add(count);
         }
       }
     }
+    logs.requireAgain(uncoveredEnds(read, covered));
+  }
+
+  /**
+   * Returns the first and last entries of blocks for which only one response vouches. They decide
+   * the bundles' boundaries, and their accumulators cover all other entries.
+   *
+   * @param covered the indexes of the last entries that their own block's state confirms
+   */
+  private Set<OutboxLogs.Located> uncoveredEnds(List<BlockEntries> read, Set<Long> covered) {
+    Set<OutboxLogs.Located> ends = new LinkedHashSet<>();
+    long previous = cursor.block().number();
+    boolean isPreviousComplete = true;
+    for (BlockEntries block : read) {
+      BlockRef ref = block.block().ref();
+      // The prefetcher has compared a cached block's first entry with the parent's state.
+      if (!(isPreviousComplete && ref.number() == previous + 1) && !isFirstEntryCached(block)) {
+        ends.add(
+            new OutboxLogs.Located(ref, block.entries().getFirst().index(), block.accs().get(1)));
+      }
+      if (!covered.contains(lastIndex(block))) {
+        ends.add(new OutboxLogs.Located(ref, lastIndex(block), block.accs().getLast()));
+      }
+      previous = ref.number();
+      isPreviousComplete = covered.contains(lastIndex(block));
+    }
+    return ends;
+  }
+
+  private boolean isFirstEntryCached(BlockEntries block) {
+    @Nullable BlockLogs known = cached.blocks().get(block.block().ref());
+    long first = block.entries().getFirst().index();
+    return known != null && !known.sentIn(new OutboxLogs.IndexRange(first, first)).isEmpty();
   }
 
   /**
@@ -385,7 +452,6 @@ public final class OutboxScan {
       BlockRef before = new BlockRef(open.ref().number() - 1, open.parentHash());
       return new OutboxRead.Progress(blocks, new OutboxCursor(before, count, acc));
     }
-    requireAcc(acc, target.acc(), finalized.ref());
     return new OutboxRead.Progress(blocks, atHead(target));
   }
 

@@ -1,0 +1,203 @@
+package dev.mallard.chain.evm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import dev.mallard.chain.BlockEntries;
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.OutboxCursor;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.OutboxRead;
+import dev.mallard.stake.Hash32;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** With an RPC quorum of one, a single wrong response must not decide what a node signs. */
+@Tag("OUT-2")
+final class SingleResponseTest extends PolledConnectorFixture {
+  private final AtomicBoolean isFaultPending = new AtomicBoolean(true);
+
+  @ParameterizedTest
+  @CsvSource({"1, true", "1, false", "2, true"})
+  void anUnfinalizedBlockDoesNotBecomeFinal(int blocksAhead, boolean hasEntry) throws Exception {
+    connect(1, ChainProfile.NONE);
+    if (hasEntry) {
+      bridge.send(1);
+      poll();
+    } else {
+      mineBusy(0);
+    }
+    mineEmpty(1);
+    BlockHead finalized = heads.finalized();
+    String number = "0x" + Long.toHexString(finalized.ref().number() + blocksAhead);
+    JsonNode early = anvil.rpc("eth_getBlockByNumber", number, false);
+    reportOnceAsFinal(early);
+    assertEquals(finalized, chain.heads().finalized());
+    assertFalse(isFaultPending.get());
+  }
+
+  @Test
+  void aBatchCannotExemptItsOwnFinalizedHead() throws Exception {
+    connect(1, ChainProfile.NONE);
+    // Finality lags by one block, so the next finalized head may be the announced one.
+    JsonNode parent = anvil.rpc("eth_getBlockByNumber", "latest", false);
+    Map<String, JsonNode> oldStates = new ConcurrentHashMap<>();
+    proxy.inject((method, params, response) -> {
+      if (method.equals("eth_call")) {
+        oldStates.put(params.get(0).toString(), response.get("result"));
+      }
+    });
+    poll();
+    bridge.send(1);
+    JsonNode early = anvil.rpc("eth_getBlockByNumber", "latest", false);
+    isFaultPending.set(false);
+    proxy.inject((method, params, response) -> {
+      if (params.path(0).stringValue("").equals("finalized")) {
+        response.set("result", isFaultPending.getAndSet(false) ? early : parent);
+      } else if (method.equals("eth_call")) {
+        response.set("result", oldStates.get(params.get(0).toString()));
+      }
+    });
+    BlockHead finalized = chain.heads().finalized();
+    isFaultPending.set(true);
+    poll();
+    assertEquals(finalized, heads.finalized());
+    assertFalse(isFaultPending.get());
+  }
+
+  @Test
+  void aReplacedBlockDoesNotBecomeFinal() throws Exception {
+    connect(1, ChainProfile.NONE);
+    String snapshot = anvil.rpc("evm_snapshot").stringValue();
+    mineBusy(1);
+    JsonNode replaced = anvil.rpc("eth_getBlockByNumber", "latest", false);
+    anvil.rpc("evm_revert", snapshot);
+    mineEmpty(1);
+    BlockHead canonical = heads.latest();
+    mineEmpty(1);
+    reportOnceAsFinal(replaced);
+    mineEmpty(1);
+    assertEquals(canonical, heads.finalized());
+    assertFalse(isFaultPending.get());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anEntryIsNotAttributedToALaterBlock(boolean isLaterBlockEmpty) throws Exception {
+    connect(1, ChainProfile.INSTANT);
+    cursor = new OutboxCursor(heads.latest().ref(), 0, Hash32.ZERO);
+    bridge.send(1);
+    if (isLaterBlockEmpty) {
+      anvil.mine(1);
+    } else {
+      bridge.send(1);
+    }
+    JsonNode later = anvil.rpc("eth_getBlockByNumber", "latest", false);
+    poll();
+    AtomicReference<ObjectNode> moved = new AtomicReference<>();
+    proxy.inject((method, _, response) -> {
+      if (method.equals("eth_getLogs") && isFaultPending.get()) {
+        ArrayNode logs = (ArrayNode) response.get("result");
+        if (moved.get() == null) {
+          moved.set((ObjectNode) logs.remove(0));
+          moved.get().set("blockHash", later.get("hash"));
+          moved.get().set("blockNumber", later.get("number"));
+        } else {
+          logs.forEach(log -> ((ObjectNode) log).put("logIndex", "0x9"));
+          logs.insert(0, moved.get());
+          isFaultPending.set(false);
+        }
+      }
+    });
+    assertEquals(cursor.block().number() + 1, readAll(chain).getFirst().block().ref().number());
+    assertFalse(isFaultPending.get());
+  }
+
+  @Test
+  void anEmptyReadDoesNotMoveTheCursorToAReplacedBlock() throws Exception {
+    connect(1, ChainProfile.NONE);
+    OutboxCursor atParent = new OutboxCursor(heads.latest().ref(), 0, Hash32.ZERO);
+    String snapshot = anvil.rpc("evm_snapshot").stringValue();
+    mineEmpty(1);
+    BlockHead replaced = heads.latest();
+    anvil.rpc("evm_revert", snapshot);
+    bridge.send(1);
+    assertInstanceOf(
+        OutboxRead.Suspect.class, chain.readOutbox(bridge.outgoing(), atParent, replaced, 32));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aForgedEntryWithItsOwnAccumulatorIsNotReturned(boolean isPrefetched) throws Exception {
+    connect(1, isPrefetched ? ChainProfile.NONE : ChainProfile.INSTANT);
+    mineUnpolled(150);
+    anvil.mine(2);
+    BlockEntries real;
+    try (var direct = bridge.connectorWithDefaultLimits(anvil.url())) {
+      real =
+          firstBlock(direct.readOutbox(bridge.outgoing(), cursor, direct.heads().finalized(), 32));
+    }
+    int last = real.entries().size() - 1;
+    proxy.inject((method, _, response) -> {
+      if (method.equals("eth_getLogs")
+          && response.get("result").size() > last
+          && isFaultPending.getAndSet(false)) {
+        forge(
+            (ObjectNode) response.get("result").get(last),
+            real.entries().get(last),
+            real.accs().get(last));
+      }
+    });
+    poll();
+    assertEquals(isPrefetched, !isFaultPending.get());
+
+    List<OutboxEntry> read =
+        firstBlock(chain.readOutbox(bridge.outgoing(), cursor, heads.finalized(), 32)).entries();
+    assertEquals(real.entries().get(last), read.get(last));
+    assertFalse(isFaultPending.get());
+  }
+
+  private void reportOnceAsFinal(JsonNode header) {
+    proxy.inject((_, params, response) -> {
+      if (params.path(0).stringValue("").equals("finalized") && isFaultPending.getAndSet(false)) {
+        response.set("result", header);
+      }
+    });
+  }
+
+  private static BlockEntries firstBlock(OutboxRead read) {
+    return assertInstanceOf(OutboxRead.Progress.class, read).blocks().getFirst();
+  }
+
+  /** Changes the gas limit in an entry's log, and makes the log's accumulator match. */
+  private void forge(ObjectNode log, OutboxEntry real, Hash32 accBefore) {
+    OutboxEntry forged =
+        new OutboxEntry(
+            real.index(),
+            real.sender(),
+            real.recipient(),
+            real.gasLimit() + 1,
+            real.flags(),
+            real.deadlineSeconds(),
+            real.fee(),
+            real.payload());
+    Hash32 acc = new KeccakAccumulator().extend(bridge.outgoing(), accBefore, forged);
+    StringBuilder words = new StringBuilder(log.get("data").stringValue().substring(2));
+    words.replace(64, 2 * 64, "%064x".formatted(forged.gasLimit()));
+    words.replace(6 * 64, 7 * 64, acc.toHex().substring(2));
+    log.put("data", "0x" + words);
+  }
+}
