@@ -2,6 +2,7 @@ package dev.mallard.node;
 
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainUnavailableException;
@@ -70,11 +71,11 @@ final class StartupState {
     }
     StreamId outgoing = new StreamId(chain.rsm(), remote);
     try {
+      // This fails until the stream is connected. Only then is its first epoch fixed.
+      BundleLimits limits = chain.bundleLimits(outgoing);
       FinalizedState.Origin origin =
           new FinalizedState.Origin(
-              registry.table(chain.firstEpoch(outgoing)),
-              chain.bundleLimits(outgoing),
-              chain.namedOutboxes(outgoing));
+              registry.table(chain.firstEpoch(outgoing)), limits, chain.namedOutboxes(outgoing));
       stored.saveOrigin(remote, origin);
       return origin;
     } catch (ChainUnavailableException e) {

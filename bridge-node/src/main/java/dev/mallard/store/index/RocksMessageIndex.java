@@ -114,6 +114,7 @@ public final class RocksMessageIndex extends UpdateWriter implements MessageInde
     if (!thread.withLock(() -> !thread.isClosing() && queue.add(group))) {
       return false;
     }
+    pacer.endPause();
     reportTickets(group);
     try {
       return group.isWritten().get();
@@ -285,7 +286,7 @@ public final class RocksMessageIndex extends UpdateWriter implements MessageInde
     queue.add(update);
     queuedMessages += update.weight();
     if (queuedMessages > queueMessagesMax / 8) {
-      pacer.onQueueFilling();
+      pacer.endPause();
     }
     return true;
   }

@@ -34,7 +34,7 @@ final class WritePacer {
   private long readingUntil;
   private long readDeadline;
   private boolean isAwaited;
-  private boolean isQueueFilling;
+  private boolean isPauseEnded;
   private boolean isClosed;
   private volatile boolean hasDeferred;
 
@@ -61,7 +61,7 @@ final class WritePacer {
     if (windowMessages >= BUSY_MESSAGES) {
       busyUntil = windowEnd + WINDOW.toNanos();
     }
-    isQueueFilling = false;
+    isPauseEnded = false;
     boolean mayDefer = now - busyUntil < 0 && now - readingUntil >= 0 && !isAwaited && !isClosed;
     if (mayDefer) {
       hasDeferred = true;
@@ -72,7 +72,7 @@ final class WritePacer {
   /** Pauses after a batch that may defer work, and releases the waiting reads after any other. */
   synchronized void endBatch(boolean mayDefer) {
     if (mayDefer) {
-      await(nanos.getAsLong() + PAUSE.toNanos(), () -> isAwaited || isQueueFilling || isClosed);
+      await(nanos.getAsLong() + PAUSE.toNanos(), () -> isAwaited || isPauseEnded || isClosed);
     } else if (hasDeferred) {
       if (isAwaited) {
         readingUntil = nanos.getAsLong() + AFTER_READ.toNanos();
@@ -96,9 +96,9 @@ final class WritePacer {
     readingUntil = nanos.getAsLong() + AFTER_READ.toNanos();
   }
 
-  /** Ends the pause, so that it does not make the queue overflow. */
-  synchronized void onQueueFilling() {
-    isQueueFilling = true;
+  /** Ends the pause, because the queue is filling or a caller waits for its write. */
+  synchronized void endPause() {
+    isPauseEnded = true;
     notifyAll();
   }
 

@@ -57,7 +57,7 @@ class WritePacerTest {
   @Test
   void aFillingQueueAndClosingEndThePause() {
     assertTrue(pacer.beginBatch(WritePacer.BUSY_MESSAGES));
-    pacer.onQueueFilling();
+    pacer.endPause();
     pacer.endBatch(true);
 
     assertTrue(pacer.beginBatch(1));

@@ -355,11 +355,15 @@ public final class EvmConnector implements ChainConnector {
   public Epoch firstEpoch(StreamId outgoing) throws ChainUnavailableException {
     requireSource(outgoing);
     RpcCall call =
-        RpcCall.view(options.outbox(), OUTBOX.firstEpoch(id(outgoing.destination())), "finalized");
-    return pool.confirmedView(
+        RpcCall.view(
+            options.outbox(),
+            OUTBOX.firstEpoch(id(outgoing.destination())),
+            heads().finalized().ref());
+    return pool.confirmedConstant(
         "the first epoch of stream " + outgoing,
-        call,
-        words -> new Epoch(Math.max(1, words.number(0))));
+        endpoint ->
+            new Epoch(
+                Math.max(1, endpoint.send(call).abi("the contract's return data").number(0))));
   }
 
   @Override

@@ -101,7 +101,7 @@ public final class RegistryReader implements ValidatorList {
   /** Returns the validator set of an epoch, as of the newest finalized block. */
   @Override
   public StakeTable table(Epoch epoch) throws IOException {
-    return pool.confirmed(
+    return pool.confirmedConstant(
         "the validators of epoch " + epoch,
         endpoint -> registry(endpoint, BlockReader.finalized(endpoint), epoch.number()).table());
   }

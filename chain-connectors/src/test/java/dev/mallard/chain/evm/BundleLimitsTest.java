@@ -2,6 +2,7 @@ package dev.mallard.chain.evm;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.tuweni.bytes.Bytes;
@@ -65,6 +67,15 @@ final class BundleLimitsTest {
       assertThrows(ChainUnavailableException.class, () -> read(rpc, contracts), "not final");
       anvil.mine(3);
       assertEquals(BundleLimits.V1, read(rpc, contracts));
+
+      AtomicBoolean isFirst = new AtomicBoolean(true);
+      rpc.inject((method, _, response) -> {
+        if (method.equals("eth_call") && isFirst.getAndSet(false)) {
+          StringBuilder words = new StringBuilder(response.get("result").stringValue());
+          response.put("result", words.replace(66, 130, "%064x".formatted(7)).toString());
+        }
+      });
+      assertEquals(BundleLimits.V1, read(rpc, contracts), "one response has a wrong entry limit");
       List<Consumer<ObjectNode>> faults =
           List.of(
               response -> response.put("result", "0x"),
@@ -87,22 +98,46 @@ final class BundleLimitsTest {
     }
   }
 
+  @Test
+  @Tag("OUT-5")
+  void oneWrongResponseDoesNotChooseTheSigningDomain() throws Exception {
+    try (Anvil anvil = Anvil.start(folder, OUT.source().value());
+        MisbehavingRpc rpc = MisbehavingRpc.inFrontOf(anvil);
+        ChainConnector chain = connect(rpc, new RealContracts(anvil, OUT.destination()))) {
+      anvil.mine(3);
+      var expected = chain.namedOutboxes(OUT);
+      AtomicBoolean isFirst = new AtomicBoolean(true);
+      rpc.inject((method, _, response) -> {
+        boolean isAddress =
+            method.equals("eth_call") && response.path("result").stringValue("").length() == 66;
+        if (isAddress && isFirst.getAndSet(false)) {
+          response.put("result", "0x%064x".formatted(7));
+        }
+      });
+      assertEquals(expected, chain.namedOutboxes(OUT));
+      assertFalse(isFirst.get());
+    }
+  }
+
+  private static ChainConnector connect(MisbehavingRpc rpc, RealContracts contracts) {
+    return TestBridge.connector(
+        new EvmOptions(
+            OUT.source(),
+            List.of(rpc.url()),
+            Optional.empty(),
+            contracts.outbox(),
+            contracts.inbox(),
+            contracts.registry(),
+            Optional.empty(),
+            0,
+            Duration.ofHours(1),
+            TestBridge.LIMITS,
+            TestBridge.FEES));
+  }
+
   private static BundleLimits read(MisbehavingRpc rpc, RealContracts contracts)
       throws ChainUnavailableException {
-    try (ChainConnector chain =
-        TestBridge.connector(
-            new EvmOptions(
-                OUT.source(),
-                List.of(rpc.url()),
-                Optional.empty(),
-                contracts.outbox(),
-                contracts.inbox(),
-                contracts.registry(),
-                Optional.empty(),
-                0,
-                Duration.ofHours(1),
-                TestBridge.LIMITS,
-                TestBridge.FEES))) {
+    try (ChainConnector chain = connect(rpc, contracts)) {
       return chain.bundleLimits(OUT);
     }
   }

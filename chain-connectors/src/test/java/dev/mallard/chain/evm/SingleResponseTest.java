@@ -3,6 +3,7 @@ package dev.mallard.chain.evm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.BlockHead;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,6 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** With an RPC quorum of one, a single wrong response must not decide what a node signs. */
 @Tag("OUT-2")
+@Tag("OUT-5")
 final class SingleResponseTest extends PolledConnectorFixture {
   private final AtomicBoolean isFaultPending = new AtomicBoolean(true);
 
@@ -49,33 +52,149 @@ final class SingleResponseTest extends PolledConnectorFixture {
     assertFalse(isFaultPending.get());
   }
 
-  @Test
-  void aBatchCannotExemptItsOwnFinalizedHead() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aBatchCannotExemptItsOwnFinalizedHead(boolean hadFinalityCaughtUp) throws Exception {
     connect(1, ChainProfile.NONE);
-    // Finality lags by one block, so the next finalized head may be the announced one.
     JsonNode parent = anvil.rpc("eth_getBlockByNumber", "latest", false);
     Map<String, JsonNode> oldStates = new ConcurrentHashMap<>();
     proxy.inject((method, params, response) -> {
       if (method.equals("eth_call")) {
         oldStates.put(params.get(0).toString(), response.get("result"));
+      } else if (isFinalizedTag(params)) {
+        response.set("result", parent);
       }
     });
     poll();
+    BlockHead finalized = heads.finalized();
     bridge.send(1);
+    if (!hadFinalityCaughtUp) {
+      chain.heads();
+    }
     JsonNode early = anvil.rpc("eth_getBlockByNumber", "latest", false);
-    isFaultPending.set(false);
+    AtomicLong wrongRequest = new AtomicLong();
     proxy.inject((method, params, response) -> {
-      if (params.path(0).stringValue("").equals("finalized")) {
-        response.set("result", isFaultPending.getAndSet(false) ? early : parent);
-      } else if (method.equals("eth_call")) {
+      if (isFinalizedTag(params)) {
+        response.set("result", wrongRequest.compareAndSet(0, proxy.requests()) ? early : parent);
+      } else if (method.equals("eth_call") && proxy.requests() == wrongRequest.get()) {
         response.set("result", oldStates.get(params.get(0).toString()));
       }
     });
-    BlockHead finalized = chain.heads().finalized();
-    isFaultPending.set(true);
     poll();
     assertEquals(finalized, heads.finalized());
+    assertTrue(wrongRequest.get() > 0);
+  }
+
+  @Test
+  void alternatingBackendsDoNotCauseAFailover() throws Exception {
+    connect(1, ChainProfile.NONE);
+    mineBusy(1);
+    BlockHead busy = heads.latest();
+    mineEmpty(1);
+    JsonNode lagging = anvil.rpc("eth_getBlockByNumber", "finalized", false);
+    AtomicLong calls = new AtomicLong();
+    proxy.inject((_, params, response) -> {
+      if (isFinalizedTag(params) && calls.incrementAndGet() % 2 == 0) {
+        response.set("result", lagging);
+      }
+    });
+    long before = backup.requests();
+    mineEmpty(1);
+    assertEquals(busy, heads.finalized());
+    assertEquals(before, backup.requests());
+  }
+
+  /** With 128, the wrong state follows a first read that ended inside the block. */
+  @ParameterizedTest
+  @ValueSource(ints = {5, 128})
+  void aStateFromInsideABlockDoesNotEndIt(int count) throws Exception {
+    connect(1, ChainProfile.INSTANT);
+    mineBusy(150);
+    var first =
+        assertInstanceOf(
+            OutboxRead.Progress.class,
+            chain.readOutbox(bridge.outgoing(), cursor, heads.finalized(), 32));
+    if (count == first.next().count()) {
+      cursor = first.next();
+    }
+    now = now.plusSeconds(11); // The cached state expires.
+    reportStateOnce(count, firstBlock(first).accs().get(count));
+    readAll();
+    assertEquals(150, cursor.count());
     assertFalse(isFaultPending.get());
+  }
+
+  @Test
+  void aWrongCountDoesNotBecomeTheCursorAfterCachedEntries() throws Exception {
+    connect(1, ChainProfile.NONE);
+    mineBusy(10);
+    mineEmpty(2);
+    BlockEntries real =
+        firstBlock(chain.readOutbox(bridge.outgoing(), cursor, heads.finalized(), 32));
+    reportStateOnce(5, real.accs().getLast());
+    readAll();
+    assertEquals(10, cursor.count());
+    assertFalse(isFaultPending.get());
+  }
+
+  @Test
+  void catchingUpDoesNotReadAReplacedBlock() throws Exception {
+    connect(1, ChainProfile.NONE);
+    String snapshot = anvil.rpc("evm_snapshot").stringValue();
+    bridge.send(1);
+    poll();
+    JsonNode replaced = anvil.rpc("eth_getBlockByNumber", "latest", false);
+    anvil.rpc("evm_revert", snapshot);
+    anvil.rpc("anvil_setCoinbase", bridge.outbox().toHex());
+    bridge.send(1);
+    String canonical = anvil.rpc("eth_getBlockByNumber", "latest", false).get("hash").stringValue();
+    anvil.mine(40);
+    poll();
+    proxy.inject((_, params, response) -> {
+      if (params.path(0).equals(replaced.get("number")) && isFaultPending.getAndSet(false)) {
+        response.set("result", replaced);
+      }
+    });
+    assertEquals(canonical, readAll(chain).getFirst().block().ref().hash().toHex());
+    assertFalse(isFaultPending.get());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"wrong once", "finality lags", "every second call fails"})
+  void aStreamsFirstEpochIsTheTrueOne(String fault) throws Exception {
+    connect(1, ChainProfile.NONE);
+    AtomicLong calls = new AtomicLong();
+    proxy.inject((method, params, response) -> {
+      // The test's Outbox lacks this function, so an unchanged response is an error.
+      if (method.equals("eth_call")
+          && (calls.incrementAndGet() % 2 == 1 || !fault.equals("every second call fails"))) {
+        boolean isWrong =
+            switch (fault) {
+              case "wrong once" -> calls.get() == 1;
+              case "finality lags" -> params.get(1).isString();
+              default -> false;
+            };
+        response.remove("error");
+        response.put("result", "0x%064x".formatted(isWrong ? 0 : 2));
+      }
+    });
+    assertEquals(2, chain.firstEpoch(bridge.outgoing()).number());
+  }
+
+  @Test
+  void anEndpointThatTakesOneIndexAtATimeServesTheLastEntry() throws Exception {
+    connect(1, ChainProfile.INSTANT);
+    mineBusy(2);
+    MisbehavingRpc.Rewriter limit =
+        (_, params, response) -> {
+          if (params.at("/0/topics/2").size() > 1) {
+            response.remove("result");
+            response.putObject("error").put("code", -32000).put("message", "too many logs");
+          }
+        };
+    proxy.inject(limit);
+    backup.inject(limit);
+    assertEquals(2, readAll().size());
   }
 
   @Test
@@ -172,10 +291,23 @@ final class SingleResponseTest extends PolledConnectorFixture {
 
   private void reportOnceAsFinal(JsonNode header) {
     proxy.inject((_, params, response) -> {
-      if (params.path(0).stringValue("").equals("finalized") && isFaultPending.getAndSet(false)) {
+      if (isFinalizedTag(params) && isFaultPending.getAndSet(false)) {
         response.set("result", header);
       }
     });
+  }
+
+  private void reportStateOnce(long count, Hash32 acc) {
+    proxy.inject((method, _, response) -> {
+      if (method.equals("eth_call") && isFaultPending.getAndSet(false)) {
+        String rest = response.get("result").stringValue().substring(2 + 2 * 64);
+        response.put("result", "0x%064x".formatted(count) + acc.toHex().substring(2) + rest);
+      }
+    });
+  }
+
+  private static boolean isFinalizedTag(JsonNode params) {
+    return params.path(0).stringValue("").equals("finalized");
   }
 
   private static BlockEntries firstBlock(OutboxRead read) {

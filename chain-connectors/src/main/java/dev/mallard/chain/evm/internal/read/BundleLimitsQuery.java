@@ -32,7 +32,7 @@ public final class BundleLimitsQuery {
   public static BundleLimits read(
       RpcPool pool, BridgeAddress outbox, StreamId stream, BlockRef finalized)
       throws ChainUnavailableException {
-    return pool.confirmed(
+    return pool.confirmedConstant(
             "the bundle limits of stream " + stream,
             endpoint -> read(endpoint, outbox, stream.destination(), finalized))
         .orElseThrow(() ->

@@ -54,8 +54,9 @@ public final class ConnectionReader {
     BundleLimits _ = BundleLimitsQuery.read(pool, outbox, outgoing, finalized);
     RpcCall call = RpcCall.view(outbox, OUTBOX.outboxAt(id(outgoing.destination())), finalized);
     BridgeAddress remote =
-        pool.confirmedView(
-            "the signing domain of stream " + outgoing, call, words -> words.address(0));
+        pool.confirmedConstant(
+            "the signing domain of stream " + outgoing,
+            endpoint -> endpoint.send(call).abi("the contract's return data").address(0));
     return remote.equals(BridgeAddress.ZERO)
         ? Optional.empty()
         : Optional.of(new NamedOutboxes(outbox, remote));
@@ -83,7 +84,7 @@ public final class ConnectionReader {
   private ContractsVersion version() throws ChainUnavailableException {
     ContractsVersion known = version;
     if (known == null) {
-      known = pool.confirmed("the contracts' version", this::readVersion);
+      known = pool.confirmedConstant("the contracts' version", this::readVersion);
       version = known;
     }
     return known;

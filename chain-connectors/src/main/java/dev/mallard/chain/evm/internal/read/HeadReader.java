@@ -178,9 +178,7 @@ public final class HeadReader {
                       .getAndSet(Optional.empty())
                       .filter(it -> it.endpoint().equals(endpoint))
                       .map(Newest::response);
-              HeadView own =
-                  HeadView.read(
-                      endpoint, known, finality, extras, newest, profile.isFinalityInstant());
+              HeadView own = readWithState(endpoint, known, extras, newest);
               if (isSingle && needsSecondResponse(own, known, expected)) {
                 own.requireStillFinal();
               }
@@ -198,6 +196,27 @@ public final class HeadReader {
     return view;
   }
 
+  private HeadView readWithState(
+      RpcEndpoint endpoint,
+      HeadView.Known known,
+      List<RpcCall> stateCalls,
+      Optional<RpcResponse> newest)
+      throws EndpointFaultException {
+    return isStateSeparate(known)
+        ? HeadView.read(endpoint, known, finality, List.of(), newest, false)
+            .withExtras(endpoint.send(stateCalls))
+        : HeadView.read(endpoint, known, finality, stateCalls, newest, profile.isFinalityInstant());
+  }
+
+  /**
+   * If finality has caught up, the new block may be final at once. Its state then gets its own
+   * request, so that {@link #needsSecondResponse} can rely on it.
+   */
+  private boolean isStateSeparate(HeadView.Known known) {
+    return !profile.isFinalityInstant()
+        && known.anchor().map(FinalizedAnchor.Block::ref).equals(known.latest());
+  }
+
   /**
    * Only the tag {@code finalized} shows that a block is final, so one wrong response must not
    * advance it ([OUT-5]). An advance by one block that changes no stream is exempt: the node signs
@@ -211,10 +230,10 @@ public final class HeadReader {
       return false;
     }
     BlockRef parent = RecentBlocks.parent(finalized);
-    // The state must come from an earlier request, unless blocks are final as soon as they appear.
+    // The state must not come from the request that named the block.
     Optional<List<RpcResponse>> state =
         query
-            .filter(_ -> before.equals(known.latest()))
+            .filter(_ -> isStateSeparate(known))
             .filter(it -> it.block().equals(finalized.ref().hash()))
             .map(_ -> view.extras())
             .or(() -> stateCache.allEvenIfExpired(finalized.ref()));

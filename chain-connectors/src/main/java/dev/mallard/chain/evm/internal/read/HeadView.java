@@ -35,6 +35,9 @@ record HeadView(
   /** A block more than this many blocks behind the finalized head may have been pruned. */
   private static final int PRUNABLE_DEPTH = 1_024;
 
+  /** Requests for a second response, because a load balancer may pick a backend that lags. */
+  private static final int FINALITY_ATTEMPTS = 3;
+
   /**
    * The blocks that this node already knows, against which an endpoint's heads are checked.
    *
@@ -191,18 +194,24 @@ record HeadView(
    * Requests the finalized head again, and fails unless it is the same or a later one on its chain.
    */
   void requireStillFinal() throws EndpointFaultException {
-    RpcResponse response = endpoint.send(RpcCall.block("finalized"));
-    BlockRef again = BlockReader.head(response, "finalized").ref();
-    if (again.number() < finalizedNumber()) {
-      // A load balancer causes this too, if one of its backends lags.
-      throw new EndpointFaultException.BlockUnknown(
-          "its finalized head was " + heads.finalized().ref() + ", then " + again);
+    for (int attempt = 0; attempt < FINALITY_ATTEMPTS; attempt++) {
+      RpcResponse response = endpoint.send(RpcCall.block("finalized"));
+      long again = BlockReader.head(response, "finalized").ref().number();
+      if (again >= finalizedNumber()) {
+        requireSame(
+            heads.finalized(),
+            again == finalizedNumber()
+                ? response
+                : endpoint.send(RpcCall.block(finalizedNumber())));
+        return;
+      }
     }
-    requireSame(
-        heads.finalized(),
-        again.number() == finalizedNumber()
-            ? response
-            : endpoint.send(RpcCall.block(finalizedNumber())));
+    throw new EndpointFaultException.BlockUnknown(
+        "it reported " + heads.finalized().ref() + " as finalized, and then only older blocks");
+  }
+
+  HeadView withExtras(List<RpcResponse> responses) {
+    return new HeadView(endpoint, heads, anchor, isAvalanche, responses);
   }
 
   long latestNumber() {

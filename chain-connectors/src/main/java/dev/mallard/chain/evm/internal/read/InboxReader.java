@@ -168,7 +168,7 @@ public final class InboxReader {
   public StakeTable stakeTable(RsmId source, Epoch epoch) throws ChainUnavailableException {
     RpcCall call =
         RpcCall.view(inbox, INBOX.stakeTable(id(source), unsigned(epoch.number())), "finalized");
-    return pool.confirmed(
+    return pool.confirmedConstant(
         "the validator set of chain " + source + ", epoch " + epoch,
         endpoint -> stakeTable(source, epoch, endpoint.send(call)));
   }

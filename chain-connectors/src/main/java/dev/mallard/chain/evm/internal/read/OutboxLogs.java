@@ -176,7 +176,7 @@ public record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId st
   }
 
   /** A block that holds requested entries, and the index of the last such entry in it. */
-  record EntryBlock(long block, long lastIndex) {}
+  record EntryBlock(long block, Hash32 hash, long lastIndex) {}
 
   LogReader.Query<LogRecord> query(IndexRange range) {
     return (from, to) -> read(endpoint.send(RpcCall.logs(outbox, topics(range), from, to)));
@@ -198,7 +198,7 @@ public record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId st
       if (!found.isEmpty() && found.getLast().block() == block) {
         found.removeLast();
       }
-      found.add(new EntryBlock(block, log.entryIndex()));
+      found.add(new EntryBlock(block, log.block().hash(), log.entryIndex()));
     }
   }
 

@@ -55,6 +55,9 @@ public final class OutboxReader {
    */
   private final Map<StreamId, OutboxCursor> verifiedCursors = new ConcurrentHashMap<>();
 
+  /** Each stream's last cursor that was inside a block. */
+  private final Map<StreamId, OutboxCursor> openCursors = new ConcurrentHashMap<>();
+
   public OutboxReader(
       RpcPool pool,
       BridgeAddress outbox,
@@ -89,11 +92,21 @@ public final class OutboxReader {
       OutboxRead.Progress progress =
           pool.confirmedByHash(
               "the Outbox of stream " + stream,
-              endpoint ->
-                  scan(new OutboxLogs(endpoint, outbox, stream), cursor, finalized, blocksMax),
+              endpoint -> {
+                OutboxLogs logs = new OutboxLogs(endpoint, outbox, stream);
+                OutboxRead.Progress first = scan(logs, cursor, finalized, blocksMax);
+                // An empty read would end the open block's last bundle, although an earlier
+                // response counted more entries. A third response decides.
+                boolean isDisputed =
+                    first.blocks().isEmpty() && cursor.equals(openCursors.get(stream));
+                return isDisputed ? scan(logs, cursor, finalized, blocksMax) : first;
+              },
               CommonProgress::of);
       if (progress.next().block().equals(finalized.ref())) {
         verifiedCursors.put(stream, progress.next());
+      }
+      if (progress.isLastOpen()) {
+        openCursors.put(stream, progress.next());
       }
       verifier.onRead(stream, progress.next(), progress.blocks());
       recent.onRead(stream.destination(), progress.next().block());

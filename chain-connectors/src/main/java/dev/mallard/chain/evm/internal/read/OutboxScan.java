@@ -133,9 +133,13 @@ public final class OutboxScan {
       throws EndpointFaultException {
     long last = Math.min(target.count(), cursor.count() + entriesMax);
     OutboxLogs.IndexRange range = new OutboxLogs.IndexRange(cursor.count() + 1, last);
+    // One more index shows whether the state has omitted entries of the last block.
+    boolean isToEnd = last == target.count();
+    OutboxLogs.IndexRange queried =
+        isToEnd && entriesMax > 1 ? new OutboxLogs.IndexRange(range.first(), last + 1) : range;
     List<BlockEntries> read;
     try {
-      read = readVerified(candidates(range), range);
+      read = readVerified(candidates(range), queried);
     } catch (EndpointFaultException.Pruned e) {
       if (cached.state().isPresent()) {
         var _ = checkEndsAndReadState();
@@ -143,7 +147,13 @@ public final class OutboxScan {
       read =
           readVerified(
               locateCandidates(cursor.block().number() + 1, finalized.ref().number(), range),
-              range);
+              queried);
+    }
+    if (lastIndex(read.getLast()) > target.count()) {
+      throw missingLogs(lastIndex(read.getLast()), target.count());
+    }
+    if (isToEnd && entriesMax == 1 && hasEntry(read.getLast().block().ref(), last + 1)) {
+      throw missingLogs(last + 1, last);
     }
     requireContractAgrees(read, target);
     return progress(read, target);
@@ -233,6 +243,11 @@ public final class OutboxScan {
     List<BlockHead> heads = new ArrayList<>();
     for (int i = 0; i < index.size(); i++) {
       heads.add(linkedHead(index.get(i).block(), headers.subList(2 * i, 2 * i + 2)));
+      // No chain of parent hashes ties this header to the finalized head, so the log must name it.
+      if (!heads.getLast().ref().hash().equals(index.get(i).hash())) {
+        throw new EndpointFaultException.Suspect(
+            "its logs are not from its block " + heads.getLast().ref());
+      }
     }
 
     return new Candidates(heads, index.getLast().lastIndex());
@@ -382,7 +397,7 @@ public final class OutboxScan {
             .toList();
     List<Optional<OutboxLogs.StreamState>> states = statesAt(refs);
     Set<Long> covered = new HashSet<>();
-    if (lastIndex(read.getLast()) >= target.count()) {
+    if (lastIndex(read.getLast()) == target.count()) {
       requireAcc(read.getLast().accs().getLast(), target.acc(), finalized.ref());
       if (refs.size() < read.size()) {
         covered.add(target.count());
@@ -466,6 +481,12 @@ public final class OutboxScan {
       states.add(Optional.of(known.outbox()));
     }
     return states;
+  }
+
+  private boolean hasEntry(BlockRef block, long index) throws EndpointFaultException {
+    return !logs.sentIn(List.of(block), new OutboxLogs.IndexRange(index, index))
+        .getFirst()
+        .isEmpty();
   }
 
   private static long lastIndex(BlockEntries block) {

@@ -167,6 +167,38 @@ public final class RpcPool {
         description, reading, new Agreement<T>(quorum, Agreement::ifEqual, endpoint -> {}));
   }
 
+  /**
+   * Reads a constant on which signatures depend, as {@link #confirmed} does. Nothing would correct
+   * a wrong one later, so with a quorum of one the endpoint must give the same result twice.
+   */
+  public <T> T confirmedConstant(String description, Reading<T> reading)
+      throws ChainUnavailableException {
+    return confirmed(
+        description,
+        endpoint -> {
+          T result = reading.from(endpoint);
+          if (quorum == 1 && !result.equals(readAgain(endpoint, reading))) {
+            throw new EndpointFaultException.Suspect(
+                "a second request returned a different result");
+          }
+          return result;
+        });
+  }
+
+  /** Repeats a read that has just succeeded, although a load balancer may pick another backend. */
+  private static <T> T readAgain(RpcEndpoint endpoint, Reading<T> reading)
+      throws EndpointFaultException {
+    for (int round = 1; ; round++) {
+      try {
+        return reading.from(endpoint);
+      } catch (EndpointFaultException fault) {
+        if (round == ROUNDS_MAX || fault.isConclusive()) {
+          throw fault;
+        }
+      }
+    }
+  }
+
   /** Runs one view call through {@link #confirmed} and decodes its result. */
   public <T> T confirmedView(String description, RpcCall call, Decoder<T> decoder)
       throws ChainUnavailableException {
