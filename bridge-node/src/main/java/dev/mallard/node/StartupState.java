@@ -71,7 +71,7 @@ final class StartupState {
     }
     StreamId outgoing = new StreamId(chain.rsm(), remote);
     try {
-      // This fails until the stream is connected. Only then is its first epoch fixed.
+      // From contracts 2.0 on, this fails until the stream is connected and its first epoch fixed.
       BundleLimits limits = chain.bundleLimits(outgoing);
       FinalizedState.Origin origin =
           new FinalizedState.Origin(

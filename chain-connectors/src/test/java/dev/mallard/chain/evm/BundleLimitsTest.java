@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -72,7 +73,8 @@ final class BundleLimitsTest {
       rpc.inject((method, _, response) -> {
         if (method.equals("eth_call") && isFirst.getAndSet(false)) {
           StringBuilder words = new StringBuilder(response.get("result").stringValue());
-          response.put("result", words.replace(66, 130, "%064x".formatted(7)).toString());
+          response.put(
+              "result", words.replace(66, 130, String.format(Locale.ROOT, "%064x", 7)).toString());
         }
       });
       assertEquals(BundleLimits.V1, read(rpc, contracts), "one response has a wrong entry limit");
@@ -111,7 +113,7 @@ final class BundleLimitsTest {
         boolean isAddress =
             method.equals("eth_call") && response.path("result").stringValue("").length() == 66;
         if (isAddress && isFirst.getAndSet(false)) {
-          response.put("result", "0x%064x".formatted(7));
+          response.put("result", String.format(Locale.ROOT, "0x%064x", 7));
         }
       });
       assertEquals(expected, chain.namedOutboxes(OUT));

@@ -13,6 +13,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.stake.Hash32;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -175,7 +176,7 @@ final class SingleResponseTest extends PolledConnectorFixture {
               default -> false;
             };
         response.remove("error");
-        response.put("result", "0x%064x".formatted(isWrong ? 0 : 2));
+        response.put("result", String.format(Locale.ROOT, "0x%064x", isWrong ? 0 : 2));
       }
     });
     assertEquals(2, chain.firstEpoch(bridge.outgoing()).number());
@@ -301,7 +302,9 @@ final class SingleResponseTest extends PolledConnectorFixture {
     proxy.inject((method, _, response) -> {
       if (method.equals("eth_call") && isFaultPending.getAndSet(false)) {
         String rest = response.get("result").stringValue().substring(2 + 2 * 64);
-        response.put("result", "0x%064x".formatted(count) + acc.toHex().substring(2) + rest);
+        response.put(
+            "result",
+            String.format(Locale.ROOT, "0x%064x", count) + acc.toHex().substring(2) + rest);
       }
     });
   }
@@ -328,7 +331,7 @@ final class SingleResponseTest extends PolledConnectorFixture {
             real.payload());
     Hash32 acc = new KeccakAccumulator().extend(bridge.outgoing(), accBefore, forged);
     StringBuilder words = new StringBuilder(log.get("data").stringValue().substring(2));
-    words.replace(64, 2 * 64, "%064x".formatted(forged.gasLimit()));
+    words.replace(64, 2 * 64, String.format(Locale.ROOT, "%064x", forged.gasLimit()));
     words.replace(6 * 64, 7 * 64, acc.toHex().substring(2));
     log.put("data", "0x" + words);
   }

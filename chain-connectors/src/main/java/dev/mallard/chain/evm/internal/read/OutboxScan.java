@@ -149,11 +149,10 @@ public final class OutboxScan {
               locateCandidates(cursor.block().number() + 1, finalized.ref().number(), range),
               queried);
     }
-    if (lastIndex(read.getLast()) > target.count()) {
-      throw missingLogs(lastIndex(read.getLast()), target.count());
-    }
-    if (isToEnd && entriesMax == 1 && hasEntry(read.getLast().block().ref(), last + 1)) {
-      throw missingLogs(last + 1, last);
+    if (lastIndex(read.getLast()) > target.count()
+        || (isToEnd && entriesMax == 1 && hasEntry(read.getLast().block().ref(), last + 1))) {
+      throw new EndpointFaultException.Suspect(
+          "the Outbox counts " + target.count() + " entries, but its logs have more");
     }
     requireContractAgrees(read, target);
     return progress(read, target);
