@@ -133,7 +133,7 @@ final class BundleLimitsTest {
             Optional.empty(),
             0,
             Duration.ofHours(1),
-            TestBridge.LIMITS,
+            RpcLimits.DEFAULT,
             TestBridge.FEES));
   }
 
