@@ -1,5 +1,9 @@
 package dev.mallard.chain.evm.internal.read;
 
+import static dev.mallard.chain.evm.internal.read.ScanVerifier.countMismatch;
+import static dev.mallard.chain.evm.internal.read.ScanVerifier.lastIndex;
+import static dev.mallard.chain.evm.internal.read.ScanVerifier.requireAcc;
+
 import dev.mallard.chain.Accumulator;
 import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.BlockHead;
@@ -15,12 +19,9 @@ import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.stake.Hash32;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,8 +39,9 @@ import org.jspecify.annotations.Nullable;
  *       to the value that the contract reports.
  * </ol>
  *
- * <p>A scan requests at most {@link #ENTRIES_MAX} entries and may end within a block, so no block
- * is too large to read. Cached blocks that directly follow the cursor are returned whole.
+ * <p>A scan requests at most {@link #ENTRIES_MAX} entries, and one more index to check that they
+ * are the last. It may end within a block, so no block is too large to read. Cached blocks that
+ * directly follow the cursor are returned whole.
  */
 public final class OutboxScan {
   /**
@@ -149,12 +151,13 @@ public final class OutboxScan {
               locateCandidates(cursor.block().number() + 1, finalized.ref().number(), range),
               queried);
     }
-    if (lastIndex(read.getLast()) > target.count()
-        || (isToEnd && entriesMax == 1 && hasEntry(read.getLast().block().ref(), last + 1))) {
-      throw new EndpointFaultException.Suspect(
-          "the Outbox counts " + target.count() + " entries, but its logs have more");
+    if (lastIndex(read.getLast()) > target.count()) {
+      throw countMismatch(lastIndex(read.getLast()), target.count());
     }
-    requireContractAgrees(read, target);
+    if (isToEnd && entriesMax == 1 && hasEntry(read.getLast().block().ref(), last + 1)) {
+      throw countMismatch(last + 1, last);
+    }
+    new ScanVerifier(logs, cursor.block(), finalized.ref(), cached.blocks()).verify(read, target);
     return progress(read, target);
   }
 
@@ -203,7 +206,7 @@ public final class OutboxScan {
     long from = cursor.block().number() + 1;
     long to = finalized.ref().number();
     if (from > to) {
-      throw missingLogs(cursor.count(), range.last());
+      throw countMismatch(cursor.count(), range.last());
     }
     if (isCursorPruned || to - from >= LINKED_BLOCKS_MAX) {
       return locateCandidates(from, to, range);
@@ -230,7 +233,7 @@ public final class OutboxScan {
       throws EndpointFaultException {
     List<OutboxLogs.EntryBlock> index = new OutboxHistory(logs).locate(from, to, range, blocksMax);
     if (index.isEmpty()) {
-      throw missingLogs(cursor.count(), range.last());
+      throw countMismatch(cursor.count(), range.last());
     }
     List<RpcResponse> headers =
         logs.endpoint()
@@ -304,7 +307,7 @@ public final class OutboxScan {
       }
     }
     if (blocks.isEmpty() || (!isCached && count > candidates.last())) {
-      throw missingLogs(count, candidates.last());
+      throw countMismatch(count, candidates.last());
     }
     return blocks;
   }
@@ -382,76 +385,6 @@ public final class OutboxScan {
   }
 
   /**
-   * Fails unless the entry count and accumulator after each block that was read match the Outbox's
-   * state at that block. The finalized head and blocks whose state is pruned are skipped. If the
-   * scan stopped short of {@code target}, the Outbox may have more entries in the last block than
-   * were read.
-   */
-  private void requireContractAgrees(List<BlockEntries> read, OutboxLogs.StreamState target)
-      throws EndpointFaultException {
-    List<BlockRef> refs =
-        read.stream()
-            .map(block -> block.block().ref())
-            .filter(ref -> !ref.equals(finalized.ref()))
-            .toList();
-    List<Optional<OutboxLogs.StreamState>> states = statesAt(refs);
-    Set<Long> covered = new HashSet<>();
-    if (lastIndex(read.getLast()) == target.count()) {
-      requireAcc(read.getLast().accs().getLast(), target.acc(), finalized.ref());
-      if (refs.size() < read.size()) {
-        covered.add(target.count());
-      }
-    }
-    for (int i = 0; i < refs.size(); i++) {
-      long count = lastIndex(read.get(i));
-      boolean isOpen = i == read.size() - 1 && count < target.count();
-      if (states.get(i).isPresent()) {
-        OutboxLogs.StreamState state = states.get(i).get();
-        if (state.count() < count || (state.count() > count && !isOpen)) {
-          throw missingLogs(count, state.count());
-        }
-        if (state.count() == count) {
-          requireAcc(read.get(i).accs().getLast(), state.acc(), refs.get(i));
-          covered.add(count);
-        }
-      }
-    }
-    logs.requireAgain(uncoveredEnds(read, covered));
-  }
-
-  /**
-   * Returns the first and last entries of blocks for which only one response vouches. They decide
-   * the bundles' boundaries, and their accumulators cover all other entries.
-   *
-   * @param covered the indexes of the last entries that their own block's state confirms
-   */
-  private Set<OutboxLogs.Located> uncoveredEnds(List<BlockEntries> read, Set<Long> covered) {
-    Set<OutboxLogs.Located> ends = new LinkedHashSet<>();
-    long previous = cursor.block().number();
-    boolean isPreviousComplete = true;
-    for (BlockEntries block : read) {
-      BlockRef ref = block.block().ref();
-      // The prefetcher has compared a cached block's first entry with the parent's state.
-      if (!(isPreviousComplete && ref.number() == previous + 1) && !isFirstEntryCached(block)) {
-        ends.add(
-            new OutboxLogs.Located(ref, block.entries().getFirst().index(), block.accs().get(1)));
-      }
-      if (!covered.contains(lastIndex(block))) {
-        ends.add(new OutboxLogs.Located(ref, lastIndex(block), block.accs().getLast()));
-      }
-      previous = ref.number();
-      isPreviousComplete = covered.contains(lastIndex(block));
-    }
-    return ends;
-  }
-
-  private boolean isFirstEntryCached(BlockEntries block) {
-    @Nullable BlockLogs known = cached.blocks().get(block.block().ref());
-    long first = block.entries().getFirst().index();
-    return known != null && !known.sentIn(new OutboxLogs.IndexRange(first, first)).isEmpty();
-  }
-
-  /**
    * Builds the result of the scan. If entries remain to be read, the new cursor points to the
    * parent of the last block that was read, so that the next scan reads any remaining entries of
    * that last block.
@@ -469,43 +402,13 @@ public final class OutboxScan {
     return new OutboxRead.Progress(blocks, atHead(target));
   }
 
-  private List<Optional<OutboxLogs.StreamState>> statesAt(List<BlockRef> blocks)
-      throws EndpointFaultException {
-    List<Optional<OutboxLogs.StreamState>> states = new ArrayList<>();
-    for (BlockRef block : blocks) {
-      @Nullable BlockLogs known = cached.blocks().get(block);
-      if (known == null) {
-        return logs.retainedStates(blocks);
-      }
-      states.add(Optional.of(known.outbox()));
-    }
-    return states;
-  }
-
   private boolean hasEntry(BlockRef block, long index) throws EndpointFaultException {
     return !logs.sentIn(List.of(block), new OutboxLogs.IndexRange(index, index))
         .getFirst()
         .isEmpty();
   }
 
-  private static long lastIndex(BlockEntries block) {
-    return block.entries().getLast().index();
-  }
-
   private OutboxCursor atHead(OutboxLogs.StreamState state) {
     return new OutboxCursor(finalized.ref(), state.count(), state.acc());
-  }
-
-  private static void requireAcc(Hash32 computed, Hash32 reported, BlockRef at)
-      throws EndpointFaultException {
-    if (!computed.equals(reported)) {
-      throw new EndpointFaultException.Suspect(
-          "the entries up to block " + at + " do not match the Outbox's accumulator");
-    }
-  }
-
-  private static EndpointFaultException missingLogs(long read, long reported) {
-    return new EndpointFaultException.Suspect(
-        "logs are missing: entries end at " + read + ", but the Outbox reports " + reported);
   }
 }
