@@ -2,6 +2,7 @@ package dev.mallard.testnet.bench;
 
 import dev.mallard.testnet.bench.chains.ChainsRound;
 import dev.mallard.testnet.bench.network.Network;
+import dev.mallard.testnet.bench.report.BenchSummary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -133,7 +134,7 @@ public final class BenchPlan {
   List<String> shortcuts() {
     List<String> notes = new ArrayList<>();
     if (isShort) {
-      notes.add("SHORTENED first round: pass --rounds 3 in a new run for full lengths and ranges");
+      notes.add(BenchSummary.SHORTENED);
       notes.add(
           "given up: warm-up until the JIT compiler is idle, which understates Mallard more than the baselines");
       notes.add("given up: half of each sample's length on loopback, which adds noise");

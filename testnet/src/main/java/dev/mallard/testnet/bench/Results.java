@@ -52,6 +52,10 @@ final class Results {
       throw new IllegalArgumentException(
           "cannot resume a run from \"" + saved.machine() + "\" on \"" + machine + "\"");
     }
+    if (saved.notes().contains(BenchSummary.SHORTENED) != notes.contains(BenchSummary.SHORTENED)) {
+      throw new IllegalArgumentException(
+          "cannot resume: shortened and full-length rounds are not comparable; use a new file");
+    }
     for (BenchReport.ExperimentResult result : saved.answers()) {
       titles.add(result.title());
       for (BenchReport.Row row : result.rows()) {

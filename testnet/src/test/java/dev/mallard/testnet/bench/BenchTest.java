@@ -337,6 +337,9 @@ final class BenchTest {
     assertPrints(report, "isolated transfers: not measured");
     assertPrints(report, "given up: the latency of single transfers");
     assertEquals(List.of(), plan.shortcuts());
+    Bench fullLength = bench(plan);
+    assertThrows(IllegalArgumentException.class, () -> fullLength.resume(report));
+    assertEquals(report.answers(), run(bench(plan.shortened()).resume(report)).answers());
 
     StringWriter compared = new StringWriter();
     BenchReport whole = run(bench(quick(100)), 100, 50, 900, 300, 400, 80);

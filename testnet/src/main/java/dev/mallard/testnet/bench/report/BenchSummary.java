@@ -24,6 +24,10 @@ public final class BenchSummary {
   /** The note of a report that was saved before its run ended. */
   public static final String UNFINISHED = "UNFINISHED run: continue it with --resume";
 
+  /** The note of a run with short warm-ups, samples and bursts. */
+  public static final String SHORTENED =
+      "SHORTENED first round: pass --rounds 3 in a new run for full lengths and ranges";
+
   static final String ALL_TO_ALL = "all to all";
 
   private BenchSummary() {}
@@ -121,13 +125,16 @@ public final class BenchSummary {
         .orElseThrow();
   }
 
-  /** Returns the line with which charts disclose that the run is unfinished or had failures. */
+  /** Returns the line with which charts disclose an unfinished or shortened run, or failures. */
   static Optional<String> warning(BenchReport report) {
     long retried = report.notes().stream().filter(note -> note.startsWith(RETRIED)).count();
     long failed = retried + report.failures().size();
     List<String> warnings = new ArrayList<>();
     if (report.notes().contains(UNFINISHED)) {
       warnings.add("UNFINISHED run");
+    }
+    if (report.notes().contains(SHORTENED)) {
+      warnings.add("SHORTENED run");
     }
     if (failed > 0) {
       warnings.add(
