@@ -11,7 +11,7 @@ RUN --mount=type=bind,target=/build \
     case "$TARGETARCH" in amd64) platform=x64 ;; *) platform=$TARGETARCH ;; esac \
     && mkdir /opt/mallard \
     && tar -xzf "/build/mallard-$VERSION-linux-$platform.tar.gz" -C /opt/mallard --strip-components 1 --exclude '*/runtime' --exclude '*/cache' \
-    && /opt/mallard/bin/mallard-cache \
+    && { /opt/mallard/bin/mallard-cache || true; } \
     && ln -s /opt/mallard/bin/mallard /usr/local/bin/mallard \
     && useradd --uid 10001 --home-dir /var/lib/mallard --shell /usr/sbin/nologin mallard \
     && install -d -o mallard -m 700 /etc/mallard /var/lib/mallard
