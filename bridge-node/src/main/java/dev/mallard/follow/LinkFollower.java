@@ -10,6 +10,7 @@ import dev.mallard.chain.InboxState;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.limit.BoundedMap;
+import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.StreamId;
 import java.util.List;
@@ -459,8 +460,9 @@ public final class LinkFollower {
    */
   private void readEpoch(InboxState finalized) throws ChainUnavailableException {
     if (!finalized.epoch().equals(epoch) && !chain.continuity().isInDoubt()) {
-      listener.onInboxEpoch(chain.believed(outgoing.destination(), finalized));
-      epoch = finalized.epoch();
+      BelievedTable trusted = chain.believed(outgoing.destination(), finalized);
+      listener.onInboxEpoch(trusted);
+      epoch = trusted.start().table().epoch();
     }
   }
 }

@@ -51,10 +51,16 @@ public final class StoreRewinder {
    * Returns the administrator's replacement of the remote validator set in the local Inbox, if the
    * store does not reflect it yet. Also returns empty while the chain's finalized state is
    * unreadable ([CATCH-3]), so the caller must poll.
+   *
+   * @throws ChainUnavailableException if there is one, but the Inbox's state cannot be confirmed
    */
-  public Optional<Replacement> pending(RsmId remote) throws StoreException {
+  public Optional<Replacement> pending(RsmId remote)
+      throws StoreException, ChainUnavailableException {
+    BlockRef finalized;
+    InboxRecovery recovery;
     try {
-      return pending(remote, Optional.empty());
+      finalized = finalized(Optional.empty());
+      recovery = chain.recovery(new StreamId(remote, chain.rsm()), finalized);
     } catch (ChainUnavailableException e) {
       LOG.debug(
           "chain {}: cannot read validator set replacements, will retry: {}",
@@ -62,6 +68,7 @@ public final class StoreRewinder {
           e.getMessage());
       return Optional.empty();
     }
+    return unlessApplied(remote, recovery, finalized);
   }
 
   /**
@@ -71,16 +78,28 @@ public final class StoreRewinder {
    */
   public Optional<Replacement> pending(RsmId remote, Optional<ChainHeads> heads)
       throws StoreException, ChainUnavailableException {
-    StreamId incoming = new StreamId(remote, chain.rsm());
-    long applied = stored.replaced(remote).recovery().replacements();
+    BlockRef finalized = finalized(heads);
+    InboxRecovery recovery = chain.recovery(new StreamId(remote, chain.rsm()), finalized);
+    return unlessApplied(remote, recovery, finalized);
+  }
+
+  private BlockRef finalized(Optional<ChainHeads> heads) throws ChainUnavailableException {
     BlockRef finalized = (heads.isPresent() ? heads.get() : chain.heads()).finalized().ref();
     if (chain.continuity().isInDoubt()) {
       throw new ChainUnavailableException("the RPC's finalized block may be on another fork");
     }
-    InboxRecovery recovery = chain.recovery(incoming, finalized);
-    return recovery.replacements() == applied
-        ? Optional.empty()
-        : Optional.of(new Replacement(incoming, recovery, chain.inbox(incoming, finalized)));
+    return finalized;
+  }
+
+  private Optional<Replacement> unlessApplied(
+      RsmId remote, InboxRecovery recovery, BlockRef finalized)
+      throws StoreException, ChainUnavailableException {
+    if (recovery.replacements() == stored.replaced(remote).recovery().replacements()) {
+      return Optional.empty();
+    }
+    StreamId incoming = new StreamId(remote, chain.rsm());
+    InboxState inbox = chain.confirmInbox(incoming, chain.inbox(incoming, finalized));
+    return Optional.of(new Replacement(incoming, recovery, inbox));
   }
 
   /**

@@ -12,6 +12,7 @@ import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.InboxEvent;
+import dev.mallard.chain.InboxRecovery;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxCursor;
@@ -46,6 +47,11 @@ public final class PrunedChain implements ChainConnector, ValidatorList {
 
   /** The Inbox's epoch in unfinalized blocks. */
   public Epoch latestEpoch = Epoch.FIRST;
+
+  InboxRecovery recovery = InboxRecovery.NONE;
+
+  /** The state with which {@link #confirmInbox} corrects that of {@link #inbox}. */
+  Optional<InboxState> corrected = Optional.empty();
 
   private static BlockHead head(long number) {
     return new BlockHead(new BlockRef(number, Blocks.hash(number)), Blocks.hash(number - 1), 0);
@@ -119,6 +125,16 @@ public final class PrunedChain implements ChainConnector, ValidatorList {
         at.number(),
         at.number() > finalized ? latestEpoch : Epoch.FIRST,
         Hash32.ZERO);
+  }
+
+  @Override
+  public InboxState confirmInbox(StreamId incoming, InboxState claimed) {
+    return corrected.orElse(claimed);
+  }
+
+  @Override
+  public InboxRecovery recovery(StreamId incoming, BlockRef at) {
+    return recovery;
   }
 
   @Override

@@ -377,6 +377,17 @@ class StoreRewinderTest {
   }
 
   @Test
+  @Tag("OUT-5")
+  void aRewindUsesTheConfirmedInboxState() throws IOException {
+    chain.recovery = new InboxRecovery(1, anchor.count(), 9);
+    chain.corrected = Optional.of(anchor);
+    StoreRewinder rewinder = new StoreRewinder(chain, sourceStore);
+    assertEquals(anchor, rewinder.pending(STREAM.destination()).orElseThrow().inbox());
+    chain.firstStateBlock = chain.finalized + 1;
+    assertThrows(IOException.class, () -> rewinder.pending(STREAM.destination()));
+  }
+
+  @Test
   void aReplacementWithoutARewindKeepsHeldBundles() throws IOException {
     new StoreRewinder(chain, destinationStore)
         .apply(new StoreRewinder.Replacement(STREAM, new InboxRecovery(1, 0, 0), inbox));

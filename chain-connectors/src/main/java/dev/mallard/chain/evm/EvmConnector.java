@@ -60,6 +60,7 @@ import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.tx.EvmSubmitter;
 import dev.mallard.chain.evm.internal.tx.NonceQueue;
 import dev.mallard.chain.evm.internal.tx.SenderAccount;
+import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
@@ -182,7 +183,7 @@ public final class EvmConnector implements ChainConnector {
         (endpoint, latest) -> inboxReader.check(endpoint, chain, latest);
     EndpointCheck checks = new EndpointCheck(pool, heads, List.of(outboxVerifier, inboxCheck));
     pool.beforeEachRead(checks::startDue);
-    this.connections = new ConnectionReader(pool, options.outbox(), options.inbox());
+    this.connections = new ConnectionReader(pool, options.outbox(), options.inbox(), inboxVerifier);
     this.unfinalReaders =
         options.rpcUrls().stream()
             .map(url -> new UnfinalReader(chain, options.outbox(), url, environment))
@@ -345,10 +346,19 @@ public final class EvmConnector implements ChainConnector {
   public Optional<Instant> believesUntil(RsmId source, BlockRef at)
       throws ChainUnavailableException {
     RpcCall call = RpcCall.view(options.inbox(), INBOX.tableEnd(id(source)), at);
-    return pool.confirmedView(
+    return pool.confirmedConstant(
         "the end of the Inbox's trusting period for the validators of chain " + source,
-        call,
-        words -> Optional.of(Instant.ofEpochSecond(words.number(0))));
+        endpoint ->
+            Optional.of(
+                Instant.ofEpochSecond(
+                    endpoint.send(call).abi("the contract's return data").number(0))));
+  }
+
+  @Override
+  public BelievedTable believed(RsmId source, InboxState inbox) throws ChainUnavailableException {
+    // The node stores the epoch and its first bundle, but the given state may be one response's.
+    return ChainConnector.super.believed(
+        source, inboxReader.confirmedState(new StreamId(source, rsm()), inbox.at()));
   }
 
   @Override

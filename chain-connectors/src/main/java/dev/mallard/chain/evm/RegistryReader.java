@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
@@ -51,6 +52,7 @@ public final class RegistryReader implements ValidatorList {
   private final RpcPool pool;
   private final BridgeAddress contract;
   private final RsmId chain;
+  private volatile @Nullable Registry lastRead;
 
   /**
    * Creates a reader; sends nothing yet.
@@ -92,7 +94,10 @@ public final class RegistryReader implements ValidatorList {
   public Registry read() throws IOException {
     AtomicBoolean isEmpty = new AtomicBoolean();
     try {
-      return pool.confirmed("the validators", endpoint -> read(endpoint, isEmpty));
+      Registry current =
+          pool.confirmedChange("the validators", lastRead, endpoint -> read(endpoint, isEmpty));
+      lastRead = current;
+      return current;
     } catch (ChainUnavailableException unavailable) {
       throw isEmpty.get() ? new NoEpochException(noEpoch()) : unavailable;
     }
@@ -109,7 +114,7 @@ public final class RegistryReader implements ValidatorList {
   @Override
   public Optional<Instant> trustedUntil(Epoch epoch) throws IOException {
     var update = REGISTRY.tableUpdate(unsigned(epoch.number()));
-    return pool.confirmed(
+    return pool.confirmedConstant(
         "the trusting period of epoch " + epoch,
         endpoint -> {
           byte[] payload = call(endpoint, update, BlockReader.finalized(endpoint)).dynamicBytes(0);

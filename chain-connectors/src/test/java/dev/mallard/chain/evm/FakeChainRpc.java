@@ -21,6 +21,7 @@ final class FakeChainRpc implements AutoCloseable {
   private static final Pattern SELECTOR = Pattern.compile("\"data\":\"(0x[0-9a-f]{8})");
 
   private final Map<String, String> responses = new ConcurrentHashMap<>();
+  private final Map<String, String> nextResponses = new ConcurrentHashMap<>();
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private final StubHttpServer server;
 
@@ -39,6 +40,11 @@ final class FakeChainRpc implements AutoCloseable {
     responses.put(key, "\"result\":" + json);
   }
 
+  /** Overrides the result of the next request for {@code key}. */
+  void resultOnce(String key, String json) {
+    nextResponses.put(key, "\"result\":" + json);
+  }
+
   /** Makes requests for {@code key} fail with a JSON-RPC error that has the given message. */
   void error(String key, String message) {
     responses.put(key, "\"error\":{\"code\":-32000,\"message\":\"" + message + "\"}");
@@ -55,7 +61,8 @@ final class FakeChainRpc implements AutoCloseable {
         "Basic YW5uOnNAY3JldA==".equals(exchange.getRequestHeaders().getFirst("authorization"));
     String method = group(METHOD, request);
     String key = method.equals("eth_call") ? "eth_call:" + group(SELECTOR, request) : method;
-    byte[] response = ("{\"id\":0," + responses.get(key) + "}").getBytes(StandardCharsets.UTF_8);
+    String body = nextResponses.containsKey(key) ? nextResponses.remove(key) : responses.get(key);
+    byte[] response = ("{\"id\":0," + body + "}").getBytes(StandardCharsets.UTF_8);
     exchange.sendResponseHeaders(isAuthorized ? 200 : 401, response.length);
     exchange.getResponseBody().write(response);
     exchange.close();

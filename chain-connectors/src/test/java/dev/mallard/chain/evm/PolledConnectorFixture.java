@@ -69,6 +69,7 @@ abstract class PolledConnectorFixture {
     cursor = chain.start(bridge.outgoing());
     mineEmpty(3);
     assertEquals(List.of(), readAll());
+    assertEquals(0, confirm().count());
   }
 
   /** Mines and polls a block that has entries and a delivery. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.FailureKind;
+import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.registry.Registry;
@@ -67,10 +68,29 @@ final class RegistryReaderTest {
   @Test
   void readsEverythingAtOneFinalizedBlock() throws IOException {
     reader.read();
-    assertTrue(rpc.requests().get(1).contains("\"finalized\""));
+    rpc.requests().clear(); // An unchanged validator set needs no second response.
+    reader.read();
+    assertTrue(rpc.requests().getFirst().contains("\"finalized\""));
     List<String> calls = rpc.requests().stream().filter(r -> r.contains("eth_call")).toList();
     assertEquals(2, calls.size());
     assertTrue(calls.stream().allMatch(call -> call.contains(BLOCK)));
+  }
+
+  @Test
+  void oneWrongResponseDoesNotChangeTheValidators() throws IOException {
+    rpc.resultOnce(TABLE, quoted(EncodedRegistry.encoded(Registries.bft(1, 2))));
+    assertEquals(Registries.bft(40, 30, 20, 10), reader.read());
+    rpc.resultOnce(EPOCH, quoted(word(2)));
+    assertEquals(Registries.bft(40, 30, 20, 10), reader.read());
+  }
+
+  @Test
+  void oneWrongResponseDoesNotEndATrustingPeriod() throws IOException {
+    String update = "eth_call:" + Selectors.of("tableUpdate(uint64)");
+    String beforeLastByte = word(32) + word(17) + "00".repeat(16);
+    rpc.result(update, quoted(beforeLastByte + "63" + "00".repeat(15)));
+    rpc.resultOnce(update, quoted(beforeLastByte + "00".repeat(16)));
+    assertEquals(99, reader.trustedUntil(Epoch.FIRST).orElseThrow().getEpochSecond());
   }
 
   @Test

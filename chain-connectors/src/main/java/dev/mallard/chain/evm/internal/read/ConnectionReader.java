@@ -12,6 +12,7 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.InboxRecovery;
 import dev.mallard.chain.NamedOutboxes;
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
@@ -19,7 +20,9 @@ import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,12 +33,16 @@ public final class ConnectionReader {
   private final RpcPool pool;
   private final BridgeAddress outbox;
   private final BridgeAddress inbox;
+  private final InboxStateVerifier verifier;
+  private final Map<StreamId, InboxRecovery> recoveries = new ConcurrentHashMap<>();
   private volatile @Nullable ContractsVersion version;
 
-  public ConnectionReader(RpcPool pool, BridgeAddress outbox, BridgeAddress inbox) {
+  public ConnectionReader(
+      RpcPool pool, BridgeAddress outbox, BridgeAddress inbox, InboxStateVerifier verifier) {
     this.pool = pool;
     this.outbox = outbox;
     this.inbox = inbox;
+    this.verifier = verifier;
   }
 
   /**
@@ -71,14 +78,22 @@ public final class ConnectionReader {
       return InboxRecovery.NONE;
     }
     RpcCall call = RpcCall.view(inbox, INBOX.recoveryOf(id(incoming.source())), at);
-    return pool.confirmedView(
-        "the validator set replacements of stream " + incoming,
-        call,
-        fields -> {
-          long unfinished = fields.bool(0) ? 1 : 0;
-          return new InboxRecovery(
-              fields.number(4) - unfinished, fields.number(1), fields.number(3));
-        });
+    @Nullable InboxRecovery known = recoveries.get(incoming);
+    InboxRecovery recovery =
+        pool.confirmedChange(
+            "the validator set replacements of stream " + incoming,
+            known,
+            endpoint -> {
+              AbiReader fields = endpoint.send(call).abi("the contract's return data");
+              long unfinished = fields.bool(0) ? 1 : 0;
+              return new InboxRecovery(
+                  fields.number(4) - unfinished, fields.number(1), fields.number(3));
+            });
+    if (recovery.hasRewound() && !recovery.equals(known)) {
+      verifier.onRewound(incoming.source(), at);
+    }
+    recoveries.put(incoming, recovery);
+    return recovery;
   }
 
   private ContractsVersion version() throws ChainUnavailableException {

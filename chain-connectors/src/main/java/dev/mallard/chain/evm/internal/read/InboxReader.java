@@ -106,6 +106,13 @@ public final class InboxReader {
     return response.state();
   }
 
+  /** Reads the state without the cache, and requires two responses to agree ([OUT-5]). */
+  public InboxState confirmedState(StreamId stream, BlockRef at) throws ChainUnavailableException {
+    RpcCall call = RpcCall.view(inbox, BridgeAbi.stream(stream.source()), at);
+    return pool.confirmedConstant(
+        "the Inbox at block " + at, endpoint -> state(stream, at, endpoint.send(call)));
+  }
+
   private record Response(InboxState state, List<RpcResponse> responses) {}
 
   /**

@@ -48,6 +48,7 @@ public final class InboxStateVerifier {
   private final BridgeAddress inbox;
   private final long deploymentBlock;
   private final Map<RsmId, Verified> verified = new ConcurrentHashMap<>();
+  private final Map<RsmId, Long> rewoundAt = new ConcurrentHashMap<>();
 
   /** The newest verified deliveries of each source, oldest first. */
   private final Map<RsmId, List<Delivered>> recent = new ConcurrentHashMap<>();
@@ -88,15 +89,15 @@ public final class InboxStateVerifier {
   /**
    * Verifies a finalized Inbox state against an endpoint's delivery logs. Returns {@code claimed}
    * if it passes, or else the endpoint's own state at the same block if that passes. A state with
-   * the same {@link Position} as the last verified one passes without a request.
+   * the same {@link Position} and epoch as the last verified one passes without a request.
    *
    * @param readState reads an endpoint's own state at that block. It is called if the logs
-   *     contradict {@code claimed}, or if no recent delivery log exists to compare with
+   *     contradict {@code claimed}, or if no new delivery log exists to compare with
    */
   InboxState confirm(
       RpcPool pool, RsmId source, InboxState claimed, RpcPool.Reading<InboxState> readState)
       throws ChainUnavailableException {
-    @Nullable Verified before = verified.get(source);
+    @Nullable Verified before = lastVerified(source);
     RpcPool.Reading<Verified> reading =
         endpoint -> {
           try {
@@ -111,7 +112,9 @@ public final class InboxStateVerifier {
         };
     Position position = Position.of(claimed);
     Verified now;
-    if (before != null && Position.of(before.state()).equals(position)) {
+    if (before != null
+        && before.state().epoch().equals(claimed.epoch())
+        && Position.of(before.state()).equals(position)) {
       now = new Verified(claimed, before.delivery());
     } else {
       now = pool.read("the Inbox's last delivery at block " + claimed.at(), reading);
@@ -121,6 +124,18 @@ public final class InboxStateVerifier {
         .ifPresent(delivery ->
             recent.merge(source, List.of(delivery), (older, _) -> with(older, delivery)));
     return now.state();
+  }
+
+  /** Stops relying on states before a block, which shows a new rewind ([EPOCH-9]). */
+  void onRewound(RsmId source, BlockRef at) {
+    rewoundAt.put(source, at.number());
+  }
+
+  private @Nullable Verified lastVerified(RsmId source) {
+    @Nullable Verified last = verified.get(source);
+    return last == null || last.state().at().number() < rewoundAt.getOrDefault(source, 0L)
+        ? null
+        : last;
   }
 
   /** Appends a delivery, and drops those that contradict it: they came from a wrong response. */
@@ -136,14 +151,21 @@ public final class InboxStateVerifier {
   }
 
   /**
-   * Verifies an Inbox state against the log of the delivery that produced it. If no such log is
-   * found in recent blocks, reads the state again and requires the same result.
+   * Verifies an Inbox state against the log of the delivery that produced it. Unless that delivery
+   * is newer than the last verified state, a rewind may have undone it. The state is then read
+   * again, as it is if no log is found or the epoch, which no log shows, has changed.
    */
   private Verified verify(
       RpcEndpoint endpoint, RsmId source, InboxState state, RpcPool.Reading<InboxState> readState)
       throws EndpointFaultException {
     Optional<Delivered> delivery = check(endpoint, source, state, SEARCHED_BLOCKS_MAX);
-    if (delivery.isEmpty() && !readState.from(endpoint).equals(state)) {
+    @Nullable Verified before = lastVerified(source);
+    boolean isNewDelivery =
+        before != null
+            && before.state().epoch().equals(state.epoch())
+            && delivery.isPresent()
+            && delivery.get().block().number() > before.state().at().number();
+    if (!isNewDelivery && !RpcPool.readAgain(endpoint, readState).equals(state)) {
       throw disagreement(state, "a second request returned a different state");
     }
     return new Verified(state, delivery);
@@ -156,7 +178,7 @@ public final class InboxStateVerifier {
    */
   void checkNewest(RpcEndpoint endpoint, RsmId source, InboxState state)
       throws EndpointFaultException {
-    @Nullable Verified known = verified.get(source);
+    @Nullable Verified known = lastVerified(source);
     boolean isKnown = known != null && Position.of(known.state()).equals(Position.of(state));
     if (known != null
         && known.state().at().number() <= state.at().number()
@@ -226,7 +248,7 @@ public final class InboxStateVerifier {
               ? "its logs show different entries"
               : "its logs end at entry " + logged.count());
     }
-    @Nullable Verified before = verified.get(source);
+    @Nullable Verified before = lastVerified(source);
     boolean isExpected =
         before == null
             ? search.searchedFrom() <= deploymentBlock && claimed.sequence() + claimed.count() > 0

@@ -173,11 +173,23 @@ public final class RpcPool {
    */
   public <T> T confirmedConstant(String description, Reading<T> reading)
       throws ChainUnavailableException {
+    return confirmedChange(description, null, reading);
+  }
+
+  /**
+   * Like {@link #confirmedConstant}, for a polled value that rarely changes.
+   *
+   * @param known the previous result, which needs no second request
+   */
+  public <T> T confirmedChange(String description, @Nullable T known, Reading<T> reading)
+      throws ChainUnavailableException {
     return confirmed(
         description,
         endpoint -> {
           T result = reading.from(endpoint);
-          if (quorum == 1 && !result.equals(readAgain(endpoint, reading))) {
+          if (quorum == 1
+              && !result.equals(known)
+              && !result.equals(readAgain(endpoint, reading))) {
             throw new EndpointFaultException.Suspect(
                 "a second request returned a different result");
           }
@@ -186,7 +198,7 @@ public final class RpcPool {
   }
 
   /** Repeats a read that has just succeeded, although a load balancer may pick another backend. */
-  private static <T> T readAgain(RpcEndpoint endpoint, Reading<T> reading)
+  public static <T> T readAgain(RpcEndpoint endpoint, Reading<T> reading)
       throws EndpointFaultException {
     for (int round = 1; ; round++) {
       try {
@@ -197,14 +209,6 @@ public final class RpcPool {
         }
       }
     }
-  }
-
-  /** Runs one view call through {@link #confirmed} and decodes its result. */
-  public <T> T confirmedView(String description, RpcCall call, Decoder<T> decoder)
-      throws ChainUnavailableException {
-    return confirmed(
-        description,
-        endpoint -> decoder.from(endpoint.send(call).abi("the contract's return data")));
   }
 
   /**
