@@ -82,13 +82,17 @@ public final class PackageBench {
     Path home = given;
     if (!Files.isDirectory(given)) {
       home = Files.createTempDirectory(temporary, "");
-      CommandResult.runOrThrow(
-          "tar",
-          "-xzf",
-          given.toAbsolutePath().toString(),
-          "--strip-components=1",
-          "-C",
-          home.toString());
+      try {
+        CommandResult.runOrThrow(
+            "tar",
+            "-xzf",
+            given.toAbsolutePath().toString(),
+            "--strip-components=1",
+            "-C",
+            home.toString());
+      } catch (IOException failed) {
+        throw new IOException(given + " cannot be unpacked: " + failed.getMessage(), failed);
+      }
     }
     if (!Files.isExecutable(home.resolve(LAUNCHER))) {
       throw new IOException(given + " is not a Mallard package: it has no executable " + LAUNCHER);
