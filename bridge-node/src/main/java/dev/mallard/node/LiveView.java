@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,9 @@ final class LiveView implements NodeView {
   private final long startedMillis;
   private volatile @Nullable RunningNode running;
   private volatile Optional<Throwable> startFailure = Optional.empty();
+
+  /** Whether a remote chain may still lack its health checks, because it was not tried yet. */
+  private volatile boolean isConnecting;
 
   /** The remote chains that are not served yet, each with the reason. */
   private final Map<RsmId, Throwable> unconnected = new ConcurrentSkipListMap<>();
@@ -81,7 +85,13 @@ final class LiveView implements NodeView {
   }
 
   void onRunning(RunningNode node) {
+    isConnecting = true;
     running = node;
+  }
+
+  /** Records that every remote chain is served, or has a reason why it is not. */
+  void onRemotesTried() {
+    isConnecting = false;
   }
 
   /**
@@ -95,7 +105,7 @@ final class LiveView implements NodeView {
 
   /** Returns whether the node is still starting, and no attempt to start has failed yet. */
   boolean isStarting() {
-    return running == null && startFailure.isEmpty();
+    return (running == null || isConnecting) && startFailure.isEmpty();
   }
 
   void onWaiting(Throwable reason) {
@@ -127,7 +137,8 @@ final class LiveView implements NodeView {
 
   private List<NodeStatus.Health> health(RunningNode node) {
     List<PeerSide> sides = PeerSide.of(identity(node), peers());
-    return checks.health(node, unconnected).stream()
+    // Both are read before the links, so that a chain that connects meanwhile has a check.
+    return checks.health(node, isConnecting, new TreeMap<>(unconnected)).stream()
         .map(check -> PeerSide.withQuorum(check, sides))
         .toList();
   }

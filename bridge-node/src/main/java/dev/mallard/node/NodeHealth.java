@@ -57,10 +57,11 @@ final class NodeHealth {
   /** Returns the checks of a node that is not running yet, given its last failure to start. */
   List<Health> healthBeforeStart(Optional<Throwable> failure) {
     return List.of(
-        storeHealth(),
-        failure
-            .map(NodeHealth::startHealth)
-            .orElseGet(() -> HealthCode.STARTING.ofNode().failing(STARTING, "wait a moment")));
+        storeHealth(), failure.map(NodeHealth::startHealth).orElseGet(NodeHealth::starting));
+  }
+
+  private static Health starting() {
+    return HealthCode.STARTING.ofNode().failing(STARTING, "wait a moment");
   }
 
   private static Health startHealth(Throwable failure) {
@@ -86,10 +87,14 @@ final class NodeHealth {
   /**
    * Returns the checks of a running node.
    *
+   * @param isConnecting whether the node has not tried every remote chain yet
    * @param unconnected the remote chains that are not served yet, each with the reason
    */
-  List<Health> health(RunningNode node, Map<RsmId, Throwable> unconnected) {
+  List<Health> health(RunningNode node, boolean isConnecting, Map<RsmId, Throwable> unconnected) {
     List<Health> health = new ArrayList<>(List.of(storeHealth()));
+    if (isConnecting) {
+      health.add(starting());
+    }
     health.addAll(checks(node));
     unconnected.forEach((remote, reason) ->
         health.add(

@@ -236,6 +236,7 @@ final class NodeUpkeep {
         view.onWaiting(remote.id(), e);
       }
     }
+    view.onRemotesTried();
     performDuties(node.validators());
     refreshValidatorsIfUncertified(node);
     findPeers(node);

@@ -137,7 +137,10 @@ class LiveViewTest {
     Vertx vertx = Vertx.vertx();
     try (RunningNode node = unstartedNode(folder, vertx)) {
       view.onRunning(node);
+      assertFalse(healthCheck("start").ok(), "the remote chain has no check yet");
       view.onWaiting(other, new IOException("the Inbox does not know it"));
+      view.onRemotesTried();
+      assertTrue(view.status().health().stream().noneMatch(it -> it.is(HealthCode.STARTING)));
       assertTrue(healthCheck(component).is(HealthCode.REMOTE_NOT_SERVED));
       assertEquals(Optional.of(other.value()), healthCheck(component).chain());
       assertFalse(healthCheck(component).ok());
