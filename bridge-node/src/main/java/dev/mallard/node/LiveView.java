@@ -87,6 +87,7 @@ final class LiveView implements NodeView {
   void onRunning(RunningNode node) {
     isConnecting = true;
     running = node;
+    startFailure = Optional.empty();
   }
 
   /** Records that every remote chain is served, or has a reason why it is not. */
@@ -124,6 +125,9 @@ final class LiveView implements NodeView {
   @Override
   public NodeStatus status() {
     RunningNode node = running;
+    // Health comes first, so that a healthy status has all streams.
+    List<NodeStatus.Health> health =
+        node == null ? checks.healthBeforeStart(startFailure) : health(node);
     List<ChainLink> links = node == null ? List.of() : node.links();
     return new NodeStatus(
         identity(node),
@@ -132,7 +136,7 @@ final class LiveView implements NodeView {
         chainStatus.status(chain.health()),
         links.stream().map(link -> link.replica().source().status()).toList(),
         links.stream().map(link -> link.replica().destination().status()).toList(),
-        node == null ? checks.healthBeforeStart(startFailure) : health(node));
+        health);
   }
 
   private List<NodeStatus.Health> health(RunningNode node) {

@@ -136,7 +136,9 @@ class LiveViewTest {
     String component = "chain " + other;
     Vertx vertx = Vertx.vertx();
     try (RunningNode node = unstartedNode(folder, vertx)) {
+      view.onWaiting(new IOException("an earlier attempt failed"));
       view.onRunning(node);
+      assertTrue(view.isStarting());
       assertFalse(healthCheck("start").ok(), "the remote chain has no check yet");
       view.onWaiting(other, new IOException("the Inbox does not know it"));
       view.onRemotesTried();
