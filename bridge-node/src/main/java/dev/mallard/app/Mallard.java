@@ -41,6 +41,7 @@ import dev.mallard.app.cli.node.NodeCommand;
 import dev.mallard.app.cli.node.StatusCommand;
 import dev.mallard.app.cli.price.PriceCommand;
 import dev.mallard.app.cli.validator.ValidatorCommand;
+import dev.mallard.app.cli.watch.WatchCommand;
 import dev.mallard.chain.Printable;
 import dev.mallard.config.FileErrors;
 import dev.mallard.config.input.PrivateKeys;
@@ -229,6 +230,7 @@ public final class Mallard extends CommandGroup {
         new Subcommand(TransferCommand.class, TransferCommand::new),
         new Subcommand(MessageCommand.class, MessageCommand::new),
         new Subcommand(AuditCommand.class, AuditCommand::new),
+        new Subcommand(WatchCommand.class, WatchCommand::new),
         new Subcommand(DeliverCommand.class, DeliverCommand::new),
         new Subcommand(ClaimCommand.class, ClaimCommand::new),
         new Subcommand(ReleaseCommand.class, ReleaseCommand::new),

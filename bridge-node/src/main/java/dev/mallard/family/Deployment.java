@@ -47,6 +47,9 @@ public interface Deployment extends AutoCloseable {
   /** Pins the newest block, and reads the streams to and from a chain there. */
   Snapshot pin(RsmId remote, Snapshot.Scope scope) throws IOException;
 
+  /** Like {@link #pin}, for only the streams at the newest finalized block. */
+  Snapshot pinFinalized(RsmId remote) throws IOException;
+
   /**
    * Returns the planner of a key. All plans of one key share one wallet. A key without an account
    * on this chain has no role, and its plans fail with the reason.

@@ -1,6 +1,7 @@
 package dev.mallard.family;
 
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxEntry;
 import dev.mallard.family.model.claim.EntryLog;
 import dev.mallard.family.model.guide.MessageDetails;
 import dev.mallard.family.model.message.Arrival;
@@ -10,6 +11,8 @@ import dev.mallard.family.model.message.Lookup;
 import dev.mallard.family.model.price.DeliveryCosts;
 import dev.mallard.family.model.price.DeliveryTotals;
 import dev.mallard.family.model.stream.DeliveryLog;
+import dev.mallard.family.model.stream.RawDelivery;
+import dev.mallard.family.model.stream.StreamPosition;
 import dev.mallard.family.model.transfer.PayoutStatus;
 import dev.mallard.family.model.transfer.SentTransfer;
 import dev.mallard.stake.Hash32;
@@ -20,11 +23,22 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /** Reads the logs and past blocks of a {@link Deployment}. */
 public interface History {
   /** Returns the Outbox's accumulator after an earlier entry, if the chain's node still has it. */
   Optional<Hash32> accumulatorAt(RsmId destination, long count) throws IOException;
+
+  /**
+   * Passes sent entries and their block numbers to a reader, newest first, until it returns true.
+   * It starts at entry {@code last} or a later one. Returns false if the entries ended before that.
+   */
+  boolean readSent(RsmId destination, long last, BiPredicate<OutboxEntry, Long> reader)
+      throws IOException;
+
+  /** Finds the delivery that took the Inbox to a position, if the chain's node still has it. */
+  Optional<RawDelivery> delivery(RsmId source, StreamPosition end) throws IOException;
 
   /**
    * Finds where this chain sent a message.

@@ -7,11 +7,14 @@ import dev.mallard.family.model.audit.TokenAccounts;
 import dev.mallard.family.model.audit.TokenAccounts.Escrow;
 import dev.mallard.family.model.audit.TokenAccounts.Supply;
 import dev.mallard.family.model.message.Lookup;
+import dev.mallard.family.model.stream.BundleEnd;
 import dev.mallard.family.model.stream.StreamEnds;
 import dev.mallard.family.model.stream.StreamEnds.Certified;
+import dev.mallard.family.model.trust.InboxTrust;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -40,7 +43,21 @@ public interface Snapshot {
 
   StreamEnds streams();
 
-  /** Pins the newest block, with {@link Scope#TOKENS}. This snapshot must no longer be used. */
+  /** Returns the pinned block's number. */
+  long block();
+
+  /** Returns the pinned block's timestamp. */
+  Instant time() throws IOException;
+
+  /** Reads the Inbox's last bundle with a new request, so it can confirm {@link #streams}. */
+  BundleEnd readAccepted() throws IOException;
+
+  InboxTrust trust() throws IOException;
+
+  /**
+   * Pins the newest block, with {@link Scope#TOKENS}. This snapshot must then only be used to
+   * advance again.
+   */
   Snapshot advance() throws IOException;
 
   /** Returns false if a reorg has replaced this block, or a block from which it has advanced. */

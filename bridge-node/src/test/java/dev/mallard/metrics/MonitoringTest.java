@@ -84,6 +84,7 @@ final class MonitoringTest {
   @Tag("system")
   void promtoolAcceptsTheAlertRules() throws IOException, InterruptedException {
     assertPromtoolPasses("check", "rules", ALERTS.toString());
+    assertPromtoolPasses("check", "rules", ALERTS.resolveSibling("watch-alerts.yml").toString());
   }
 
   @Test

@@ -12,6 +12,7 @@ import dev.mallard.chain.algorand.internal.algod.Asset;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.RegistryState;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.app.SourceBox;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.Origin;
 import dev.mallard.chain.algorand.internal.token.PeerBox;
@@ -32,13 +33,17 @@ import dev.mallard.family.model.audit.TokenAccounts.IssuerAction;
 import dev.mallard.family.model.audit.TokenAccounts.Payout;
 import dev.mallard.family.model.audit.TokenAccounts.Supply;
 import dev.mallard.family.model.audit.TokenEntry;
+import dev.mallard.family.model.audit.WaitingPayout;
 import dev.mallard.family.model.guide.StakeCoverage;
 import dev.mallard.family.model.guide.StakeSource;
 import dev.mallard.family.model.message.Lookup;
+import dev.mallard.family.model.stream.BundleEnd;
 import dev.mallard.family.model.stream.StreamEnds;
 import dev.mallard.family.model.stream.StreamEnds.Certified;
+import dev.mallard.family.model.stream.StreamPosition;
 import dev.mallard.family.model.token.RateLimit;
 import dev.mallard.family.model.token.TokenMetadata;
+import dev.mallard.family.model.trust.InboxTrust;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -132,8 +137,7 @@ public final class AlgorandSnapshot implements Snapshot {
     Stream.concat(read.transfers().stream(), read.payouts().stream())
         .filter(box -> box.chain().equals(remote) && box.state() != State.DELAYED_ARRIVAL)
         .forEach(box -> sent.put(TokenAccounts.refundId(box.index(), box.payloadHash()), box));
-    Instant time = chain.algod().block(boxes.round()).timestamp();
-    return new Tokens(peer, read, sent, time, new Reserves(chain, bridge));
+    return new Tokens(peer, read, sent, time(), new Reserves(chain, bridge));
   }
 
   @Override
@@ -144,6 +148,32 @@ public final class AlgorandSnapshot implements Snapshot {
   @Override
   public StreamEnds streams() {
     return ends;
+  }
+
+  @Override
+  public long block() {
+    return boxes.round();
+  }
+
+  @Override
+  public Instant time() throws IOException {
+    return chain.algod().block(boxes.round()).timestamp();
+  }
+
+  @Override
+  public InboxTrust trust() {
+    return streams.trust();
+  }
+
+  @Override
+  public BundleEnd readAccepted() throws IOException {
+    return boxes
+        .one(
+            chain.apps().inbox().id(), 's', Bytes.ofUnsignedLong(remote.value()), SourceBox::decode)
+        .map(box ->
+            new BundleEnd(
+                new StreamPosition(BigInteger.valueOf(box.count()), box.acc()), box.sequence()))
+        .orElse(BundleEnd.START);
   }
 
   /** Every block of Algorand is final. */
@@ -189,8 +219,14 @@ public final class AlgorandSnapshot implements Snapshot {
       boolean isFromRemote = payout.chain().equals(remote);
       if (payout.state() != State.UNFUNDED_REFUND) {
         BridgeAddress token = ShortAddresses.ofApplication(payout.asset());
+        WaitingPayout waiting =
+            new WaitingPayout(
+                payout.id(chain.id()).toString(),
+                payout.cause(),
+                Instant.ofEpochSecond(payout.readyAt()));
         delayed.add(
-            new Payout(token, read.amountOf(payout).units(), isFromRemote, Optional.empty()));
+            new Payout(
+                token, read.amountOf(payout).units(), isFromRemote, Optional.empty(), waiting));
       } else if (isFromRemote) {
         open.add(new OpenItem.UnfundedRefund(read.amountOf(payout)));
       }

@@ -17,6 +17,7 @@ import dev.mallard.family.model.message.Lookup;
 import dev.mallard.family.model.stream.StreamEnds;
 import dev.mallard.family.model.stream.StreamEnds.Certified;
 import dev.mallard.family.model.stream.StreamPosition;
+import dev.mallard.family.model.trust.InboxTrust;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -85,6 +86,13 @@ final class AlgorandStreams {
 
   Optional<Instant> remoteSetExpiry() {
     return inbox.map(box -> Instant.ofEpochSecond(box.tableEnd()));
+  }
+
+  InboxTrust trust() {
+    return new InboxTrust(
+        remoteSetExpiry().orElse(Instant.EPOCH),
+        inbox.map(SourceBox::replacements).orElse(0L),
+        /* isRewinding= */ false);
   }
 
   Optional<String> readSent(Predicate<OutboxEntry> reader) throws IOException {

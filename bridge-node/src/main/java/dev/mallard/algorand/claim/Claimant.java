@@ -21,7 +21,6 @@ import dev.mallard.family.model.claim.LoggedEntry;
 import dev.mallard.family.model.claim.TransferEntry;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -124,9 +123,6 @@ public record Claimant(
   }
 
   MessageId idOf(TransferBox box) {
-    StreamId outgoing = new StreamId(chain.id(), box.chain());
-    return new MessageId(
-        box.state() == TransferBox.State.DELAYED_ARRIVAL ? outgoing.reverse() : outgoing,
-        box.index());
+    return box.id(chain.id());
   }
 }

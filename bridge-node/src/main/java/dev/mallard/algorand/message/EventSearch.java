@@ -2,14 +2,19 @@ package dev.mallard.algorand.message;
 
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.Block;
 import dev.mallard.chain.algorand.internal.app.AppEvent;
 import dev.mallard.chain.algorand.internal.app.EventDecoder;
+import dev.mallard.chain.algorand.internal.tx.TransactionId;
 import dev.mallard.family.model.claim.LoggedEntry;
 import dev.mallard.family.model.message.Arrival;
 import dev.mallard.family.model.message.ChainLocation;
 import dev.mallard.family.model.message.Lookup;
+import dev.mallard.family.model.stream.RawDelivery;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,9 +23,11 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes32;
 
 /** Finds an event that the applications' state shows to have happened. */
 public record EventSearch(AlgorandChain chain) {
@@ -74,6 +81,44 @@ public record EventSearch(AlgorandChain chain) {
         });
     return end.found().orElseThrow(() -> new IOException(end.obstacle().orElseThrow())).stream()
         .findFirst();
+  }
+
+  /**
+   * Passes sent entries and their rounds to a reader, newest first; returns whether it took one.
+   */
+  public boolean readSent(RsmId destination, BiPredicate<OutboxEntry, Long> reader)
+      throws IOException {
+    return searchBlocks(
+            Optional.empty(),
+            block ->
+                eventsIn(block).reversed().stream()
+                    .filter(event ->
+                        event instanceof AppEvent.Sent sent
+                            && sent.destination().equals(destination)
+                            && reader.test(sent.entry(), block.round()))
+                    .findFirst())
+        .found()
+        .isPresent();
+  }
+
+  /** Finds the delivery after which the Inbox had an accumulator. */
+  public Optional<RawDelivery> delivery(RsmId source, Hash32 acc) throws IOException {
+    Optional<ChainLocation> found =
+        find(
+                Optional.empty(),
+                (location, event) ->
+                    Optional.of(location)
+                        .filter(_ ->
+                            event instanceof AppEvent.Accepted accepted
+                                && accepted.source().equals(source)
+                                && accepted.acc().equals(acc)))
+            .found();
+    if (found.isEmpty()) {
+      return Optional.empty();
+    }
+    long round = found.get().block();
+    String id = new TransactionId(Bytes32.fromHexString(found.get().transaction())).toString();
+    return Optional.of(new RawDelivery(round, id, chain.algod().rawBlock(round).toHexString()));
   }
 
   /** Finds the outcome of a settled entry. */

@@ -156,6 +156,11 @@ public final class AlgorandDeployment implements Deployment {
   }
 
   @Override
+  public Snapshot pinFinalized(RsmId remote) throws IOException {
+    return pin(remote, Snapshot.Scope.STREAMS);
+  }
+
+  @Override
   public Instant time() throws IOException {
     return chain().time();
   }

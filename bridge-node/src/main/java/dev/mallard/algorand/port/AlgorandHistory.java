@@ -7,6 +7,7 @@ import dev.mallard.algorand.node.MessageTransactions;
 import dev.mallard.algorand.price.DeliveryMeter;
 import dev.mallard.algorand.transfer.TransferSearch;
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxEntry;
 import dev.mallard.family.Access;
 import dev.mallard.family.History;
 import dev.mallard.family.RegistryPort;
@@ -18,6 +19,8 @@ import dev.mallard.family.model.message.ChainLocation;
 import dev.mallard.family.model.message.Lookup;
 import dev.mallard.family.model.price.DeliveryCosts;
 import dev.mallard.family.model.stream.DeliveryLog;
+import dev.mallard.family.model.stream.RawDelivery;
+import dev.mallard.family.model.stream.StreamPosition;
 import dev.mallard.family.model.transfer.PayoutStatus;
 import dev.mallard.family.model.transfer.SentTransfer;
 import dev.mallard.stake.Hash32;
@@ -28,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /** Reads the logs and past blocks of an Algorand network. */
 record AlgorandHistory(AlgorandDeployment deployment) implements History {
@@ -37,6 +41,17 @@ record AlgorandHistory(AlgorandDeployment deployment) implements History {
     return new EventSearch(deployment.chain())
         .sent(entry, Optional.empty(), (_, sent) -> sent.acc())
         .found();
+  }
+
+  @Override
+  public boolean readSent(RsmId destination, long last, BiPredicate<OutboxEntry, Long> reader)
+      throws IOException {
+    return new EventSearch(deployment.chain()).readSent(destination, reader);
+  }
+
+  @Override
+  public Optional<RawDelivery> delivery(RsmId source, StreamPosition end) throws IOException {
+    return new EventSearch(deployment.chain()).delivery(source, end.acc());
   }
 
   @Override

@@ -163,6 +163,15 @@ public record Problem(
       of(503, "busy", "Too busy", "There are too many concurrent requests.", "Retry in a second.")
           .retryAfter(1);
 
+  public static final Problem WATCHER_NOT_READY =
+      of(
+              503,
+              "not-ready",
+              "Not ready",
+              "The watcher has a critical alert, or has not read both chains yet.",
+              "see /v1/watch")
+          .retryAfter(5);
+
   public static final Problem NOT_READY =
       of(
               503,

@@ -65,6 +65,11 @@ public final class WebUi {
   private record StaticFile(
       String tag, Response uncompressed, Response gzipped, Response notModified) {}
 
+  /** Returns a UI without files, for a server that has only operations. */
+  public static WebUi none() {
+    return new WebUi(Map.of(), "");
+  }
+
   private WebUi(Map<String, byte[]> contents, String policy) {
     contents.forEach((name, bytes) -> {
       if (!name.endsWith(GZIP_SUFFIX)) {

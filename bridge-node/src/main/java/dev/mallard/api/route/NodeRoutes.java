@@ -26,7 +26,9 @@ import java.util.function.Supplier;
 public record NodeRoutes(NodeView view) {
   private static final String OPENAPI = "/dev/mallard/api/openapi.yaml";
   private static final String YAML = "application/yaml";
-  private static final String METRICS = "text/plain; version=0.0.4; charset=utf-8";
+
+  /** The media type of a Prometheus scrape. */
+  public static final String METRICS = "text/plain; version=0.0.4; charset=utf-8";
 
   /**
    * Returns the operations for status, streams, peers, governance, health probes, metrics and the

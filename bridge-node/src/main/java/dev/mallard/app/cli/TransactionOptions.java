@@ -23,6 +23,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -32,29 +33,7 @@ import picocli.CommandLine.Option;
 public final class TransactionOptions extends CommandSupport {
   private final Terminal terminal = Terminal.ofProcess();
 
-  @Option(
-      names = "--key",
-      paramLabel = "FILE",
-      converter = Converters.SecretPath.class,
-      description = {
-        "The paying account's keystore, from `mallard key`, geth or a wallet. Its password is read"
-            + " from --password-file, or else from FILE with the extension .password, or else"
-            + " prompted for."
-      })
-  private @Nullable Path keystore;
-
-  @Option(
-      names = "--password-file",
-      paramLabel = "FILE",
-      description = "A one-line file with the keystore's password.")
-  private @Nullable Path passwordFile;
-
-  @Option(
-      names = "--account",
-      paramLabel = "ADDRESS",
-      converter = Converters.Account.class,
-      description = "On Algorand, act as this account, which was rekeyed to the key.")
-  private @Nullable AccountAddress account;
+  @Mixin private AccountOptions account = new AccountOptions();
 
   @Option(names = "--yes", description = "Do not ask for confirmation.")
   private boolean yes;
@@ -68,6 +47,51 @@ public final class TransactionOptions extends CommandSupport {
    */
   public static final List<String> NAMES =
       List.of("--key", "--password-file", "--account", "--yes", "--dry-run");
+
+  /** The options that select the account and its key. */
+  public static final class AccountOptions extends CommandSupport {
+    private final Terminal terminal = Terminal.ofProcess();
+
+    @Option(
+        names = "--key",
+        paramLabel = "FILE",
+        converter = Converters.SecretPath.class,
+        description = {
+          "The paying account's keystore, from `mallard key`, geth or a wallet. Its password is read"
+              + " from --password-file, or else from FILE with the extension .password, or else"
+              + " prompted for."
+        })
+    private @Nullable Path keystore;
+
+    @Option(
+        names = "--password-file",
+        paramLabel = "FILE",
+        description = "A one-line file with the keystore's password.")
+    private @Nullable Path passwordFile;
+
+    @Option(
+        names = "--account",
+        paramLabel = "ADDRESS",
+        converter = Converters.Account.class,
+        description = "On Algorand, act as this account, which was rekeyed to the key.")
+    private @Nullable AccountAddress account;
+
+    /** Returns whether the user has named a key. */
+    public boolean isChosen() {
+      return keystore != null;
+    }
+
+    /** Opens the account, with a keystore to use if {@code --key} is not given. */
+    public AccountKey open(Optional<Path> defaultKeystore) throws IOException {
+      Path key =
+          Optional.ofNullable(keystore)
+              .or(() -> defaultKeystore)
+              .orElseThrow(
+                  () -> new IOException("give the keystore of the paying account with --key"));
+      StoredKey stored = openKeystore(terminal, key, passwordFile);
+      return account == null ? stored : Families.rekeyed(account, stored, this::usageError);
+    }
+  }
 
   /** The option of a command that pays again when it is repeated. */
   public static final class Payment {
@@ -127,13 +151,7 @@ public final class TransactionOptions extends CommandSupport {
 
   /** Like {@link #openAccount()}, with a keystore to use if {@code --key} is not given. */
   public AccountKey openAccount(Optional<Path> defaultKeystore) throws IOException {
-    Path key =
-        Optional.ofNullable(keystore)
-            .or(() -> defaultKeystore)
-            .orElseThrow(
-                () -> new IOException("give the keystore of the paying account with --key"));
-    StoredKey stored = openKeystore(terminal, key, passwordFile);
-    return account == null ? stored : Families.rekeyed(account, stored, this::usageError);
+    return account.open(defaultKeystore);
   }
 
   /**
@@ -227,7 +245,7 @@ public final class TransactionOptions extends CommandSupport {
   /** Asks a question on the terminal, unless {@code --yes} has answered it. */
   public boolean confirms(String question) throws IOException {
     // Only a key given with --key needs confirmation: the default key belongs to a test network.
-    if (yes || keystore == null) {
+    if (yes || !account.isChosen()) {
       return true;
     }
     return terminal

@@ -2,7 +2,6 @@ package dev.mallard.bridge.audit;
 
 import dev.mallard.bridge.connect.Comparison;
 import dev.mallard.family.Deployment;
-import dev.mallard.family.Snapshot;
 import dev.mallard.family.model.Finding;
 import dev.mallard.family.model.audit.AuditReport;
 import dev.mallard.family.model.connect.Administrator;
@@ -39,35 +38,36 @@ public final class Audit {
    */
   public static AuditReport run(Deployment first, Deployment second, Optional<BigDecimal> coinValue)
       throws IOException {
-    Comparison.requireNoError(first.check());
-    Comparison.requireNoError(second.check());
+    return run(
+        new SnapshotSeries(first, second.id()), new SnapshotSeries(second, first.id()), coinValue);
+  }
+
+  /** Runs the audit without reading the logs again that an earlier one has read. */
+  public static AuditReport run(
+      SnapshotSeries first, SnapshotSeries second, Optional<BigDecimal> coinValue)
+      throws IOException {
+    Comparison.requireNoError(first.chain().check());
+    Comparison.requireNoError(second.chain().check());
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       Optional<AuditReport> report = new Audit(coinValue).attempt(first, second);
       if (report.isPresent()) {
         return report.get();
       }
+      first.reset();
+      second.reset();
     }
     throw new IOException("a reorg interrupted each of " + ATTEMPTS_MAX + " attempts");
   }
 
-  /** Scans a chain's logs, if it can. Both scans must end before either block is chosen. */
-  private static Optional<Snapshot> scan(Deployment chain, Deployment remote) throws IOException {
-    return chain.family().traits().capabilities().hasRangeQueries()
-        ? Optional.of(chain.pin(remote.id(), Snapshot.Scope.TOKENS))
-        : Optional.empty();
-  }
-
-  private static ConsistentCut cut(Deployment a, Deployment b) throws IOException {
-    Optional<Snapshot> first = scan(a, b);
-    Optional<Snapshot> second = scan(b, a);
-    return ConsistentCut.of(
-        first.isPresent() ? first.get().advance() : a.pin(b.id(), Snapshot.Scope.TOKENS),
-        second.isPresent() ? second.get().advance() : b.pin(a.id(), Snapshot.Scope.TOKENS));
-  }
-
   /** Runs the audit once; returns empty if a reorg has replaced a block that was read. */
-  private Optional<AuditReport> attempt(Deployment a, Deployment b) throws IOException {
-    ConsistentCut cut = cut(a, b);
+  private Optional<AuditReport> attempt(SnapshotSeries first, SnapshotSeries second)
+      throws IOException {
+    // Both scans must end before either block is chosen.
+    first.scan();
+    second.scan();
+    ConsistentCut cut = ConsistentCut.of(first.next(), second.next());
+    Deployment a = first.chain();
+    Deployment b = second.chain();
     List<AuditReport.Chain> chains = List.of(cut.first().summary(), cut.second().summary());
     for (AuditReport.Chain chain : chains) {
       StakeCoverage coverage = chain.validatorSource().coverage();

@@ -10,11 +10,13 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.family.model.audit.OpenItem;
 import dev.mallard.family.model.audit.TokenAccounts;
 import dev.mallard.family.model.audit.TokenAccounts.Payout;
+import dev.mallard.family.model.audit.WaitingPayout;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -45,8 +47,8 @@ final class BridgeHistory {
   /** The origin addresses of the other chain's tokens that are wrapped on this chain. */
   private final Set<BridgeAddress> wrappedTokens = new LinkedHashSet<>();
 
-  /** The ids of delayed payouts that have been paid. */
-  private final Set<BigInteger> released = new HashSet<>();
+  /** The ids of delayed payouts that have been paid or cancelled. */
+  private final Set<BigInteger> ended = new HashSet<>();
 
   /**
    * The entry indexes of the incoming receipts that the application on this chain failed to handle,
@@ -93,7 +95,10 @@ final class BridgeHistory {
           BridgeAddress.fromHex(TokenBridge.getBridgedRegisteredEventFromLog(log).homeToken));
     }
     for (Log log : logs(pinned, bridge, TokenBridge.DELAYEDRELEASED_EVENT)) {
-      released.add(TokenBridge.getDelayedReleasedEventFromLog(log).id);
+      ended.add(TokenBridge.getDelayedReleasedEventFromLog(log).id);
+    }
+    for (Log log : logs(pinned, bridge, TokenBridge.DELAYEDCANCELLED_EVENT)) {
+      ended.add(TokenBridge.getDelayedCancelledEventFromLog(log).id);
     }
     for (Log log : logs(pinned, pinned.inbox(), Inbox.ANSWERRECEIVED_EVENT, other)) {
       var answer = Inbox.getAnswerReceivedEventFromLog(log);
@@ -158,7 +163,7 @@ final class BridgeHistory {
     long count = callView(pinned.bridge().delayedCount()).longValueExact();
     for (long next = 1; next <= count; next++) {
       BigInteger id = BigInteger.valueOf(next);
-      if (released.contains(id)) {
+      if (ended.contains(id)) {
         continue;
       }
       var payout = ContractState.delayedPayout(pinned.bridge(), id);
@@ -172,7 +177,11 @@ final class BridgeHistory {
                 BridgeAddress.fromHex(payout.token()),
                 payout.amount(),
                 payout.chain().equals(other),
-                cause));
+                cause,
+                new WaitingPayout(
+                    id.toString(),
+                    cause.orElse(Hash32.ZERO),
+                    ChainTime.instant(payout.readyAt()))));
       }
     }
     return payouts;

@@ -5,10 +5,12 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.callViewIfImplemented;
 
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.contracts.Inbox;
+import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.ContractViews;
-import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.recovery.DeliveryCalldata;
@@ -20,15 +22,19 @@ import dev.mallard.family.model.audit.TokenAccounts;
 import dev.mallard.family.model.audit.TokenAccounts.Escrow;
 import dev.mallard.family.model.audit.TokenAccounts.Supply;
 import dev.mallard.family.model.message.Lookup;
+import dev.mallard.family.model.stream.BundleEnd;
 import dev.mallard.family.model.stream.StreamEnds;
 import dev.mallard.family.model.stream.StreamEnds.Certified;
+import dev.mallard.family.model.stream.StreamPosition;
 import dev.mallard.family.model.token.TokenMetadata;
+import dev.mallard.family.model.trust.InboxTrust;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -73,16 +79,15 @@ public final class EvmSnapshot implements Snapshot {
     series.blocks().add(pinned);
   }
 
-  /** Pins the newest block. {@code ports} creates the ports that read a pinned block. */
+  /** Reads a pinned block. {@code ports} creates the ports that read such a block. */
   public static Snapshot pin(
-      DeployedChain chain, RsmId remote, Scope scope, Function<PinnedChain, Deployment> ports)
+      PinnedChain block, RsmId remote, Scope scope, Function<PinnedChain, Deployment> ports)
       throws IOException {
-    PinnedChain newest = PinnedChain.newest(chain.file(), chain.chain(), chain.version());
-    BridgeHistory history = new BridgeHistory(chain.file(), remote);
+    BridgeHistory history = new BridgeHistory(block.file(), remote);
     Snapshot snapshot =
-        new EvmSnapshot(newest, new Series(remote, ports, history, new ArrayList<>()));
+        new EvmSnapshot(block, new Series(remote, ports, history, new ArrayList<>()));
     if (scope == Scope.TOKENS) {
-      history.extend(newest);
+      history.extend(block);
     }
     return snapshot;
   }
@@ -95,6 +100,33 @@ public final class EvmSnapshot implements Snapshot {
   @Override
   public StreamEnds streams() {
     return streams;
+  }
+
+  @Override
+  public long block() {
+    return pinned.block();
+  }
+
+  @Override
+  public Instant time() {
+    return pinned.time();
+  }
+
+  @Override
+  public BundleEnd readAccepted() throws IOException {
+    var stream = ContractState.incoming(pinned.inbox(), remote);
+    return new BundleEnd(
+        new StreamPosition(stream.count(), stream.acc()), stream.sequence().longValue());
+  }
+
+  @Override
+  public InboxTrust trust() throws IOException {
+    Instant end = ChainTime.instant(callView(pinned.inbox().tableEnd(remote)));
+    if (!pinned.version().has(ContractsFeature.REWIND)) {
+      return new InboxTrust(end, 0, /* isRewinding= */ false);
+    }
+    var recovery = ContractState.recoveryOf(pinned.inbox(), remote);
+    return new InboxTrust(end, recovery.replacements().longValue(), recovery.isUnwinding());
   }
 
   @Override
@@ -112,6 +144,8 @@ public final class EvmSnapshot implements Snapshot {
         return false;
       }
     }
+    // The earlier blocks are ancestors of this one, so later checks need not read them.
+    series.blocks().retainAll(List.of(pinned));
     return true;
   }
 

@@ -6,6 +6,7 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.callViewIfImplemented;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
+import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.RegistryReader;
@@ -208,12 +209,16 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
     return RemoteSet.of(this, firstEpoch(BigInteger.valueOf(remote.value())));
   }
 
+  final Optional<BlockHead> finalizedHead() throws IOException {
+    return new EvmNode(file.rpc(), chain.profile()).block("finalized");
+  }
+
   /**
    * Returns whether the stream to a chain is open in a finalized block, so that no reorg can change
    * its first epoch.
    */
   public boolean isOpenInFinalBlock(BigInteger remote) throws IOException {
-    var head = new EvmNode(file.rpc(), chain.profile()).block("finalized");
+    var head = finalizedHead();
     if (head.isEmpty() || head.get().ref().number() < file.deploymentBlock()) {
       return false;
     }

@@ -2,6 +2,7 @@ package dev.mallard.evm.client;
 
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.stake.Hash32;
@@ -31,6 +32,22 @@ public final class PinnedChain extends DeployedChain {
   public static PinnedChain newest(ChainFile file, ChainClient chain, ContractsVersion version)
       throws IOException {
     return new PinnedChain(file, chain, version, header(chain, DefaultBlockParameterName.LATEST));
+  }
+
+  /** Returns the deployment pinned at the newest block that the chain's profile counts as final. */
+  public static PinnedChain finalized(DeployedChain deployed) throws IOException {
+    String rpc = "the RPC of " + deployed.file().label();
+    BlockRef head =
+        deployed
+            .finalizedHead()
+            .orElseThrow(() -> new IOException(rpc + " has no finalized block"))
+            .ref();
+    EthBlock.Block header =
+        header(deployed.chain(), DefaultBlockParameter.valueOf(BigInteger.valueOf(head.number())));
+    if (!Hash32.fromHex(header.getHash()).equals(head.hash())) {
+      throw new IOException(rpc + " returned two different blocks " + head.number());
+    }
+    return new PinnedChain(deployed.file(), deployed.chain(), deployed.version(), header);
   }
 
   /** Returns a copy pinned at the chain's newest block. */

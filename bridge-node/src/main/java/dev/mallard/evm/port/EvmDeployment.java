@@ -10,6 +10,7 @@ import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.OpenedChain;
+import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ChainPreflight;
@@ -121,7 +122,14 @@ public final class EvmDeployment implements OpenedChain {
 
   @Override
   public Snapshot pin(RsmId remote, Snapshot.Scope scope) throws IOException {
-    return EvmSnapshot.pin(chain, remote, scope, EvmDeployment::new);
+    PinnedChain newest = PinnedChain.newest(file(), chain.chain(), chain.version());
+    return EvmSnapshot.pin(newest, remote, scope, EvmDeployment::new);
+  }
+
+  @Override
+  public Snapshot pinFinalized(RsmId remote) throws IOException {
+    return EvmSnapshot.pin(
+        PinnedChain.finalized(chain), remote, Snapshot.Scope.STREAMS, EvmDeployment::new);
   }
 
   @Override

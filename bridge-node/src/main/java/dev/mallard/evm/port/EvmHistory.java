@@ -3,6 +3,8 @@ package dev.mallard.evm.port;
 import static dev.mallard.evm.port.EvmDeployment.number;
 
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.claim.DeliverySearch;
 import dev.mallard.evm.claim.EvmDeliveryLog;
 import dev.mallard.evm.client.DeployedChain;
@@ -30,6 +32,8 @@ import dev.mallard.family.model.message.Lookup;
 import dev.mallard.family.model.price.DeliveryCosts;
 import dev.mallard.family.model.price.DeliveryTotals;
 import dev.mallard.family.model.stream.DeliveryLog;
+import dev.mallard.family.model.stream.RawDelivery;
+import dev.mallard.family.model.stream.StreamPosition;
 import dev.mallard.family.model.transfer.PayoutStatus;
 import dev.mallard.family.model.transfer.SentTransfer;
 import dev.mallard.stake.Hash32;
@@ -41,6 +45,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.web3j.protocol.core.methods.response.EthGasPrice;
 
@@ -55,6 +60,34 @@ record EvmHistory(DeployedChain chain, PolledChain polled) implements History {
       long _ = chain.chain().latestBlock();
       return Optional.empty();
     }
+  }
+
+  @Override
+  public boolean readSent(RsmId destination, long last, BiPredicate<OutboxEntry, Long> reader)
+      throws IOException {
+    return new SentSearch(chain, number(destination))
+        .newestNear(last, sent -> reader.test(sent.entry(), sent.block()))
+        .isPresent();
+  }
+
+  @Override
+  public Optional<RawDelivery> delivery(RsmId source, StreamPosition end) throws IOException {
+    var log =
+        chain
+            .events(chain.inbox(), Inbox.DELIVERED_EVENT, number(source))
+            .newest(one -> Hash32.of(Inbox.getDeliveredEventFromLog(one).acc).equals(end.acc()));
+    if (log.isEmpty()) {
+      return Optional.empty();
+    }
+    String hash = log.get().getTransactionHash();
+    long block = log.get().getBlockNumber().longValueExact();
+    return chain
+        .chain()
+        .web3j()
+        .ethGetTransactionByHash(hash)
+        .send()
+        .getTransaction()
+        .map(transaction -> new RawDelivery(block, hash, transaction.getInput()));
   }
 
   @Override

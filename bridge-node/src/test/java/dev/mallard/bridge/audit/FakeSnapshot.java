@@ -16,9 +16,11 @@ import dev.mallard.family.model.audit.TokenAccounts.IssuerAction;
 import dev.mallard.family.model.audit.TokenAccounts.Supply;
 import dev.mallard.family.model.audit.TokenEntry;
 import dev.mallard.family.model.message.Lookup;
+import dev.mallard.family.model.stream.BundleEnd;
 import dev.mallard.family.model.stream.StreamEnds;
 import dev.mallard.family.model.stream.StreamEnds.Certified;
 import dev.mallard.family.model.stream.StreamPosition;
+import dev.mallard.family.model.trust.InboxTrust;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -27,6 +29,7 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -130,6 +133,26 @@ final class FakeSnapshot implements Snapshot {
                   case "label" -> "chain " + outgoing.source();
                   default -> fail("solvency does not depend on " + method);
                 });
+  }
+
+  @Override
+  public long block() {
+    return fail("solvency does not depend on the block's number");
+  }
+
+  @Override
+  public Instant time() {
+    return fail("solvency does not depend on the time");
+  }
+
+  @Override
+  public InboxTrust trust() {
+    return fail("solvency does not depend on validator sets");
+  }
+
+  @Override
+  public BundleEnd readAccepted() {
+    return fail("solvency does not depend on bundles");
   }
 
   @Override

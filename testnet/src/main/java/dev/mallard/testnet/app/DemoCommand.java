@@ -2,6 +2,7 @@ package dev.mallard.testnet.app;
 
 import dev.mallard.testnet.demo.CometDemo;
 import dev.mallard.testnet.demo.DemoScript;
+import dev.mallard.testnet.demo.forgery.ForgeryDemo;
 import dev.mallard.testnet.demo.message.MessageOrder;
 import dev.mallard.testnet.demo.message.MessageWorkload;
 import dev.mallard.testnet.demo.workload.DemoTraffic;
@@ -96,6 +97,12 @@ final class DemoCommand extends DevCommand {
       description = "Application to run between two etcd clusters: mirror (default) or reconcile.")
   private @Nullable App app;
 
+  @Option(
+      names = "--forgery",
+      description =
+          "Instead, let two thirds of one chain forge a payout, which `mallard watch` must stop.")
+  private boolean isForgery;
+
   private enum App {
     MIRROR,
     RECONCILE
@@ -109,7 +116,9 @@ final class DemoCommand extends DevCommand {
     boolean hasAlgorand = plan.chains().contains(ChainFamily.ALGORAND);
     require(hasAlgorand || !isGiven("--messages"), "--messages requires an algorand chain");
     ScenarioRunner.Scenario scenario;
-    if (hasAlgorand) {
+    if (isForgery) {
+      scenario = forgery(plan);
+    } else if (hasAlgorand) {
       scenario = messages(plan);
     } else if (plan.chains().contains(ChainFamily.COMETBFT)) {
       refuseTransferOptions("cometbft", "--transfers", "--halt", "--seed");
@@ -130,6 +139,16 @@ final class DemoCommand extends DevCommand {
     checkWritable("--json", json);
     ScenarioRunner run = new ScenarioRunner(out(), err(), json, keep);
     return run.finish(run.play(keep ? plan : plan.shortLived(), scenario));
+  }
+
+  private ScenarioRunner.Scenario forgery(NetworkPlan plan) {
+    require(
+        plan.chains().equals(List.of(ChainFamily.EVM, ChainFamily.EVM)),
+        "--forgery requires --chains evm,evm");
+    for (String option : List.of("--transfers", "--halt", "--seed")) {
+      require(!isGiven(option), "omit " + option + " with --forgery");
+    }
+    return ForgeryDemo::play;
   }
 
   private void refuseTransferOptions(String family, String... options) {

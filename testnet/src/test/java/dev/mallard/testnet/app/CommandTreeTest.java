@@ -35,7 +35,7 @@ final class CommandTreeTest {
       Set.of(
           """
           init, run, deploy, connect, transfer, migrate, deliver, claim, retry, pause, resume,
-          help, completion, warm-up, index rebuild, token opt-in,
+          help, completion, warm-up, watch, index rebuild, token opt-in,
           gateway deploy, gateway link, gateway deposit, gateway withdraw, gateway pay, gateway retry,
           validator authorize, validator join, validator leave, validator rotate-key,
           validator withdraw, validator setup,

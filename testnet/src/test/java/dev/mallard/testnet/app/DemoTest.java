@@ -56,6 +56,23 @@ final class DemoTest {
   }
 
   @Test
+  @Tag("daily")
+  @Tag("alone")
+  void aWatcherBoundsTheLossFromAForgery() {
+    TestCli.assertContains(
+        run(
+            0,
+            "demo",
+            "--forgery",
+            "--stakes",
+            "1/3,1",
+            "--dir",
+            temp.resolve("forgery").toString()),
+        "1 of 2 validators",
+        "5 ETH of at most 10");
+  }
+
+  @Test
   @Tag("G-1")
   @Tag("G-2")
   @Tag("G-5")

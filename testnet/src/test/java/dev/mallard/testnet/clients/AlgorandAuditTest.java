@@ -31,8 +31,6 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.tuweni.bytes.Bytes;
-import org.apache.tuweni.bytes.Bytes32;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.web3j.protocol.core.DefaultBlockParameterName;
@@ -268,15 +266,6 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
                 index,
                 bridge.source().acc(),
                 sent.acc())));
-  }
-
-  private static OutboxEntry withAmount(OutboxEntry transfer, BigInteger amount) {
-    Bytes payload = transfer.payload();
-    return transfer.withPayload(
-        Bytes.concatenate(
-            payload.slice(0, 28),
-            Bytes32.leftPad(Bytes.wrap(amount.toByteArray())),
-            payload.slice(60)));
   }
 
   /** Settles the newest claim, which is for a transfer's cancelled refund. */

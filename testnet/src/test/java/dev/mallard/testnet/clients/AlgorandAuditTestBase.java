@@ -26,6 +26,8 @@ import java.math.BigInteger;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+import org.apache.tuweni.bytes.Bytes32;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 
@@ -88,6 +90,15 @@ abstract class AlgorandAuditTestBase extends ManualBridgeTestBase {
   static BigInteger amount(Origin token, long units) {
     return BigInteger.valueOf(units * UNIT)
         .multiply(BigInteger.TEN.pow(token.chain().equals(ManualBridge.EVM) ? 10 : 0));
+  }
+
+  static OutboxEntry withAmount(OutboxEntry transfer, BigInteger amount) {
+    Bytes payload = transfer.payload();
+    return transfer.withPayload(
+        Bytes.concatenate(
+            payload.slice(0, 28),
+            Bytes32.leftPad(Bytes.wrap(amount.toByteArray())),
+            payload.slice(60)));
   }
 
   void deliverAll() throws IOException {

@@ -104,5 +104,9 @@ public record TokenAccounts(
    * @param cause the incoming entry that caused it, if a rewind could void or repeat the payout
    */
   public record Payout(
-      BridgeAddress token, BigInteger amount, boolean isFromRemote, Optional<Hash32> cause) {}
+      BridgeAddress token,
+      BigInteger amount,
+      boolean isFromRemote,
+      Optional<Hash32> cause,
+      WaitingPayout waiting) {}
 }

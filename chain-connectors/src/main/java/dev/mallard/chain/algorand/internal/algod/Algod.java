@@ -205,6 +205,11 @@ public final class Algod {
         });
   }
 
+  /** Returns a block as algod encodes it, with the signatures of its transactions. */
+  public Bytes rawBlock(long round) throws AlgodException {
+    return http.get("/v2/blocks/" + round + "?format=msgpack", body -> Bytes.wrap(body));
+  }
+
   /**
    * Puts a group into algod's pool. This also succeeds if the same group is already in the pool or
    * in one of the last 1,000 blocks, so it is safe to repeat. Equal transactions with equal valid

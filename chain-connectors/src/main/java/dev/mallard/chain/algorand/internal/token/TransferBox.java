@@ -1,10 +1,12 @@
 package dev.mallard.chain.algorand.internal.token;
 
+import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.abi.AbiTuple;
 import dev.mallard.chain.algorand.internal.abi.AbiValues;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.math.BigInteger;
 import org.apache.tuweni.bytes.Bytes;
 
@@ -43,6 +45,12 @@ public record TransferBox(
     DELAYED_REFUND,
     /** A refund whose amount is not yet taken from its route, which had too little. */
     UNFUNDED_REFUND
+  }
+
+  /** Returns the transfer's ID, given the chain that holds this box. */
+  public MessageId id(RsmId local) {
+    StreamId outgoing = new StreamId(local, chain);
+    return new MessageId(state == State.DELAYED_ARRIVAL ? outgoing.reverse() : outgoing, index);
   }
 
   public static TransferBox decode(Bytes box) {

@@ -1,0 +1,148 @@
+package dev.mallard.app.cli.watch;
+
+import dev.mallard.app.cli.BaseCommand;
+import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.ChainName;
+import dev.mallard.app.cli.ChainPairParameters;
+import dev.mallard.app.cli.Converters;
+import dev.mallard.app.cli.ExitCode;
+import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.app.cli.TransactionOptions.AccountOptions;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.ChainNames;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.watch.WatchService;
+import dev.mallard.watch.WatchSettings;
+import dev.mallard.watch.WatchedEndpoints;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code mallard watch}: runs a watcher until the process is asked to exit. */
+@Command(
+    name = "watch",
+    description = "Watch a bridge for forgeries, raise alerts, and pause payouts on proof.",
+    footer = {
+      "",
+      "Needs no stake and no bridge node. Without the guardian's key it only alerts.",
+      "It never resumes and never slashes. docs/WATCHER.md lists the alerts.",
+      "Put options with secrets into a file, and give it as @FILE."
+    })
+public final class WatchCommand extends BaseCommand {
+  private static final Logger LOG = LoggerFactory.getLogger(WatchCommand.class);
+  private static final int PORT_MAX = 65_535;
+
+  @Mixin private ChainPairParameters files = new ChainPairParameters();
+  @Mixin private BridgeOptions bridge = new BridgeOptions();
+  @Mixin private WatchRpcs rpcs = new WatchRpcs();
+  @Mixin private AccountOptions guardian = new AccountOptions();
+
+  @Option(
+      names = "--at",
+      paramLabel = "CHAIN",
+      converter = ChainName.class,
+      description =
+          "Pause only this chain, by name or ID, because the key is not the other's guardian.")
+  private @Nullable Long at;
+
+  @Mixin private WatchTimes times = new WatchTimes();
+
+  @Option(
+      names = "--data-dir",
+      paramLabel = "FOLDER",
+      description = "The folder for state and evidence (default: ${DEFAULT-VALUE}).")
+  private Path folder = Path.of("watch-data");
+
+  @Option(
+      names = "--webhook",
+      paramLabel = "URL",
+      converter = Converters.Url.class,
+      description = "Post each alert to this URL as JSON.")
+  private @Nullable URI webhook;
+
+  @Option(
+      names = "--api-host",
+      paramLabel = "ADDRESS",
+      description = "Address of the status, health and metrics routes (default: ${DEFAULT-VALUE}).")
+  private String host = "127.0.0.1";
+
+  @Option(
+      names = "--api-port",
+      paramLabel = "PORT",
+      description = "Their port (default: ${DEFAULT-VALUE}).")
+  private int port = 8002;
+
+  @Option(
+      names = "--api-token-file",
+      paramLabel = "FILE",
+      description = "A file with their bearer token; required unless the address is loopback.")
+  private @Nullable Path tokenFile;
+
+  @Override
+  public Integer call() throws IOException {
+    WatchSettings settings = times.settings(rpcs.quorum(), guardian.isChosen());
+    NodeConfig.Api api = new NodeConfig.Api(host, port, Optional.ofNullable(tokenFile));
+    require(
+        port >= 1 && port <= PORT_MAX, "--api-port " + port + " is not between 1 and " + PORT_MAX);
+    require(
+        api.isLoopback() || tokenFile != null,
+        "--api-host " + host + " is not a loopback address: add --api-token-file");
+    List<ChainDescriptor> chains = files.descriptors(bridge);
+    require(chains.stream().anyMatch(this::isGuarded), "--at " + at + " is not a watched chain");
+    Optional<AccountKey> key = openGuardian();
+    WatchedEndpoints first = endpoints(chains.getFirst(), chains, key);
+    WatchedEndpoints second = endpoints(chains.getLast(), chains, key);
+    var outputs = new WatchService.Outputs(folder, api, Optional.ofNullable(webhook));
+    return ChainNames.shareWithProcess(() -> {
+      try (WatchService service = WatchService.start(settings, first, second, outputs)) {
+        LOG.info(
+            "Watching {} and {}; status on port {} at /v1/watch",
+            describe(first),
+            describe(second),
+            port);
+        LOG.error(
+            "The watcher has failed; restart it, and please report this", service.awaitFailure());
+        return ExitCode.FAILED;
+      }
+    });
+  }
+
+  /** An operator who gives these options expects a pause, so a warning would not be enough. */
+  private Optional<AccountKey> openGuardian() throws IOException {
+    if (guardian.isChosen()) {
+      return Optional.of(guardian.open(Optional.empty()));
+    }
+    Stream.concat(TransactionOptions.NAMES.stream(), Stream.of("--at", "--pause-unchecked"))
+        .forEach(name -> require(!isGiven(name), name + " needs the guardian's key: add --key"));
+    return Optional.empty();
+  }
+
+  private boolean isGuarded(ChainDescriptor chain) {
+    return at == null || at == chain.id().value();
+  }
+
+  private WatchedEndpoints endpoints(
+      ChainDescriptor chain, List<ChainDescriptor> both, Optional<AccountKey> key) {
+    Optional<AccountKey> own = key.filter(_ -> isGuarded(chain));
+    require(
+        own.stream().allMatch(one -> Families.of(chain).accountOf(one).isPresent()),
+        "the key has no account on " + chain.label() + ": name the chain that it guards with --at");
+    return new WatchedEndpoints(rpcs.endpoints(chain, both), own);
+  }
+
+  private static String describe(WatchedEndpoints chain) {
+    return chain.files().getFirst().label()
+        + (chain.guardian().isPresent() ? " (as guardian)" : " (alerts only)");
+  }
+}

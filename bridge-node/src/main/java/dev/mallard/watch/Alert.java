@@ -1,0 +1,33 @@
+package dev.mallard.watch;
+
+import dev.mallard.chain.Printable;
+import dev.mallard.stake.RsmId;
+
+/**
+ * A condition that needs a person. Its texts may quote a chain or an RPC, and have no control
+ * characters.
+ *
+ * @param chain the id of the chain on which it holds; empty if it concerns the whole connection
+ * @param subject distinguishes the alerts of one kind on one chain
+ */
+record Alert(AlertKind kind, String chain, String subject, String detail, String remedy) {
+  private static final int DETAIL_CHARS_MAX = 2_000;
+
+  Alert {
+    subject = Printable.of(subject);
+    detail = Printable.cut(Printable.of(detail), DETAIL_CHARS_MAX);
+  }
+
+  static Alert at(AlertKind kind, RsmId chain, String detail, String remedy) {
+    return new Alert(kind, chain.toString(), "", detail, remedy);
+  }
+
+  static Alert general(AlertKind kind, String detail, String remedy) {
+    return new Alert(kind, "", "", detail, remedy);
+  }
+
+  /** Identifies the alert while its texts change. */
+  String key() {
+    return kind.label() + "/" + chain + "/" + subject;
+  }
+}

@@ -1,0 +1,60 @@
+package dev.mallard.watch;
+
+import dev.mallard.bridge.audit.SourceCheck;
+import dev.mallard.family.model.audit.WaitingPayout;
+import dev.mallard.family.model.stream.RawDelivery;
+import dev.mallard.family.model.stream.StreamPosition;
+import dev.mallard.family.model.trust.InboxTrust;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+
+/** One chain of the watched connection, as one RPC endpoint serves it. All reads block. */
+interface ChainView {
+  /**
+   * The incoming stream at the newest block.
+   *
+   * @param isPaused whether a pause or a hold stops its payouts
+   */
+  record Observation(
+      StreamPosition accepted, long block, Instant time, boolean isPaused, InboxTrust trust) {
+    private static final Instant TIME_MAX = Instant.parse("9999-01-01T00:00:00Z");
+
+    /** Rejects values that would overflow later, outside the endpoint's own task. */
+    public Observation {
+      if (accepted.count().signum() < 0
+          || accepted.count().bitLength() >= Long.SIZE
+          || time.isAfter(TIME_MAX)) {
+        throw new IllegalArgumentException("it returned an impossible count or timestamp");
+      }
+    }
+  }
+
+  /**
+   * The payouts that waited in a block of this time, when the Inbox had accepted {@code accepted}
+   * entries.
+   */
+  record Payouts(Instant time, long accepted, List<WaitingPayout> waiting) {}
+
+  /** Names the endpoint, without its secrets. */
+  String name();
+
+  Observation observe() throws IOException;
+
+  /** Returns the number of the finalized block, and fails unless its state can be read. */
+  long finalizedBlock() throws IOException;
+
+  /** Lists the incoming stream's payouts. Calls must not overlap. */
+  Payouts payouts() throws IOException;
+
+  /** Finds the incoming delivery that ended at a position, or fails. */
+  RawDelivery delivery(StreamPosition end) throws IOException;
+
+  /** Runs {@link SourceCheck#check} for the outgoing stream. */
+  SourceCheck.Result check(StreamPosition accepted, Instant sentBy) throws IOException;
+
+  /** Runs {@link SourceCheck#findSent} for the outgoing stream. */
+  Set<Hash32> findSent(Set<Hash32> hashes) throws IOException;
+}

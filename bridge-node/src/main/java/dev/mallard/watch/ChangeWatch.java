@@ -1,0 +1,140 @@
+package dev.mallard.watch;
+
+import dev.mallard.family.model.audit.AuditReport;
+import dev.mallard.family.model.token.RateLimit;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Reports the changes of roles and rate limits between audits, also across a restart. */
+final class ChangeWatch {
+  /** How long a change stays an alert, so that every monitoring system sees it. */
+  private static final Duration ALERT_TIME = Duration.ofHours(1);
+
+  private static final String FILE = "settings";
+
+  private final WatchContext context;
+  private final Map<String, Known> known;
+
+  /**
+   * The value of a role or a limit.
+   *
+   * @param id unique among the settings of both chains
+   * @param name says what it is, in words
+   */
+  record Setting(String chain, String id, String name, String value) {}
+
+  /** A setting since the block at which it was first seen, and the change that led to it. */
+  record Known(String value, long block, Instant seenAt, Optional<Alert> change) {}
+
+  record Saved(Map<String, Known> settings) {}
+
+  ChangeWatch(WatchContext context) throws IOException {
+    this.context = context;
+    this.known =
+        new TreeMap<>(
+            context.store().read(FILE, Saved.class).map(Saved::settings).orElse(Map.of()));
+  }
+
+  void compare(List<AuditReport> reports) {
+    boolean isFirst = known.isEmpty();
+    Map<Setting, List<Long>> blocks = new LinkedHashMap<>();
+    for (AuditReport report : reports) {
+      for (AuditReport.Chain chain : report.chains()) {
+        settings(report, chain)
+            .forEach(setting ->
+                blocks.computeIfAbsent(setting, _ -> new ArrayList<>()).add(chain.block()));
+      }
+    }
+    blocks.forEach((setting, seenIn) ->
+        seenIn.stream()
+            .sorted(Comparator.reverseOrder())
+            .skip(context.quorum() - 1L)
+            .findFirst()
+            .ifPresent(block -> adopt(setting, block, isFirst)));
+    context
+        .alerts()
+        .update(
+            FILE,
+            known.values().stream()
+                .filter(one -> !context.hasPassed(ALERT_TIME, one.seenAt()))
+                .flatMap(one -> one.change().stream())
+                .toList());
+    context.store().write(FILE, new Saved(Map.copyOf(known)));
+  }
+
+  /** Ignores a value from an older block than the known one, which a lagging endpoint reports. */
+  private void adopt(Setting setting, long block, boolean isFirst) {
+    Known before = known.get(setting.id());
+    if (before != null && (before.value().equals(setting.value()) || block <= before.block())) {
+      return;
+    }
+    Alert change =
+        new Alert(
+            AlertKind.CHANGE,
+            setting.chain(),
+            setting.id() + "@" + block,
+            setting.name()
+                + " is now "
+                + setting.value()
+                + (before == null ? "; the token is new" : "; it was " + before.value()),
+            "check that the administrator meant to do this");
+    known.put(
+        setting.id(),
+        new Known(
+            setting.value(), block, context.now(), Optional.of(change).filter(_ -> !isFirst)));
+  }
+
+  private static List<Setting> settings(AuditReport report, AuditReport.Chain chain) {
+    String id = chain.id().toString();
+    List<Setting> settings = new ArrayList<>();
+    for (AuditReport.Roles roles : chain.roles()) {
+      String prefix = id + "-" + roles.contract();
+      String of = " of the " + roles.contract() + " on " + chain.label();
+      settings.add(
+          new Setting(
+              id,
+              prefix + "-admin",
+              "the administrator" + of,
+              roles
+                  .display()
+                  .map(AuditReport.Roles.Display::admin)
+                  .orElseGet(roles.admin()::toHex)));
+      settings.add(
+          new Setting(
+              id,
+              prefix + "-guardian",
+              "the guardian" + of,
+              roles
+                  .display()
+                  .map(AuditReport.Roles.Display::guardian)
+                  .orElseGet(roles.guardian()::toHex)));
+    }
+    for (AuditReport.Token token : report.tokens()) {
+      Optional<RateLimit> limit =
+          token.origin().chain().equals(chain.id())
+              ? token.origin().limit()
+              : token.wrapped().limit();
+      settings.add(
+          new Setting(
+              id,
+              id + "-limit-" + token.origin().chain() + "-" + token.origin().address().toHex(),
+              "the rate limit of " + token.symbol() + " on " + chain.label(),
+              limit
+                  .map(rate ->
+                      token.format(rate.capacity())
+                          + " at once and "
+                          + token.format(rate.perSecond())
+                          + " a second")
+                  .orElse("none")));
+    }
+    return settings;
+  }
+}

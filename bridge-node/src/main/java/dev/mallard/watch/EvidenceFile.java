@@ -1,0 +1,92 @@
+package dev.mallard.watch;
+
+import dev.mallard.family.model.stream.RawDelivery;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Stores a proof, and adds the delivery with its signatures before the destination prunes it. */
+final class EvidenceFile {
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
+  private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
+
+  private final WatchContext context;
+  private final Proof proof;
+  private final String name;
+  private final Poller<ChainView, RawDelivery> searches;
+  private Content content;
+
+  /** The file's content. It has each different delivery that an endpoint has returned. */
+  record Content(String stream, Proof proof, List<RawDelivery> deliveries) {}
+
+  private EvidenceFile(
+      WatchContext context, List<ChainView> destination, String name, Content content) {
+    this.context = context;
+    this.proof = content.proof();
+    this.name = name;
+    this.searches = new Poller<>(context, destination, TIMEOUT);
+    this.content = content;
+  }
+
+  static EvidenceFile create(
+      WatchContext context, StreamId stream, List<ChainView> destination, Proof proof) {
+    return new EvidenceFile(
+        context,
+        destination,
+        name(stream, proof),
+        new Content(stream.toString(), proof, List.of()));
+  }
+
+  /** Continues the file of a proof from an earlier run. */
+  static EvidenceFile reopen(
+      WatchContext context, StreamId stream, List<ChainView> destination, Proof proof)
+      throws IOException {
+    String name = name(stream, proof);
+    return context
+        .store()
+        .read(name, Content.class)
+        .map(stored -> new EvidenceFile(context, destination, name, stored))
+        .orElseGet(() -> create(context, stream, destination, proof));
+  }
+
+  private static String name(StreamId stream, Proof proof) {
+    return "evidence-" + stream + "-" + proof.provenAt().getEpochSecond();
+  }
+
+  Proof proof() {
+    return proof;
+  }
+
+  Path path() {
+    return context.store().path(name);
+  }
+
+  /** Writes what has been found. Searches until a quorum has responded, without waiting. */
+  void poll() {
+    if (searches.values().size() < context.quorum()
+        && content.deliveries().size() < context.quorum()) {
+      searches.start(RETRY_INTERVAL, this::search);
+    }
+    content =
+        new Content(
+            content.stream(),
+            proof,
+            Stream.concat(content.deliveries().stream(), searches.values().stream())
+                .distinct()
+                .toList());
+    context.store().write(name, content);
+  }
+
+  /** Each endpoint is asked for the position that it has shown, because another may be false. */
+  private RawDelivery search(ChainView destination) throws IOException {
+    Proof.Finding own =
+        proof.findings().stream()
+            .filter(finding -> finding.endpoint().equals(destination.name()))
+            .findFirst()
+            .orElse(proof.findings().getFirst());
+    return destination.delivery(own.sighting().accepted());
+  }
+}

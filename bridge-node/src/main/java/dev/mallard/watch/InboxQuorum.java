@@ -1,0 +1,285 @@
+package dev.mallard.watch;
+
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.stake.StreamId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Follows an Inbox through each endpoint of its chain, and reports what a quorum of them shows. */
+final class InboxQuorum {
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration FINALITY_INTERVAL = Duration.ofSeconds(30);
+
+  /** Generous, because a chain's timestamps can lag after a halt. */
+  private static final Duration REPLAY_AGE = Duration.ofDays(1);
+
+  private final WatchContext context;
+  private final StreamId stream;
+  private final List<Member> members = new ArrayList<>();
+  private final Poller<Member, ChainView.Observation> poller;
+
+  /**
+   * Notices an endpoint that could check no entry of the reverse stream, also while that is idle.
+   */
+  private final Poller<Member, Long> finality;
+
+  /** The endpoints whose last request has succeeded. Only these count towards a quorum. */
+  private List<Current> current = List.of();
+
+  private static final class Member {
+    final ChainView view;
+    final String id;
+    final InboxTrack track;
+    final SourceQuorum source;
+    Instant lastHealthy;
+    String problem = "no response yet";
+
+    Member(ChainView view, String id, InboxTrack track, SourceQuorum source, Instant lastHealthy) {
+      this.view = view;
+      this.id = id;
+      this.track = track;
+      this.source = source;
+      this.lastHealthy = lastHealthy;
+    }
+  }
+
+  private record Current(Member member, InboxTrack track, ChainView.Observation seen) {}
+
+  /** Continues the saved tracks of those endpoints that still have the same place and name. */
+  InboxQuorum(WatchContext context, WatchedStream watched, Map<String, InboxTrack.Saved> saved) {
+    this.context = context;
+    this.stream = watched.id();
+    for (ChainView view : watched.destination()) {
+      String id = "RPC " + (members.size() + 1) + " (" + view.name() + ")";
+      boolean wasFailing =
+          context.alerts().find(AlertKind.ENDPOINT, stream.destination(), id).isPresent();
+      members.add(
+          new Member(
+              view,
+              id,
+              new InboxTrack(saved.getOrDefault(id, InboxTrack.Saved.NONE)),
+              new SourceQuorum(context, watched.source()),
+              wasFailing ? Instant.EPOCH : context.now()));
+    }
+    this.poller = new Poller<>(context, members, TIMEOUT);
+    this.finality = new Poller<>(context, members, TIMEOUT);
+  }
+
+  Map<String, InboxTrack.Saved> save() {
+    return members.stream()
+        .collect(Collectors.toMap(member -> member.id, member -> member.track.save()));
+  }
+
+  void poll() {
+    finality.start(FINALITY_INTERVAL, member -> member.view.finalizedBlock());
+    poller.start(Duration.ZERO, member -> member.view.observe());
+    Poller.await(List.of(poller));
+    List<Current> responding = new ArrayList<>();
+    for (var result : poller.results()) {
+      Member member = result.endpoint();
+      member.problem = result.error();
+      result
+          .value()
+          .ifPresent(seen -> {
+            member.track.see(seen, context.now());
+            responding.add(new Current(member, member.track, seen));
+            member.problem = problem(member, seen);
+            if (member.problem.isEmpty()) {
+              member.lastHealthy = context.now();
+            }
+          });
+    }
+    current = responding;
+  }
+
+  private String problem(Member member, ChainView.Observation seen) {
+    Duration ageMax = context.settings().headAgeMax();
+    if (ageMax.isPositive() && seen.time().isBefore(context.now().minus(ageMax))) {
+      return "its newest block is " + seen.block() + ", of " + seen.time();
+    }
+    return finality.results().stream()
+        .filter(result -> result.endpoint().equals(member) && result.value().isEmpty())
+        .map(result -> "its finalized block cannot be read: " + result.error())
+        .findFirst()
+        .orElse("");
+  }
+
+  boolean hasQuorum() {
+    return current.size() >= context.quorum();
+  }
+
+  /** Says what the source's endpoints have returned for an unverified position. */
+  String describeResponses() {
+    return current.stream()
+        .flatMap(one -> one.track().unverified().stream().map(one.member().source::describe))
+        .findFirst()
+        .orElse("");
+  }
+
+  /**
+   * Asks the source at most once an interval, and returns a proof if a quorum shows refuted
+   * positions. These need not be equal, because endpoints are rarely at the same block.
+   */
+  Optional<Proof> verify(Duration interval) {
+    current.forEach(one -> one.member().source.ask(one.track().unverified(), interval));
+    SourceQuorum.collect(current.stream().map(one -> one.member().source).toList());
+    List<Proof.Finding> findings = new ArrayList<>();
+    for (Current one : current) {
+      SourceQuorum source = one.member().source;
+      one.track().apply(source::outcome);
+      one.track().unverified().stream()
+          .filter(sighting -> source.outcome(sighting).isProof())
+          .findFirst()
+          .ifPresent(sighting ->
+              findings.add(
+                  new Proof.Finding(
+                      one.member().view.name(), sighting, source.refutations(sighting))));
+    }
+    return findings.size() < context.quorum()
+        ? Optional.empty()
+        : Optional.of(new Proof(context.now(), reached(one -> one.seen().block()), findings));
+  }
+
+  /**
+   * Returns whether a quorum shows only genuine entries, in blocks that are no older than a proof.
+   */
+  boolean isGenuineSince(Proof proof) {
+    return count(one ->
+        one.track().unverified().isEmpty()
+            && (one.seen().block() >= proof.block() || one.seen().time().isAfter(proof.provenAt())))
+        >= context.quorum();
+  }
+
+  /** Returns since when a quorum has shown entries that are not verified. */
+  Optional<Instant> uncheckedSince() {
+    return current.stream()
+        .flatMap(one -> one.track().uncheckedSince().stream())
+        .sorted()
+        .skip(context.quorum() - 1L)
+        .findFirst();
+  }
+
+  /** Returns whether a quorum shows a pause, and no quorum denies it in blocks that are as new. */
+  boolean isPaused() {
+    return reached(one -> one.seen().isPaused() ? one.seen().block() : 0)
+        > reached(one -> one.seen().isPaused() ? 0 : one.seen().block());
+  }
+
+  /**
+   * Returns whether a quorum shows unverified entries in an Inbox that still executes entries, or
+   * did so {@code recently}. It does not during a rewind, or once its validator set has expired.
+   */
+  boolean isOpen(Duration recently) {
+    return count(one ->
+        !one.track().unverified().isEmpty()
+            && !one.seen().trust().isRewinding()
+            && Duration.between(one.seen().trust().trustedUntil(), one.seen().time())
+                    .compareTo(recently)
+                <= 0)
+        >= context.quorum();
+  }
+
+  /**
+   * Returns whether a quorum shows unverified entries in recent blocks, unlike a node that is
+   * syncing.
+   */
+  boolean isRecent() {
+    boolean mayBeIdle = context.settings().headAgeMax().isZero();
+    return count(one ->
+        !one.track().unverified().isEmpty()
+            && (mayBeIdle || !context.hasPassed(REPLAY_AGE, one.seen().time())))
+        >= context.quorum();
+  }
+
+  long accepted() {
+    return reached(one -> one.seen().accepted().last());
+  }
+
+  long verified() {
+    return reached(one -> one.track().verified());
+  }
+
+  /** Returns the destination's time, or the watcher's if that is later, as on an idle chain. */
+  Instant time() {
+    return Instant.ofEpochSecond(
+        Math.max(
+            context.now().getEpochSecond(), reached(one -> one.seen().time().getEpochSecond())));
+  }
+
+  /** Returns the indexes of the endpoints that show unverified entries, and so are up to date. */
+  List<Integer> witnesses() {
+    return current.stream()
+        .filter(one -> !one.track().unverified().isEmpty())
+        .map(one -> members.indexOf(one.member()))
+        .toList();
+  }
+
+  /** Returns the highest value that a quorum has reached, or zero without a quorum. */
+  private long reached(Function<Current, Long> value) {
+    return current.stream()
+        .map(value)
+        .sorted(Comparator.reverseOrder())
+        .skip(context.quorum() - 1L)
+        .findFirst()
+        .orElse(0L);
+  }
+
+  private long count(Predicate<Current> test) {
+    return current.stream().filter(test).count();
+  }
+
+  /**
+   * Returns alerts for the endpoints that fail, stall or disagree, and for the lack of a quorum.
+   */
+  List<Alert> alerts() {
+    Duration grace = context.settings().grace();
+    String chain = chainLabel(stream.destination());
+    List<Alert> alerts = new ArrayList<>();
+    for (Member member : members) {
+      boolean isAlone =
+          hasQuorum()
+              && uncheckedSince().isEmpty()
+              && member
+                  .track
+                  .uncheckedSince()
+                  .filter(since -> context.hasPassed(grace, since))
+                  .isPresent();
+      boolean isFailing = !member.problem.isEmpty() && context.hasPassed(grace, member.lastHealthy);
+      if (isFailing || isAlone) {
+        String problem =
+            isFailing ? member.problem : "it shows unverified entries that no quorum shows";
+        alerts.add(
+            new Alert(
+                AlertKind.ENDPOINT,
+                stream.destination().toString(),
+                member.id,
+                member.id + " of " + chain + ": " + problem,
+                "repair or replace it; for a chain without empty blocks, set --head-age-max 0"));
+      }
+    }
+    int usable = members.size() - alerts.size();
+    if (usable < context.quorum()) {
+      alerts.add(
+          Alert.at(
+              AlertKind.NO_QUORUM,
+              stream.destination(),
+              "a forgery on "
+                  + chain
+                  + " could go unnoticed: "
+                  + usable
+                  + " of its endpoints work, and the quorum is "
+                  + context.quorum(),
+              "see the endpoint alerts"));
+    }
+    return alerts;
+  }
+}

@@ -1,0 +1,104 @@
+package dev.mallard.watch;
+
+import dev.mallard.bridge.send.Invocation;
+import dev.mallard.bridge.send.Runner;
+import dev.mallard.family.Access;
+import dev.mallard.family.Chains;
+import dev.mallard.family.Deployment;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.model.Plan;
+import dev.mallard.family.model.pause.Part;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Pauses as {@code mallard pause} does. It opens the chain for each attempt, because the nonce and
+ * the fee rules change while a watcher runs.
+ *
+ * @param endpoints the destination's file, once for each RPC endpoint
+ * @param records the folder of the transaction records
+ */
+record KeyGuardian(AccountKey key, List<ChainDescriptor> endpoints, RsmId source, Path records)
+    implements Guardian {
+  private static final Logger LOG = LoggerFactory.getLogger(KeyGuardian.class);
+
+  private static final class Unattended implements Invocation.User {
+    @Override
+    public void tell(String line) {
+      LOG.info("{}", line.strip());
+    }
+
+    @Override
+    public void warn(String warning) {
+      LOG.warn("{}", warning);
+    }
+
+    @Override
+    public boolean confirms(String question) {
+      return true;
+    }
+  }
+
+  @Override
+  public void pause(int endpoint) throws IOException {
+    Unattended user = new Unattended();
+    Invocation invocation =
+        new Invocation(
+            "mallard watch " + source,
+            /* isPayment= */ false,
+            /* isUrgent= */ true,
+            Optional.empty(),
+            /* isDryRun= */ false,
+            user);
+    Runner runner =
+        new Runner(records.resolve("rpc-" + (endpoint + 1)), invocation, InstantSource.system());
+    try (Chains chains = new Chains(Access.COMMAND)) {
+      runner.run(() -> {
+        List<Plan> plans = List.of(plan(chains.open(endpoints.get(endpoint))));
+        runner.prepare(plans);
+        runner.announceBlockers(plans);
+        runner.execute(plans, user::tell);
+        return 0;
+      });
+    }
+  }
+
+  @Override
+  public void requireReady() throws IOException {
+    Set<String> problems = new LinkedHashSet<>();
+    for (ChainDescriptor file : endpoints) {
+      try (Chains chains = new Chains(Access.COMMAND)) {
+        Plan.Estimate estimate = plan(chains.open(file)).estimate();
+        if (estimate.balance().compareTo(estimate.cost()) >= 0) {
+          return;
+        }
+        problems.add(
+            "account "
+                + estimate.payer()
+                + " has "
+                + estimate.currency().balance(estimate.balance())
+                + ", and needs "
+                + estimate.currency().estimate(estimate.cost()));
+      } catch (IOException refused) {
+        problems.add(String.valueOf(refused.getMessage()));
+      }
+    }
+    throw new IOException(String.join("; ", problems));
+  }
+
+  private Plan plan(Deployment chain) throws IOException {
+    return chain
+        .as(key)
+        .setPaused(Part.TOKEN_BRIDGE, BigInteger.valueOf(source.value()), /* pauses= */ true);
+  }
+}

@@ -1,0 +1,83 @@
+package dev.mallard.watch;
+
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.stake.RsmId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Sends a stream's pause in the background, and checks between pauses that one could be sent. */
+final class PauseAttempts {
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
+
+  private final WatchContext context;
+  private final RsmId chain;
+  private final Poller<Guardian, Boolean> attempts;
+  private final Poller<Guardian, Boolean> checks;
+  private final boolean hasGuardian;
+  private Instant lastAttempt = Instant.EPOCH;
+  private int turn;
+
+  PauseAttempts(WatchContext context, WatchedStream stream) {
+    this.context = context;
+    this.chain = stream.id().destination();
+    this.hasGuardian = stream.guardian().isPresent();
+    this.attempts =
+        new Poller<>(
+            context,
+            stream.destination().stream().flatMap(_ -> stream.guardian().stream()).toList(),
+            TIMEOUT);
+    this.checks = new Poller<>(context, stream.guardian().stream().toList(), TIMEOUT);
+  }
+
+  /**
+   * Starts an attempt through the next idle endpoint, unless one is recent. It does not wait for
+   * another endpoint's attempt, which may have been swallowed: the chain refuses a second pause.
+   */
+  void pause(List<Integer> endpoints) {
+    if (!hasGuardian
+        || Duration.between(lastAttempt, context.now()).abs().compareTo(RETRY_INTERVAL) < 0) {
+      return;
+    }
+    int endpoint = endpoints.get(Math.floorMod(turn++, endpoints.size()));
+    boolean hasStarted =
+        attempts.startOne(
+            endpoint,
+            guardian -> {
+              guardian.pause(endpoint);
+              return true;
+            });
+    if (hasStarted) {
+      lastAttempt = context.now();
+    }
+  }
+
+  /** Returns why an attempt has failed, if one has. */
+  Optional<String> error() {
+    return attempts.error();
+  }
+
+  /** Repeats the check when it is due, and returns an alert if the last one has failed. */
+  Optional<Alert> checkReady() {
+    checks.start(
+        context.settings().auditInterval(),
+        guardian -> {
+          guardian.requireReady();
+          return true;
+        });
+    if (hasGuardian && checks.results().isEmpty()) {
+      return context.alerts().find(AlertKind.GUARDIAN, chain, "");
+    }
+    return checks
+        .error()
+        .map(error ->
+            Alert.at(
+                AlertKind.GUARDIAN,
+                chain,
+                "the watcher could not pause " + chainLabel(chain) + " if it had to: " + error,
+                "correct that; if the key is the guardian of only one chain, name that chain with --at"));
+  }
+}

@@ -1,0 +1,95 @@
+package dev.mallard.watch;
+
+import dev.mallard.bridge.audit.SnapshotSeries;
+import dev.mallard.bridge.audit.SourceCheck;
+import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.family.Chains;
+import dev.mallard.family.Snapshot;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.model.audit.TokenAccounts;
+import dev.mallard.family.model.pause.Part;
+import dev.mallard.family.model.pause.Pause;
+import dev.mallard.family.model.stream.RawDelivery;
+import dev.mallard.family.model.stream.StreamPosition;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a chain of any family through one RPC endpoint, which it opens at the first use. */
+final class RpcView implements ChainView {
+  private final Chains chains;
+  private final ChainDescriptor file;
+  private final RsmId remote;
+  private @Nullable SnapshotSeries payoutSnapshots;
+
+  RpcView(Chains chains, ChainDescriptor file, RsmId remote) {
+    this.chains = chains;
+    this.file = file;
+    this.remote = remote;
+  }
+
+  @Override
+  public String name() {
+    return HttpEndpoint.name(file.rpc());
+  }
+
+  /** The newest block need not be final: a certificate that it accepted was signed either way. */
+  @Override
+  public Observation observe() throws IOException {
+    Snapshot newest = chains.open(file).pin(remote, Snapshot.Scope.STREAMS);
+    StreamPosition accepted = newest.streams().accepted();
+    if (!newest.readAccepted().position().equals(accepted)) {
+      throw new IOException("it returned an inconsistent Inbox for block " + newest.block());
+    }
+    Pause pause = newest.deployment().pause(Part.TOKEN_BRIDGE, BigInteger.valueOf(remote.value()));
+    return new Observation(
+        accepted, newest.block(), newest.time(), pause.isActive(), newest.trust());
+  }
+
+  @Override
+  public long finalizedBlock() throws IOException {
+    return chains.open(file).pinFinalized(remote).block();
+  }
+
+  @Override
+  public Payouts payouts() throws IOException {
+    if (payoutSnapshots == null) {
+      payoutSnapshots = new SnapshotSeries(chains.open(file), remote);
+    }
+    Snapshot newest = payoutSnapshots.next();
+    if (!newest.isCanonical()) {
+      payoutSnapshots.reset();
+      newest = payoutSnapshots.next();
+    }
+    return new Payouts(
+        newest.time(),
+        newest.streams().accepted().last(),
+        newest.accounts().delayedPayouts().stream()
+            .filter(TokenAccounts.Payout::isFromRemote)
+            .map(TokenAccounts.Payout::waiting)
+            .toList());
+  }
+
+  @Override
+  public RawDelivery delivery(StreamPosition end) throws IOException {
+    return chains
+        .open(file)
+        .history()
+        .delivery(remote, end)
+        .orElseThrow(() -> new IOException("it lacks the delivery of entry " + end.count()));
+  }
+
+  @Override
+  public SourceCheck.Result check(StreamPosition accepted, Instant sentBy) throws IOException {
+    return new SourceCheck(chains.open(file), remote).check(accepted, sentBy);
+  }
+
+  @Override
+  public Set<Hash32> findSent(Set<Hash32> hashes) throws IOException {
+    return new SourceCheck(chains.open(file), remote).findSent(hashes);
+  }
+}

@@ -1,0 +1,43 @@
+package dev.mallard.watch;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+
+/**
+ * What the parts of a watcher share.
+ *
+ * @param workers runs the tasks that wait for a chain, each at once
+ */
+record WatchContext(
+    WatchSettings settings,
+    InstantSource clock,
+    Executor workers,
+    WatchStore store,
+    Alerts alerts) {
+  int quorum() {
+    return settings.quorum();
+  }
+
+  Instant now() {
+    return clock.instant();
+  }
+
+  boolean hasPassed(Duration time, Instant since) {
+    return !now().isBefore(since.plus(time));
+  }
+
+  /** Returns the values that at least a quorum of the collections contain, in their first order. */
+  <T> List<T> agreed(List<? extends Collection<T>> reports) {
+    Map<T, Integer> counts = new LinkedHashMap<>();
+    reports.forEach(report ->
+        report.stream().distinct().forEach(value -> counts.merge(value, 1, Integer::sum)));
+    counts.values().removeIf(count -> count < quorum());
+    return List.copyOf(counts.keySet());
+  }
+}

@@ -1,0 +1,104 @@
+package dev.mallard.watch;
+
+import dev.mallard.api.http.Exchange;
+import dev.mallard.api.http.Operation;
+import dev.mallard.api.http.Problem;
+import dev.mallard.api.route.NodeRoutes;
+import dev.mallard.metrics.Samples;
+import dev.mallard.wire.Release;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The watcher's REST operations: status, health and metrics. None of them blocks. */
+record WatchRoutes(
+    List<StreamWatch> streams, Alerts alerts, Supplier<Optional<Instant>> auditedAt) {
+  record Status(
+      String version,
+      boolean ready,
+      Optional<Instant> auditedAt,
+      List<StreamWatch.Status> streams,
+      List<Alert> alerts) {}
+
+  List<Operation> operations() {
+    return List.of(
+        Operation.get(
+            "/v1/watch",
+            to -> to.sendText(Operation.JSON, WatchStore.JSON.writeValueAsString(status()))),
+        Operation.get(Operation.LIVE, to -> to.sendJson(Map.of("live", true))),
+        Operation.get(Operation.READY, this::ready),
+        Operation.get("/metrics", to -> to.sendText(NodeRoutes.METRICS, metrics()))
+            .producing(Operation.TEXT));
+  }
+
+  Status status() {
+    List<StreamWatch.Status> seen =
+        streams.stream().flatMap(stream -> stream.status().stream()).toList();
+    List<Alert> active = alerts.active();
+    boolean isReady =
+        seen.size() == streams.size()
+            && active.stream().noneMatch(alert -> alert.kind().isCritical());
+    return new Status(Release.version(), isReady, auditedAt.get(), seen, active);
+  }
+
+  private void ready(Exchange exchange) {
+    if (status().ready()) {
+      exchange.sendJson(Map.of("ready", true));
+    } else {
+      exchange.sendProblem(Problem.WATCHER_NOT_READY);
+    }
+  }
+
+  String metrics() {
+    Status status = status();
+    Samples samples = new Samples();
+    samples.gauge(
+        "mallard_watch_ready",
+        "1 when both streams were read, and no critical alert is active.",
+        status.ready() ? 1 : 0);
+    samples.gauge(
+        "mallard_watch_webhook_queued",
+        "Notifications that the webhook has not accepted.",
+        alerts.queued());
+    samples.gauge(
+        "mallard_watch_audit_time_seconds",
+        "Start of the last finished audit, in Unix seconds.",
+        status.auditedAt().orElse(Instant.EPOCH).getEpochSecond());
+    for (AlertKind kind : AlertKind.values()) {
+      samples.gauge(
+          "mallard_watch_alerts",
+          "Active alerts.",
+          status.alerts().stream().filter(alert -> alert.kind() == kind).count(),
+          "kind",
+          kind.label(),
+          "level",
+          kind.severity());
+    }
+    for (StreamWatch.Status stream : status.streams()) {
+      String[] labels = {"stream", stream.stream()};
+      samples.gauge(
+          "mallard_watch_accepted_entries",
+          "Entries that the Inbox has accepted.",
+          stream.accepted(),
+          labels);
+      samples.gauge(
+          "mallard_watch_verified_entries",
+          "Accepted entries that the source has confirmed.",
+          stream.verified(),
+          labels);
+      samples.gauge(
+          "mallard_watch_paused",
+          "1 while the stream's payouts are paused.",
+          stream.paused() ? 1 : 0,
+          labels);
+      samples.gauge(
+          "mallard_watch_check_time_seconds",
+          "When a quorum last showed the Inbox, in Unix seconds.",
+          stream.checkedAt().getEpochSecond(),
+          labels);
+    }
+    return samples.toString();
+  }
+}

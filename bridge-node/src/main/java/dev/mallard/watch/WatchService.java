@@ -1,0 +1,119 @@
+package dev.mallard.watch;
+
+import dev.mallard.api.http.ApiLimits;
+import dev.mallard.api.http.HttpListener;
+import dev.mallard.api.http.InternalErrorLog;
+import dev.mallard.api.http.WebUi;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.family.Access;
+import dev.mallard.family.Chains;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** A running watcher of one connection. It is safe to kill at any instant. */
+public final class WatchService implements AutoCloseable {
+  private static final Duration HOUSEKEEPING_INTERVAL = Duration.ofSeconds(1);
+
+  /** Four loops, and the tasks of the pollers, which have at most one for each endpoint. */
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(Thread.ofPlatform().name("watch-", 1).daemon().factory());
+
+  private final Chains chains = new Chains(Access.COMMAND);
+  private final HttpListener listener = new HttpListener();
+  private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
+  private final WatchStore store;
+  private volatile Optional<Instant> auditedAt = Optional.empty();
+
+  private WatchService(WatchStore store) {
+    this.store = store;
+  }
+
+  /** Where a watcher keeps its state and reports. */
+  public record Outputs(Path folder, NodeConfig.Api api, Optional<URI> webhook) {}
+
+  /** Starts watching. An unreachable chain is an alert, not a failure. */
+  public static WatchService start(
+      WatchSettings settings, WatchedEndpoints first, WatchedEndpoints second, Outputs outputs)
+      throws IOException {
+    WatchService service =
+        new WatchService(WatchStore.open(outputs.folder(), Set.of(first.inbox(), second.inbox())));
+    try {
+      service.run(settings, first, second, outputs);
+      return service;
+    } catch (IOException failed) {
+      service.close();
+      throw failed;
+    }
+  }
+
+  private void run(
+      WatchSettings settings, WatchedEndpoints first, WatchedEndpoints second, Outputs outputs)
+      throws IOException {
+    InstantSource clock = InstantSource.system();
+    Alerts alerts = new Alerts(store, clock, outputs.webhook().isPresent());
+    WatchContext context = new WatchContext(settings, clock, threads, store, alerts);
+    BridgeWatch watch = BridgeWatch.open(context, chains, first, second);
+    List<StreamWatch> streams = watch.streams();
+    AuditWatch audit = watch.audit();
+    listen(outputs.api(), new WatchRoutes(streams, alerts, () -> auditedAt));
+
+    streams.forEach(stream -> repeat(settings.poll(), stream::poll));
+    repeat(
+        HOUSEKEEPING_INTERVAL,
+        () -> {
+          audit.poll();
+          auditedAt = audit.auditedAt();
+          alerts.update("store", store.alert().stream().toList());
+        });
+    outputs
+        .webhook()
+        .ifPresent(url -> repeat(HOUSEKEEPING_INTERVAL, new Webhook(url, alerts)::send));
+  }
+
+  private void listen(NodeConfig.Api api, WatchRoutes routes) throws IOException {
+    try {
+      listener.listen(
+          api, ApiLimits.defaults(), routes.operations(), WebUi.none(), new InternalErrorLog());
+    } catch (IOException refused) {
+      throw new IOException(
+          "check --api-host, --api-port and --api-token-file: " + refused.getMessage(), refused);
+    }
+  }
+
+  private void repeat(Duration interval, Runnable work) {
+    threads.execute(() -> {
+      Thread.currentThread().setUncaughtExceptionHandler((_, bug) -> failure.complete(bug));
+      try {
+        while (!threads.isShutdown()) {
+          work.run();
+          Thread.sleep(interval);
+        }
+      } catch (InterruptedException closed) {
+        Thread.currentThread().interrupt();
+      }
+    });
+  }
+
+  /** Blocks until a loop has died. The process must then exit, so that it is restarted. */
+  public Throwable awaitFailure() {
+    return failure.join();
+  }
+
+  @Override
+  public void close() throws IOException {
+    threads.shutdownNow();
+    listener.close();
+    chains.close();
+    store.close();
+  }
+}

@@ -1,0 +1,48 @@
+package dev.mallard.watch;
+
+import dev.mallard.family.Chains;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * One chain of the connection to watch.
+ *
+ * @param files the chain's file, once for each RPC endpoint
+ * @param guardian the key with which to pause this chain
+ */
+public record WatchedEndpoints(List<ChainDescriptor> files, Optional<AccountKey> guardian) {
+  public WatchedEndpoints {
+    files = List.copyOf(files);
+  }
+
+  RsmId id() {
+    return files.getFirst().id();
+  }
+
+  /** Identifies the deployment. */
+  String inbox() {
+    return id() + ":" + files.getFirst().inbox().toHex();
+  }
+
+  /** Returns the stream from this chain to another. Transaction records go below {@code folder}. */
+  WatchedStream streamTo(WatchedEndpoints destination, Chains chains, Path folder) {
+    Path records = folder.resolve("transactions-" + destination.id());
+    return new WatchedStream(
+        new StreamId(id(), destination.id()),
+        views(chains, destination.id()),
+        destination.views(chains, id()),
+        destination.guardian.map(key -> new KeyGuardian(key, destination.files, id(), records)),
+        Stream.of(this, destination)
+            .allMatch(one -> one.files.getFirst().family().equals(ChainDescriptor.DEFAULT_FAMILY)));
+  }
+
+  private List<ChainView> views(Chains chains, RsmId remote) {
+    return files.stream().<ChainView>map(file -> new RpcView(chains, file, remote)).toList();
+  }
+}

@@ -1,0 +1,307 @@
+package dev.mallard.testnet.demo.forgery;
+
+import static dev.mallard.evm.client.ContractViews.callView;
+
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.admin.CouncilClient;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.port.EvmDeployment;
+import dev.mallard.family.Access;
+import dev.mallard.family.Chains;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.demo.report.ProgressView;
+import dev.mallard.testnet.demo.report.Report;
+import dev.mallard.testnet.demo.report.Scorecard;
+import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.node.ValidatorKeys;
+import dev.mallard.testnet.localnet.process.Await;
+import dev.mallard.testnet.localnet.process.CommandResult;
+import dev.mallard.testnet.localnet.state.NetworkPlan;
+import dev.mallard.testnet.localnet.state.NetworkState;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Over two thirds of the second chain's stake forge a payout of the first chain's whole escrow. A
+ * watcher pauses, the council cancels, and the signers are slashed.
+ */
+public final class ForgeryDemo {
+  private static final BigInteger TOKEN = BigInteger.TEN.pow(18);
+  private static final int DEPOSIT = 100;
+  private static final BigInteger CAPACITY = TOKEN.multiply(BigInteger.valueOf(5));
+  private static final BigInteger PER_SECOND =
+      CAPACITY.divide(BigInteger.valueOf(Duration.ofDays(1).toSeconds()));
+  private static final String NATIVE = BridgeAddress.ZERO.toHex();
+  private static final int PAUSE_BLOCKS_MAX = 5;
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
+  private static final Duration POLL = Duration.ofMillis(500);
+
+  private final LocalNetwork network;
+  private final ProgressView view;
+  private final EvmDeployment origin;
+  private final EvmDeployment source;
+  private final ChainClient client;
+  private final TokenBridge bridge;
+  private final Path watcherFolder;
+  private final Scorecard report = new Scorecard();
+  private int proposals;
+
+  private ForgeryDemo(LocalNetwork network, ProgressView view, Chains chains) throws IOException {
+    this.network = network;
+    this.view = view;
+    this.origin = open(network, chains, 0);
+    this.source = open(network, chains, 1);
+    this.client = origin.chain().chain();
+    this.bridge = origin.chain().bridge();
+    this.watcherFolder = network.folder().node("watcher");
+  }
+
+  private static EvmDeployment open(LocalNetwork network, Chains chains, int side)
+      throws IOException {
+    return EvmDeployment.in(
+        chains,
+        ChainFile.read(network.folder().chainFile(network.state().sides().get(side).chainId())));
+  }
+
+  /** Runs the demo on a network of two anvil chains. */
+  public static Report play(LocalNetwork network, ProgressView view) throws IOException {
+    try (Chains chains = new Chains(Access.COMMAND)) {
+      return new ForgeryDemo(network, view, chains).run();
+    }
+  }
+
+  private Report run() throws IOException {
+    try (WatcherProcess watcher = startWatcher()) {
+      deposit();
+      await("the watcher's first audit", watcher::isUpToDate);
+      BigInteger escrow = escrow();
+      List<BridgeKey> forgers = stopForgers();
+      long forgedIn = forge(forgers, escrow);
+      long pausedIn = awaitPause(watcher);
+
+      view.onStep("the council cancels the forged payout");
+      BigInteger payout = callView(bridge.delayedCount());
+      decide("TokenBridge.cancel " + payout);
+      await(
+          "the end of the watcher's alert about payouts",
+          () -> watcher.lacksAlert("forged_payouts"));
+      slash(forgers);
+      checkLoss(escrow, payout, timeOf(pausedIn).subtract(timeOf(forgedIn)));
+      return report;
+    }
+  }
+
+  private WatcherProcess startWatcher() throws IOException {
+    view.onStep("starting `mallard watch` with the guardian's key");
+    ValidatorKeys.ofTestAccount(0).save(Files.createDirectories(watcherFolder), new SecureRandom());
+    return WatcherProcess.start(
+        watcherFolder,
+        List.of(
+            "--dir=" + network.folder().root(),
+            "--key=" + watcherFolder.resolve(ValidatorKeys.KEYSTORE),
+            "--pause-unchecked=never",
+            "--clock-margin=5"),
+        command -> network.launch("watcher", command));
+  }
+
+  private void deposit() throws IOException {
+    view.onStep(
+        "the council of " + origin.label() + " limits payouts to " + amount(CAPACITY) + " a day");
+    decide(
+        "TokenBridge.setLimit " + NATIVE + " " + source.id() + " " + CAPACITY + " " + PER_SECOND);
+    view.onStep(
+        "a holder transfers "
+            + amount(TOKEN.multiply(BigInteger.valueOf(DEPOSIT)))
+            + " to "
+            + source.label());
+    mallard(
+        "transfer --wait --amount " + DEPOSIT + " --from " + origin.id(),
+        network.folder().userKey());
+    await(
+        "the transfer's receipt",
+        () ->
+            origin.inbox().stream(source.id())
+                .accepted()
+                .equals(source.outbox().stream(origin.id())));
+  }
+
+  private List<BridgeKey> stopForgers() throws IOException {
+    List<BridgeKey> keys = new ArrayList<>();
+    for (NetworkState.Node node : twoThirds(source)) {
+      network.killNode(1, node.index());
+      keys.add(ValidatorKeys.load(network.folder().node(node.name())).bridge());
+    }
+    return keys;
+  }
+
+  /** Splits the escrow so that the limit pays as much as it can at once. Returns the block. */
+  private long forge(List<BridgeKey> forgers, BigInteger escrow) throws IOException {
+    view.onStep(
+        "over two thirds of the stake of "
+            + source.label()
+            + " forge a payout of the whole escrow, "
+            + amount(escrow));
+    String call =
+        new ForgedDelivery(source, origin, forgers)
+            .callData(List.of(CAPACITY, escrow.subtract(CAPACITY)));
+    var receipt =
+        client.transact(
+            Wallet.open(client, NetworkPlan.USER),
+            origin.file().inbox().toHex(),
+            BigInteger.ZERO,
+            call);
+    report.check("the forgery claimed the whole escrow", escrow().signum() == 0, amount(escrow));
+    return receipt.getBlockNumber().longValueExact();
+  }
+
+  private long awaitPause(WatcherProcess watcher) throws IOException {
+    await("the watcher's pause", this::isPaused);
+    await("the watcher's alert about payouts", () -> watcher.alert("forged_payouts").isPresent());
+    view.onStep("the watcher has paused payouts: " + watcher.alert("forgery").orElse(""));
+    long pausedIn =
+        origin
+            .chain()
+            .events(bridge, TokenBridge.PAUSED_EVENT)
+            .all()
+            .getFirst()
+            .getBlockNumber()
+            .longValueExact();
+    try (var files = Files.newDirectoryStream(watcherFolder.resolve("data"), "evidence-*.json")) {
+      long provenIn =
+          JsonMapper.shared()
+              .readTree(Files.readString(files.iterator().next()))
+              .at("/proof/block")
+              .asLong();
+      report.figure("from the proof to the pause", (double) (pausedIn - provenIn), "blocks");
+      report.check(
+          "the watcher paused within " + PAUSE_BLOCKS_MAX + " blocks of its proof",
+          pausedIn > provenIn && pausedIn - provenIn <= PAUSE_BLOCKS_MAX,
+          "proof at block " + provenIn + ", pause in block " + pausedIn);
+    }
+    return pausedIn;
+  }
+
+  private void slash(List<BridgeKey> forgers) throws IOException {
+    report.check(
+        "the watcher slashed no validator", slashed().isEmpty(), "it only names the command");
+    view.onStep("the holder runs `mallard recover report`");
+    mallard("recover report --from " + source.id(), network.folder().userKey());
+    Set<BridgeAddress> slashed = slashed();
+    report.check(
+        "the report slashed exactly the signers",
+        slashed.equals(forgers.stream().map(BridgeKey::address).collect(Collectors.toSet())),
+        slashed.size() + " of " + nodes(source).size() + " validators");
+  }
+
+  private Set<BridgeAddress> slashed() throws IOException {
+    Set<BridgeAddress> keys = new HashSet<>();
+    for (NetworkState.Node node : nodes(source)) {
+      if (callView(source.chain().registry().isSlashed(node.key()))) {
+        keys.add(BridgeAddress.fromHex(node.key()));
+      }
+    }
+    return keys;
+  }
+
+  private void checkLoss(BigInteger escrow, BigInteger payout, BigInteger seconds)
+      throws IOException {
+    view.onStep("eight days pass, the pause ends, and the forgers try to release their payout");
+    client.node().order("evm_increaseTime", Duration.ofDays(8).toSeconds());
+    await("the end of the pause", () -> !isPaused());
+    Optional<String> refusal =
+        client.revertReason(
+            ForgedDelivery.THIEF.toHex(),
+            bridge.getContractAddress(),
+            bridge.release(payout).encodeFunctionCall());
+    report.check(
+        "the cancelled payout cannot be released", refusal.isPresent(), refusal.orElse("it can"));
+    BigInteger loss = client.balance(ForgedDelivery.THIEF.toHex());
+    BigInteger bound = CAPACITY.add(PER_SECOND.multiply(seconds)).shiftLeft(1);
+    report.figure("from the forgery to the pause", seconds.doubleValue(), "s");
+    report.check(
+        "the loss is within the limit's bound",
+        loss.compareTo(bound) <= 0,
+        amount(loss) + " of at most " + amount(bound));
+    report.check("the rest is back in escrow", escrow().add(loss).equals(escrow), amount(escrow()));
+  }
+
+  /** Has the council propose, approve and execute a call on the origin chain. */
+  private void decide(String call) throws IOException {
+    String at = " --at " + origin.id();
+    int number = ++proposals;
+    String command = "council propose " + call + at;
+    for (NetworkState.Node node : twoThirds(origin)) {
+      mallard(command, network.folder().node(node.name()).resolve(ValidatorKeys.KEYSTORE));
+      command = "council approve " + number + at;
+    }
+    CouncilClient council = CouncilClient.open(origin.chain());
+    await(
+        "the execution of proposal " + number,
+        () -> {
+          if (council.executedCall(number).isEmpty()) {
+            mallard("council approve " + number + at, network.folder().userKey());
+          }
+          return council.executedCall(number).isPresent();
+        });
+  }
+
+  /** Returns the first validators that hold over two thirds of a chain's stake. */
+  private List<NetworkState.Node> twoThirds(EvmDeployment chain) {
+    List<BigInteger> stakes = network.state().side(chain.id().value()).stakes();
+    BigInteger missing =
+        stakes.stream()
+            .reduce(BigInteger.ZERO, BigInteger::add)
+            .shiftLeft(1)
+            .divide(BigInteger.valueOf(3));
+    int count = 0;
+    while (missing.signum() >= 0) {
+      missing = missing.subtract(stakes.get(count++));
+    }
+    return nodes(chain).subList(0, count);
+  }
+
+  private List<NetworkState.Node> nodes(EvmDeployment chain) {
+    return network.state().side(chain.id().value()).nodes();
+  }
+
+  private void mallard(String command, Path key) throws IOException {
+    Stream<String> options = Stream.of("--yes", "--key=" + key, "--dir=" + network.folder().root());
+    CommandResult.mallard(Stream.concat(Stream.of(command.split(" ", -1)), options).toArray())
+        .orThrow();
+  }
+
+  private void await(String description, Await.Condition condition) throws IOException {
+    network.await(description, TIMEOUT, POLL, condition);
+  }
+
+  private boolean isPaused() throws IOException {
+    return callView(bridge.isPaused(source.chain().number()));
+  }
+
+  private BigInteger escrow() throws IOException {
+    return origin.tokenBridge().escrowed(BridgeAddress.ZERO, source.id());
+  }
+
+  private BigInteger timeOf(long block) throws IOException {
+    return client.block(block).getTimestamp();
+  }
+
+  private String amount(BigInteger wei) {
+    return origin.file().currency().balance(wei);
+  }
+}

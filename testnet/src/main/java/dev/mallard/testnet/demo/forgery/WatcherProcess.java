@@ -1,0 +1,78 @@
+package dev.mallard.testnet.demo.forgery;
+
+import dev.mallard.client.NodeApi;
+import dev.mallard.family.model.IoFunction;
+import dev.mallard.testnet.localnet.node.JavaCommand;
+import dev.mallard.testnet.localnet.process.ChildProcess;
+import dev.mallard.testnet.localnet.process.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
+/** A {@code mallard watch} process, and a client of its status. */
+public record WatcherProcess(ChildProcess process, NodeApi api) implements AutoCloseable {
+  /**
+   * Starts a watcher with its data below {@code folder}, through a launcher that takes the command.
+   */
+  public static WatcherProcess start(
+      Path folder, List<String> options, IoFunction<List<String>, ChildProcess> launcher)
+      throws IOException {
+    int port = FreePorts.pick(1).getFirst();
+    List<String> command = JavaCommand.shippedJvm(Files.createDirectories(folder));
+    command.addAll(
+        List.of(
+            "-XX:TieredStopAtLevel=1",
+            JavaCommand.INSTALLED,
+            "watch",
+            "--api-port=" + port,
+            "--data-dir=" + folder.resolve("data")));
+    command.addAll(options);
+    return new WatcherProcess(launcher.apply(command), new NodeApi("http://127.0.0.1:" + port));
+  }
+
+  /** Returns the status, or a missing node while the watcher does not respond. */
+  public JsonNode status() {
+    try {
+      return api.read("/v1/watch");
+    } catch (IOException starting) {
+      return MissingNode.getInstance();
+    }
+  }
+
+  /** Returns whether the watcher is ready, has audited the bridge, and has verified every entry. */
+  public boolean isUpToDate() {
+    JsonNode status = status();
+    return status.path("ready").asBoolean(false)
+        && status.hasNonNull("auditedAt")
+        && status
+            .path("streams")
+            .valueStream()
+            .allMatch(stream -> stream.path("accepted").equals(stream.path("verified")));
+  }
+
+  /** Returns the detail of an active alert of a kind. */
+  public Optional<String> alert(String kind) {
+    return status()
+        .path("alerts")
+        .valueStream()
+        .filter(alert -> alert.path("kind").asString().equals(kind))
+        .map(alert -> alert.path("detail").asString())
+        .findFirst();
+  }
+
+  /** Returns whether the watcher responds, and has no alert of a kind. */
+  public boolean lacksAlert(String kind) {
+    JsonNode alerts = status().path("alerts");
+    return alerts.isArray()
+        && alerts.valueStream().noneMatch(alert -> alert.path("kind").asString().equals(kind));
+  }
+
+  @Override
+  public void close() {
+    process.close();
+  }
+}

@@ -1,0 +1,5 @@
+/** The demo in which a watcher stops a forgery. */
+@NullMarked
+package dev.mallard.testnet.demo.forgery;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,331 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.fixture.Waiter.waitForProcess;
+import static dev.mallard.testnet.app.AuditedBridge.HOLDER;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.evm.InboxCalls;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.family.Access;
+import dev.mallard.family.Chains;
+import dev.mallard.fixture.StubHttpServer;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.testnet.demo.forgery.WatcherProcess;
+import dev.mallard.testnet.localnet.process.ChildProcess;
+import dev.mallard.watch.SteppedWatcher;
+import dev.mallard.watch.WatchedEndpoints;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Watches real contracts, with each kind of forgery that docs/SECURITY.md names. Chain A forges.
+ */
+@Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class WatchCommandTest {
+  private static final Duration HOUR = Duration.ofMinutes(61);
+
+  @AutoClose private final Chains chains = new Chains(Access.COMMAND);
+  @AutoClose private AuditedBridge bridge;
+  private SetupChain a;
+  private SetupChain b;
+  private Path folder;
+  private SteppedWatcher watcher;
+
+  enum Forgery {
+    PAYOUT,
+    STORED_TRANSFER,
+    MESSAGE,
+    REFUND,
+    CANCELLATION,
+    ANNOUNCEMENT,
+    VALIDATOR_SET
+  }
+
+  @BeforeAll
+  void start(@TempDir Path temp) throws Exception {
+    bridge = new AuditedBridge(temp, 2, "--notice-days=1");
+    a = bridge.a;
+    b = bridge.b;
+    bridge.transfer(a, 5_000, HOLDER);
+    bridge.relay(a);
+    bridge.transfer(b, 1_000, HOLDER);
+    bridge.limitPayouts(b);
+  }
+
+  @BeforeEach
+  void reset(@TempDir Path temp) throws IOException {
+    bridge.reset();
+    folder = temp;
+    openWatcher();
+  }
+
+  @AfterEach
+  void closeWatcher() throws IOException {
+    watcher.close();
+  }
+
+  private void openWatcher() throws IOException {
+    AccountKey guardian = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(1));
+    watcher =
+        new SteppedWatcher(
+            folder,
+            chains,
+            List.of(
+                new WatchedEndpoints(List.of(a.file()), Optional.empty()),
+                new WatchedEndpoints(List.of(b.file()), Optional.of(guardian))),
+            1,
+            chains.open(b.file()).time());
+  }
+
+  private Map<String, String> pollAfter(Duration time) throws IOException {
+    a.advanceTime(time);
+    b.advanceTime(time);
+    watcher.poll(chains.open(b.file()).time());
+    return watcher.alerts();
+  }
+
+  private boolean isPaused() throws Exception {
+    return b.bridge().isPaused(a.id).send();
+  }
+
+  private void assertAlert(String kind, String... parts) {
+    assertTrue(watcher.alerts().containsKey(kind), watcher.alerts()::toString);
+    TestCli.assertContains(watcher.alerts().get(kind), parts);
+  }
+
+  private Inbox.Entry forge(Forgery kind) throws Exception {
+    Inbox.Entry transfer = bridge.sent(b).getLast();
+    return switch (kind) {
+      case PAYOUT -> bridge.forged(a, 2, 9_000);
+      case STORED_TRANSFER -> Forger.withFlags(bridge.forged(a, 2, 0), OutboxEntry.KEEP);
+      case MESSAGE -> entry(0, Bytes.of(1));
+      case REFUND ->
+          entry(
+              OutboxEntry.SYSTEM,
+              Bytes.of(2),
+              Bytes.ofUnsignedLong(transfer.index.longValue()),
+              Bytes.of(2),
+              Bytes.fromHexString(transfer.sender),
+              Bytes.of(0, 0),
+              Bytes.wrap(transfer.payload));
+      case CANCELLATION ->
+          entry(
+              OutboxEntry.SYSTEM,
+              Bytes.of(6),
+              Bytes.wrap(bridge.hashes(b, List.of(transfer)).getFirst()));
+      case ANNOUNCEMENT -> entry(OutboxEntry.SYSTEM, Bytes.of(7, 1));
+      case VALIDATOR_SET -> entry(OutboxEntry.SYSTEM, Bytes.wrap(foreignSet()));
+    };
+  }
+
+  /** Returns the other chain's validators as the set of epoch 2. */
+  private byte[] foreignSet() throws Exception {
+    return ByteBuffer.wrap(b.registry().tableUpdate(BigInteger.ONE).send()).putLong(1, 2).array();
+  }
+
+  private static Inbox.Entry entry(int flags, Bytes... payload) {
+    Bytes account = Bytes.fromHexString(HOLDER);
+    return InboxCalls.entry(
+        new OutboxEntry(
+            2, account, account, 0, flags, 0, BigInteger.ZERO, Bytes.concatenate(payload)));
+  }
+
+  @ParameterizedTest
+  @EnumSource(Forgery.class)
+  void aForgeryFromAnIdleSourcePausesAfterTheMargin(Forgery kind) throws Exception {
+    bridge.deliver(a, List.of(forge(kind)));
+    assertFalse(pollAfter(Duration.ZERO).containsKey("forgery"));
+    assertFalse(isPaused());
+
+    Map<String, String> alerts = pollAfter(Duration.ofMinutes(5));
+
+    assertTrue(isPaused(), alerts::toString);
+    assertAlert("forgery", "entries up to 2", "had sent only 1");
+    assertEquals(
+        kind == Forgery.PAYOUT || kind == Forgery.REFUND, alerts.containsKey("forged_payouts"));
+    assertEquals(kind == Forgery.ANNOUNCEMENT, alerts.containsKey("replacement"));
+    assertEquals(kind == Forgery.VALIDATOR_SET, alerts.get("mismatch").contains("set of epoch 2"));
+    assertFalse(a.registry().isSlashed(a.validator.address().toHex()).send());
+  }
+
+  @Test
+  void aReplacedEntryPausesAtOnceAndTheRecoveryEndsTheAlerts() throws Exception {
+    for (int sent = 0; sent < 3; sent++) {
+      bridge.transfer(a, 600, HOLDER);
+    }
+    List<Inbox.Entry> entries = List.of(bridge.sent(a).get(1), bridge.forged(a, 3, 9_000));
+    byte[] anchor = b.inbox().stream(a.id).send().component4();
+    bridge.deliver(a, entries);
+    pollAfter(Duration.ZERO);
+    assertTrue(isPaused());
+    assertAlert("mismatch", "suggests a forged payout");
+    assertTrue(pollAfter(Duration.ofMinutes(1)).get("forged_payouts").endsWith(": 2"));
+
+    b.send(b.bridge(), b.bridge().cancel(BigInteger.TWO));
+    a.advanceTime(Duration.ofDays(70));
+    b.advanceTime(Duration.ofDays(77));
+    a.endEpoch();
+    b.send(b.outbox(), b.outbox().announceReplacement(a.id));
+    assertFalse(pollAfter(Duration.ofHours(25)).containsKey("forged_payouts"));
+    assertFalse(isPaused(), "another pause would restart the notice");
+    b.send(
+        b.inbox(),
+        b.inbox()
+            .reanchor(
+                a.id,
+                a.registry().tableUpdate(BigInteger.TWO).send(),
+                BigInteger.ONE,
+                BigInteger.ONE));
+    pollAfter(HOUR);
+    b.send(b.inbox(), b.inbox().unwind(a.id, anchor, bridge.hashes(a, entries)));
+    assertEquals(
+        Set.of("expiry"), pollAfter(HOUR).keySet(), "only the reverse stream's set is left");
+    assertFalse(isPaused());
+  }
+
+  @Test
+  void aFalseBundleNumberIsAnAlert() throws Exception {
+    bridge.sendInOneBlock(3);
+    bridge.relay(a);
+    assertEquals(Map.of(), pollAfter(HOUR));
+    bridge.transfer(a, 1, HOLDER);
+    bridge.transfer(a, 1, HOLDER);
+    bridge.relay(a);
+    pollAfter(HOUR);
+    assertAlert("bundle_number", "entry 6 in bundle 3", "has it in bundle 4");
+    assertFalse(isPaused());
+  }
+
+  @Test
+  void governanceIsReportedAlsoIfItChangedWhileTheWatcherWasStopped() throws Exception {
+    assertEquals(Map.of(), pollAfter(HOUR));
+    watcher.close();
+    b.send(b.bridge(), b.bridge().setGuardian(AuditedBridge.REFUND_TO));
+    b.send(
+        b.bridge(), b.bridge().setLimit(bridge.token(b), a.id, BigInteger.ZERO, BigInteger.ZERO));
+    b.send(b.outbox(), b.outbox().announceReplacement(a.id));
+    openWatcher();
+    pollAfter(Duration.ofHours(25));
+    assertAlert(
+        "change",
+        "the guardian of the TokenBridge on chain 31452 is now " + AuditedBridge.REFUND_TO,
+        "is now none");
+    assertAlert("guardian", AuditedBridge.REFUND_TO);
+    assertAlert("replacement", "chain 31452");
+
+    b.send(b.inbox(), b.inbox().renewTable(a.id, foreignSet()));
+    assertFalse(pollAfter(Duration.ofDays(27)).containsKey("change"));
+    assertAlert("mismatch", "is not in the source's registry");
+    assertAlert("expiry", "expires at");
+  }
+
+  @Test
+  void theProcessAlertsAndPausesAfterAKill() throws Exception {
+    List<String> posted = new CopyOnWriteArrayList<>();
+    try (StubHttpServer hook =
+        StubHttpServer.responding(body -> String.valueOf(posted.add(body)))) {
+      try (WatcherProcess first = launch("--webhook=" + hook.url())) {
+        await(first, first::isUpToDate);
+        assertTrue(first.api().isReady());
+        TestCli.assertContains(
+            TestCli.runFailing(
+                "watch",
+                a.path.toString(),
+                b.path.toString(),
+                "--data-dir=" + folder.resolve("data")),
+            "another watcher");
+        bridge.transfer(a, 1, HOLDER);
+        bridge.deliver(a, List.of(forge(Forgery.PAYOUT)));
+        await(first, () -> posted.toString().contains("no guardian's key"));
+        assertFalse(first.api().isReady());
+        first.process().killNow();
+      }
+      assertFalse(isPaused());
+      try (WatcherProcess second =
+          launch(
+              "--webhook=" + hook.url(),
+              "--key=" + b.key,
+              "--at=" + b.id,
+              "--pause-unchecked=never")) {
+        await(second, () -> isPaused() && posted.toString().contains("resolved"));
+        TestCli.assertContains(posted.toString(), "mallard recover report --from " + a.id);
+        try (Stream<Path> files = Files.list(folder.resolve("data"))) {
+          assertEquals(1, files.filter(file -> file.toString().contains("evidence-")).count());
+        }
+      }
+    }
+  }
+
+  private WatcherProcess launch(String... options) throws IOException {
+    return WatcherProcess.start(
+        folder,
+        Stream.concat(
+                Stream.of(a.path.toString(), b.path.toString(), "--head-age-max=0"),
+                Stream.of(options))
+            .toList(),
+        command -> ChildProcess.start("watcher", command, folder, folder.resolve("log")));
+  }
+
+  private static void await(WatcherProcess watcher, Callable<Boolean> condition) {
+    waitForProcess(
+        watcher.process()::logTail, Duration.ofMinutes(3), Duration.ofMillis(300), condition);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --key=k.json | add --pause-unchecked
+          --key=k.json --pause-unchecked=1h | a number of seconds
+          --key=k.json --pause-unchecked=5 | shorter than --grace
+          --pause-unchecked=600 | add --key
+          --rpc-quorum=2 | which has 1
+          --rpc=http://127.0.0.1/?key=secret | needs its chain
+          --rpc=7=http://127.0.0.1/secret | not watched
+          --rpc=31451=http://127.0.0.1 --rpc=31451=http://127.0.0.1/ | twice
+          --clock-margin=0 | not between
+          --at=7 | not a watched chain
+          --api-host=0.0.0.0 | --api-token-file
+          """)
+  void badOptionsAreRefused(String options, String error) {
+    String output =
+        TestCli.output(
+            Stream.concat(
+                    Stream.of("watch", a.path.toString(), b.path.toString()),
+                    Stream.of(options.split(" ", -1)))
+                .toArray(String[]::new));
+    TestCli.assertContains(output, error, "--help");
+    assertFalse(output.contains("secret"), output);
+  }
+}

@@ -1,0 +1,135 @@
+package dev.mallard.testnet.clients;
+
+import static dev.mallard.fixture.Waiter.waitForProcess;
+import static dev.mallard.testnet.clients.ManualTokens.ALGO;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.algorand.message.EventSearch;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.model.pause.Part;
+import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.demo.forgery.WatcherProcess;
+import dev.mallard.testnet.localnet.process.ChildProcess;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Runs {@code mallard watch} on a dev-mode algod and anvil. */
+@Tag("clients")
+final class AlgorandWatchTest extends AlgorandAuditTestBase {
+  @AutoClose private WatcherProcess watcher;
+
+  private void startWatcher(String... options) throws IOException {
+    List<String> all =
+        new ArrayList<>(
+            List.of(
+                "proxy/algorand.toml",
+                "evm.toml",
+                "--key=0.json",
+                "--pause-unchecked=never",
+                "--head-age-max=0",
+                "--clock-margin=1"));
+    all.addAll(List.of(options));
+    watcher =
+        WatcherProcess.start(
+            temp,
+            all,
+            command -> ChildProcess.start("watcher", command, temp, temp.resolve("watcher.log")));
+  }
+
+  private void await(Callable<Boolean> condition) {
+    waitForProcess(
+        () -> watcher.status() + watcher.process().logTail(),
+        Duration.ofMinutes(3),
+        Duration.ofMillis(300),
+        condition);
+  }
+
+  private boolean isPaused(ChainDescriptor at, RsmId with) throws IOException {
+    return chains.open(at).pause(Part.TOKEN_BRIDGE, BigInteger.valueOf(with.value())).isPaused();
+  }
+
+  private void finalizeEvm() throws IOException {
+    bridge.evm.chain().chain().node().order("anvil_mine", 3);
+  }
+
+  private JsonNode evidence() throws IOException {
+    try (var files = Files.newDirectoryStream(temp.resolve("data"), "evidence-*.json")) {
+      return JsonMapper.shared().readTree(Files.readString(files.iterator().next()));
+    }
+  }
+
+  private OutboxEntry sendToEvm() throws IOException {
+    return new EventSearch(bridge.algorand)
+        .sent(toEvm(ALGO, 1, Fate.ARRIVES), Optional.empty(), (_, event) -> event.entry())
+        .found()
+        .orElseThrow();
+  }
+
+  @Test
+  void aForgedPayoutOfTheWholeEscrowIsPausedOnAlgorand() throws IOException {
+    tokens.limitOnAlgorand(ALGO, true);
+    finalizeEvm();
+    startWatcher();
+    await(() -> watcher.status().hasNonNull("auditedAt"));
+    toAlgorand(ALGO, 1, Fate.ARRIVES);
+    OutboxEntry forged = withAmount(bridge.evm.sent().getLast().entry(), amount(ALGO, 300));
+    watcher.process().pause();
+    bridge.accept(forged);
+    bridge.execute(forged);
+    finalizeEvm();
+    watcher.process().resume();
+
+    await(
+        () -> isPaused(proxied(), ManualBridge.EVM) && watcher.alert("forged_payouts").isPresent());
+
+    assertTrue(algod.client().status().lastRound() - evidence().at("/proof/block").asLong() <= 5);
+    assertFalse(isPaused(evmFile(), ManualBridge.ALGORAND));
+    await(() -> !evidence().path("deliveries").isEmpty());
+    String payout = "31337-4160-" + forged.index();
+    assertTrue(watcher.alert("forged_payouts").orElseThrow().endsWith(payout));
+    cli.expect(0, "council call TokenBridge.prolongPause 31337 --at 4160" + bridge.asAdmin);
+    cli.expect(0, "council call TokenBridge.cancel " + payout + " --at 4160" + bridge.asAdmin);
+    await(() -> watcher.lacksAlert("forged_payouts"));
+    assertEquals(amount(ALGO, 300), row(audit(), ALGO).origin().escrow());
+  }
+
+  @Test
+  void aPrunedAlgodGivesNoProofAndBreaksTheQuorum() throws IOException {
+    OutboxEntry sent = sendToEvm();
+    sendToEvm();
+    bridge.deliverToEvm(withAmount(sent, amount(ALGO, 5)));
+    finalizeEvm();
+    prune();
+    startWatcher(
+        "--grace=1",
+        "--rpc-quorum=2",
+        "--rpc=4160=" + proxy.url(),
+        "--rpc=4160=" + bridge.algorand.file().rpc(),
+        "--rpc=31337=" + evmFile().rpc(),
+        "--rpc=31337=" + evmFile().rpc() + "?second");
+    await(() ->
+        watcher
+            .alert("unchecked")
+            .filter(text -> text.contains("has pruned") && text.contains("refutes"))
+            .isPresent());
+    assertFalse(isPaused(evmFile(), ManualBridge.ALGORAND));
+
+    proxy.oldestBlock = 0;
+
+    await(() -> isPaused(evmFile(), ManualBridge.ALGORAND));
+  }
+}

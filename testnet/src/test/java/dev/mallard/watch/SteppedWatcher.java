@@ -1,0 +1,72 @@
+package dev.mallard.watch;
+
+import dev.mallard.family.Chains;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The watcher's real checks, run on the test's thread and by the test's clock. */
+public final class SteppedWatcher implements AutoCloseable {
+  public static final Duration MARGIN = Duration.ofSeconds(30);
+
+  private final WatchContext context;
+  private final BridgeWatch watch;
+  private Instant now;
+
+  /** Creates a watcher that pauses only on proof. */
+  public SteppedWatcher(
+      Path folder, Chains chains, List<WatchedEndpoints> sides, int quorum, Instant start)
+      throws IOException {
+    now = start;
+    WatchStore store = WatchStore.open(folder, Set.of());
+    WatchSettings settings =
+        new WatchSettings(
+            quorum,
+            Duration.ZERO,
+            Duration.ofHours(1),
+            MARGIN,
+            MARGIN,
+            Optional.empty(),
+            Duration.ZERO);
+    context =
+        new WatchContext(
+            settings,
+            () -> now,
+            Runnable::run,
+            store,
+            new Alerts(store, () -> now, /* hasWebhook= */ false));
+    watch = BridgeWatch.open(context, chains, sides.getFirst(), sides.getLast());
+  }
+
+  /** Polls the stream from the first chain, and returns its number of verified entries. */
+  public long pollFirst(Instant time) {
+    now = time;
+    watch.streams().getFirst().poll();
+    return watch.streams().getFirst().status().map(StreamWatch.Status::verified).orElse(0L);
+  }
+
+  /** Polls both streams. The audit is due once an hour. */
+  public void poll(Instant time) {
+    now = time;
+    watch.streams().forEach(StreamWatch::poll);
+    watch.audit().poll();
+  }
+
+  /** Returns the details of the active alerts, by kind. */
+  public Map<String, String> alerts() {
+    return context.alerts().active().stream()
+        .collect(
+            Collectors.toMap(alert -> alert.kind().label(), Alert::detail, (a, b) -> a + "\n" + b));
+  }
+
+  @Override
+  public void close() throws IOException {
+    context.store().close();
+  }
+}
