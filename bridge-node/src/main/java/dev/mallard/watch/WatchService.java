@@ -18,15 +18,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /** A running watcher of one connection. It is safe to kill at any instant. */
 public final class WatchService implements AutoCloseable {
   private static final Duration HOUSEKEEPING_INTERVAL = Duration.ofSeconds(1);
 
-  /** Four loops, and the tasks of the pollers, which have at most one for each endpoint. */
+  /** Twice what the loops and pollers need with eight endpoints on each chain. */
+  private static final int THREADS_MAX = 512;
+
   private final ExecutorService threads =
-      Executors.newCachedThreadPool(Thread.ofPlatform().name("watch-", 1).daemon().factory());
+      new ThreadPoolExecutor(
+          0,
+          THREADS_MAX,
+          1,
+          TimeUnit.MINUTES,
+          new SynchronousQueue<>(),
+          Thread.ofPlatform().name("watch-", 1).daemon().factory());
 
   private final Chains chains = new Chains(Access.COMMAND);
   private final HttpListener listener = new HttpListener();

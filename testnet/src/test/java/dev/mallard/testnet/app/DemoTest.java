@@ -65,11 +65,11 @@ final class DemoTest {
             "demo",
             "--forgery",
             "--stakes",
-            "1/3,1",
+            "1,1/3,1",
             "--dir",
             temp.resolve("forgery").toString()),
         "1 of 2 validators",
-        "5 ETH of at most 10");
+        "5 ETHA of at most 10");
   }
 
   @Test
