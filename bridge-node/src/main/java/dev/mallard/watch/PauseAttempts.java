@@ -2,14 +2,18 @@ package dev.mallard.watch;
 
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.chain.Printable;
 import dev.mallard.stake.RsmId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Sends a stream's pause in the background, and checks between pauses that one could be sent. */
 final class PauseAttempts {
+  private static final Logger LOG = LoggerFactory.getLogger(PauseAttempts.class);
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
 
@@ -20,6 +24,7 @@ final class PauseAttempts {
   private final boolean hasGuardian;
   private Instant lastAttempt = Instant.EPOCH;
   private int turn;
+  private Optional<String> loggedError = Optional.empty();
 
   PauseAttempts(WatchContext context, WatchedStream stream) {
     this.context = context;
@@ -38,6 +43,14 @@ final class PauseAttempts {
    * another endpoint's attempt, which may have been swallowed: the chain refuses a second pause.
    */
   void pause(List<Integer> endpoints) {
+    Optional<String> error = error();
+    if (error.isPresent() && !error.equals(loggedError)) {
+      LOG.error(
+          "The pause on {} failed, and will be retried: {}",
+          chainLabel(chain),
+          Printable.of(error.get()));
+    }
+    loggedError = error;
     if (!hasGuardian
         || Duration.between(lastAttempt, context.now()).abs().compareTo(RETRY_INTERVAL) < 0) {
       return;

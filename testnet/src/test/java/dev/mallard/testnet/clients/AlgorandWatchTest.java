@@ -36,7 +36,7 @@ final class AlgorandWatchTest extends AlgorandAuditTestBase {
     List<String> all =
         new ArrayList<>(
             List.of(
-                "proxy/algorand.toml",
+                "algorand.toml",
                 "evm.toml",
                 "--key=0.json",
                 "--pause-unchecked=never",
