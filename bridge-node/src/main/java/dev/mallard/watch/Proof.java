@@ -17,7 +17,7 @@ record Proof(Instant provenAt, long block, List<Finding> findings) {
   /** A position that an endpoint of the destination has shown, and the responses that refute it. */
   record Finding(String endpoint, Sighting sighting, List<Response> source) {}
 
-  /** What one endpoint of the source has returned for a position. */
+  /** One source endpoint's result for a position. */
   record Response(String endpoint, SourceCheck.Result result) {}
 
   String describe(StreamId stream) {

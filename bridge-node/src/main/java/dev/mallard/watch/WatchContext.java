@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 
 /**
- * What the parts of a watcher share.
+ * The settings and services that all parts of a watcher use.
  *
- * @param workers runs the tasks that wait for a chain, each at once
+ * @param workers runs blocking RPC tasks, and must start each without queueing it
  */
 record WatchContext(
     WatchSettings settings,
