@@ -19,6 +19,7 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -29,6 +30,18 @@ import java.util.function.BiPredicate;
 public interface History {
   /** Returns the Outbox's accumulator after an earlier entry, if the chain's node still has it. */
   Optional<Hash32> accumulatorAt(RsmId destination, long count) throws IOException;
+
+  /**
+   * Returns a stream's position after {@code count} entries, unless it is pruned.
+   *
+   * @param sent a known position of the Outbox, with at least as many entries
+   */
+  default Optional<StreamPosition> positionAt(
+      RsmId destination, BigInteger count, StreamPosition sent) throws IOException {
+    return count.equals(sent.count())
+        ? Optional.of(sent)
+        : accumulatorAt(destination, count.longValue()).map(acc -> new StreamPosition(count, acc));
+  }
 
   /**
    * Passes sent entries and their block numbers to a reader, newest first, until it returns true.

@@ -77,7 +77,8 @@ public record SourceCheck(Deployment source, RsmId destination) {
       boolean isAbsent = time.isAfter(sentBy) && !mayBeInLaterBlock(accepted);
       return new Result(isAbsent ? Outcome.ABSENT : Outcome.PENDING, finalized.block(), time, sent);
     }
-    Optional<StreamPosition> genuine = positionAt(accepted, sent);
+    Optional<StreamPosition> genuine =
+        source.history().positionAt(destination, accepted.count(), sent);
     Outcome outcome = Outcome.UNREADABLE;
     if (genuine.equals(Optional.of(accepted))) {
       outcome = Outcome.GENUINE;
@@ -93,18 +94,8 @@ public record SourceCheck(Deployment source, RsmId destination) {
   private boolean mayBeInLaterBlock(StreamPosition accepted) throws IOException {
     StreamPosition newest = source.outbox().stream(destination);
     return newest.last() >= accepted.last()
-        && positionAt(accepted, newest).stream().allMatch(accepted::equals);
-  }
-
-  /** Returns the source's position after as many entries as were accepted, unless it is pruned. */
-  private Optional<StreamPosition> positionAt(StreamPosition accepted, StreamPosition sent)
-      throws IOException {
-    return sent.last() == accepted.last()
-        ? Optional.of(sent)
-        : source
-            .history()
-            .accumulatorAt(destination, accepted.last())
-            .map(acc -> new StreamPosition(accepted.count(), acc));
+        && source.history().positionAt(destination, accepted.count(), newest).stream()
+            .allMatch(accepted::equals);
   }
 
   /** Verifies a position from a log, which may belong to an abandoned fork, against the state. */

@@ -10,7 +10,6 @@ import dev.mallard.family.model.stream.Opening;
 import dev.mallard.family.model.stream.StreamPosition;
 import dev.mallard.family.model.token.BridgePeer;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -269,17 +268,14 @@ public final class Comparison {
           FORGED);
       return;
     }
-    Optional<Hash32> genuine =
-        count.equals(sent.count())
-            ? Optional.of(sent.acc())
-            : source.history().accumulatorAt(destination.id(), count.longValue());
+    Optional<StreamPosition> genuine = source.history().positionAt(destination.id(), count, sent);
     if (genuine.isEmpty()) {
       add(
           Code.ACCUMULATOR,
           Severity.WARNING,
           "could not compare " + held + ": the source's RPC node did not return that entry",
           "use a node that keeps logs, or repeat when no message is in flight");
-    } else if (genuine.get().equals(accepted.acc())) {
+    } else if (genuine.get().equals(accepted)) {
       add(Code.ACCUMULATOR, Severity.OK, held + " matches the source chain", "");
     } else {
       add(Code.ACCUMULATOR, Severity.ERROR, held + " does not match the source chain", FORGED);
