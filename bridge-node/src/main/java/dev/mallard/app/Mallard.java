@@ -277,7 +277,8 @@ public final class Mallard extends CommandGroup {
             ? PrivateKeys.PHRASE_IN_ARGUMENTS
             : PrivateKeys.redact(
                 lines(Urls.maskLogins(String.valueOf(error.getMessage()), arguments)));
-    command.getErr().println("mallard: " + message);
+    // picocli adds its own prefix to the errors of option groups.
+    command.getErr().println("mallard: " + message.replaceFirst("^Error: ", ""));
     command.getErr().println("See " + command.getCommandSpec().qualifiedName() + " --help");
 
     command.getErr().flush();

@@ -183,6 +183,11 @@ final class CommandTreeTest {
   }
 
   @Test
+  void anErrorInAnOptionGroupHasOnePrefix() {
+    TestCli.assertContains(TestCli.output("sim"), "mallard: Missing required argument");
+  }
+
+  @Test
   void subcommandPrintsTheVersion() {
     assertContains(TestCli.run("key", "new", "--version"), TestCli.run("--version"), "mallard ");
   }
