@@ -15,6 +15,8 @@ import java.util.function.Supplier;
 /** The watcher's REST operations: status, health and metrics. None of them blocks. */
 record WatchRoutes(
     List<StreamWatch> streams, Alerts alerts, Supplier<Optional<Instant>> auditedAt) {
+  static final String OPENAPI = "/dev/mallard/watch/openapi.yaml";
+
   record Status(
       String version,
       boolean ready,
@@ -24,9 +26,10 @@ record WatchRoutes(
 
   List<Operation> operations() {
     return List.of(
-        Operation.get(
-            "/v1/watch",
-            to -> to.sendText(Operation.JSON, WatchStore.JSON.writeValueAsString(status()))),
+        Operation.get("/", to -> to.sendText(Operation.TEXT, "Mallard watcher: see /v1/watch.\n"))
+            .producing(Operation.TEXT),
+        Operation.get("/v1/watch", this::sendStatus),
+        NodeRoutes.openApi(NodeRoutes.readDocument(OPENAPI)),
         Operation.get(Operation.LIVE, to -> to.sendJson(Map.of("live", true))),
         Operation.get(Operation.READY, this::ready),
         Operation.get("/metrics", to -> to.sendText(NodeRoutes.METRICS, metrics()))
@@ -41,6 +44,10 @@ record WatchRoutes(
         seen.size() == streams.size()
             && active.stream().noneMatch(alert -> alert.kind().isCritical());
     return new Status(Release.version(), isReady, auditedAt.get(), seen, active);
+  }
+
+  private void sendStatus(Exchange exchange) {
+    exchange.sendText(Operation.JSON, WatchStore.JSON.writeValueAsString(status()));
   }
 
   private void ready(Exchange exchange) {

@@ -48,18 +48,28 @@ public record NodeRoutes(NodeView view) {
         Operation.get(Operation.READY, this::ready),
         Operation.get("/metrics", to -> to.sendText(METRICS, metrics.get()))
             .producing(Operation.TEXT),
-        Operation.get("/openapi.yaml", to -> to.sendText(YAML, document)).producing(YAML));
+        openApi(document));
+  }
+
+  /** Returns the operation that serves an OpenAPI document. Error responses refer to its path. */
+  public static Operation openApi(String document) {
+    return Operation.get("/openapi.yaml", to -> to.sendText(YAML, document)).producing(YAML);
   }
 
   /** Returns the text that is served at {@code /openapi.yaml}. */
   public static String openApiDocument() {
-    try (InputStream in = NodeRoutes.class.getResourceAsStream(OPENAPI)) {
+    return readDocument(OPENAPI);
+  }
+
+  /** Reads an OpenAPI document from the class path. */
+  public static String readDocument(String resource) {
+    try (InputStream in = NodeRoutes.class.getResourceAsStream(resource)) {
       if (in == null) {
-        throw new IllegalStateException("the build is missing " + OPENAPI);
+        throw new IllegalStateException("the build is missing " + resource);
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException broken) {
-      throw new IllegalStateException("the jar with " + OPENAPI + " cannot be read", broken);
+      throw new IllegalStateException("the jar with " + resource + " cannot be read", broken);
     }
   }
 
