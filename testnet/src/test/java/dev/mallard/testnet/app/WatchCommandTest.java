@@ -95,16 +95,20 @@ final class WatchCommandTest {
   }
 
   private void openWatcher() throws IOException {
+    watcher = guard(bridge, chains, folder);
+  }
+
+  /** Returns a watcher with the key of chain B's guardian. */
+  static SteppedWatcher guard(AuditedBridge bridge, Chains chains, Path folder) throws IOException {
     AccountKey guardian = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(1));
-    watcher =
-        new SteppedWatcher(
-            folder,
-            chains,
-            List.of(
-                new WatchedEndpoints(List.of(a.file()), Optional.empty()),
-                new WatchedEndpoints(List.of(b.file()), Optional.of(guardian))),
-            1,
-            chains.open(b.file()).time());
+    return new SteppedWatcher(
+        folder,
+        chains,
+        List.of(
+            new WatchedEndpoints(List.of(bridge.a.file()), Optional.empty()),
+            new WatchedEndpoints(List.of(bridge.b.file()), Optional.of(guardian))),
+        1,
+        chains.open(bridge.b.file()).time());
   }
 
   private Map<String, String> pollAfter(Duration time) throws IOException {

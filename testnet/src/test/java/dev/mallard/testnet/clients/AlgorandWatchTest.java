@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.algorand.message.EventSearch;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.pause.Part;
 import dev.mallard.stake.RsmId;
@@ -29,7 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Runs {@code mallard watch} on a dev-mode algod and anvil. */
 @Tag("clients")
-final class AlgorandWatchTest extends AlgorandAuditTestBase {
+class AlgorandWatchTest extends AlgorandAuditTestBase {
   @AutoClose private WatcherProcess watcher;
 
   private void startWatcher(String... options) throws IOException {
@@ -101,7 +102,9 @@ final class AlgorandWatchTest extends AlgorandAuditTestBase {
     await(() -> !evidence().path("deliveries").isEmpty());
     String payout = "31337-4160-" + forged.index();
     assertTrue(watcher.alert("forged_payouts").orElseThrow().endsWith(payout));
-    cli.expect(0, "council call TokenBridge.prolongPause 31337 --at 4160" + bridge.asAdmin);
+    if (generation() == Generation.CURRENT) {
+      cli.expect(0, "council call TokenBridge.prolongPause 31337 --at 4160" + bridge.asAdmin);
+    }
     cli.expect(0, "council call TokenBridge.cancel " + payout + " --at 4160" + bridge.asAdmin);
     await(() -> watcher.lacksAlert("forged_payouts"));
     assertEquals(amount(ALGO, 300), row(audit(), ALGO).origin().escrow());
