@@ -2,8 +2,8 @@ package dev.mallard.provider;
 
 import dev.mallard.chain.cometbft.LightClientOptions;
 import dev.mallard.chain.evm.ChainProfile;
-import dev.mallard.chain.evm.EvmOptions;
 import dev.mallard.chain.evm.ProfileKey;
+import dev.mallard.chain.internal.QuorumSetting;
 import dev.mallard.chain.spi.ChainSettings;
 import dev.mallard.chain.spi.ConfiguredChain;
 import dev.mallard.chain.spi.ConnectorProvider;
@@ -12,14 +12,12 @@ import dev.mallard.stake.BridgeAddress;
 import java.net.URI;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** Provides the {@code evm} chain family: chains with the bridge's contracts. */
 public final class EvmProvider implements ConnectorProvider {
-  private static final String RPC_QUORUM = "rpc-quorum";
 
   @Override
   public String family() {
@@ -29,7 +27,8 @@ public final class EvmProvider implements ConnectorProvider {
   @Override
   public Set<String> keys() {
     Set<String> keys = new HashSet<>(secretKeys());
-    keys.addAll(List.of("outbox", "inbox", "registry", "bridge", "deployment-block", RPC_QUORUM));
+    keys.addAll(
+        List.of("outbox", "inbox", "registry", "bridge", "deployment-block", QuorumSetting.KEY));
     keys.addAll(List.of(ProofsReader.TRUSTED_BLOCK, ProofsReader.TRUSTING_DAYS));
     Stream.of(ProfileKey.values()).forEach(key -> keys.add(key.toString()));
     return keys;
@@ -55,7 +54,7 @@ public final class EvmProvider implements ConnectorProvider {
     reportDuplicateAddress(fields, "bridge", bridge, "outbox", outbox);
     reportDuplicateAddress(fields, "bridge", bridge, "inbox", inbox);
     Optional<Long> deploymentBlock = fields.number("deployment-block", 0, Long.MAX_VALUE);
-    int quorum = rpcQuorum(fields, rpcUrls);
+    int quorum = QuorumSetting.read(fields, "rpc-urls", rpcUrls);
     Optional<LightClientOptions> proofs = new ProofsReader(fields).read();
     ChainProfile profile =
         ChainProfile.read(
@@ -74,40 +73,6 @@ public final class EvmProvider implements ConnectorProvider {
                 proofs,
                 profile,
                 quorum));
-  }
-
-  /**
-   * Reads the {@code rpc-quorum} setting, the number of RPC endpoints that must agree. Reports a
-   * configuration error if it exceeds the number of URLs. With a quorum above 1, an endpoint that
-   * is listed twice is also an error, because it would count twice.
-   */
-  private static int rpcQuorum(ChainSettings fields, Optional<List<URI>> rpcUrls) {
-    int quorum = fields.integer(RPC_QUORUM, 1, EvmOptions.RPC_URLS_MAX, 1);
-    List<URI> urls = rpcUrls.orElse(List.of());
-    if (quorum > 1 && rpcUrls.isPresent()) {
-      if (urls.stream().map(EvmProvider::target).distinct().count() < urls.size()) {
-        fields.note(
-            RPC_QUORUM,
-            "chain.rpc-urls lists an endpoint twice, so it would count twice towards the quorum:"
-                + " remove the duplicate");
-      } else if (quorum > urls.size()) {
-        fields.note(
-            RPC_QUORUM,
-            "write at most " + urls.size() + ", the number of chain.rpc-urls, or add URLs");
-      }
-    }
-    return quorum;
-  }
-
-  /**
-   * Returns a URL's host, port, path and query in a normal form, without credentials or a trailing
-   * slash.
-   */
-  private static String target(URI url) {
-    String path = String.valueOf(url.getRawPath()).replaceAll("/+$", "");
-    int defaultPort = "https".equals(url.getScheme()) ? 443 : 80;
-    int port = url.getPort() < 0 ? defaultPort : url.getPort();
-    return url.getHost().toLowerCase(Locale.ROOT) + ":" + port + path + "?" + url.getRawQuery();
   }
 
   /**

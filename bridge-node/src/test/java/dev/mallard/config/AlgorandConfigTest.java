@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.algorand.AlgorandProvider;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -67,6 +68,31 @@ final class AlgorandConfigTest {
         ConfigFolder.errors(example.read(Map.of(), Map.of("chain.algod-token-file", TOKEN)));
     assertEquals(1, errors.size(), errors::toString);
     assertFalse(errors.toString().contains(TOKEN), errors::toString);
+  }
+
+  private ConfigResult withQuorum(String second, String quorum) throws IOException {
+    return example.read(
+        Map.of(),
+        Map.of("chain.algod-urls", "http://one.test," + second, "chain.rpc-quorum", quorum));
+  }
+
+  @Test
+  void theQuorumReachesTheConnector() throws IOException {
+    NodeConfig config = ConfigFolder.validConfig(withQuorum("http://two.test", "2"));
+    assertEquals(
+        2, AlgorandProvider.optionsOf(config.chain().familyConfig()).orElseThrow().quorum());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "http://two.test, 3, the number of chain.algod-urls",
+    "http://two.test, 0, chain.rpc-quorum",
+    "http://token:secret@ONE.test:80/, 2, chain.algod-urls lists an endpoint twice"
+  })
+  void aQuorumThatCannotProtectIsRefused(String second, String quorum, String remedy)
+      throws IOException {
+    String errors = ConfigFolder.errors(withQuorum(second, quorum)).toString();
+    assertTrue(errors.contains(remedy), errors);
   }
 
   private ConfigResult withRemote(String lines) throws IOException {

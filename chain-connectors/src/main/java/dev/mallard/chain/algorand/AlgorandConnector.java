@@ -110,7 +110,8 @@ public final class AlgorandConnector implements ChainConnector {
       InstantSource clock) {
     this.options = options;
     this.clock = clock;
-    this.pool = new AlgodPool(chain, options.genesisHash(), options.algods(), clock);
+    this.pool =
+        new AlgodPool(chain, options.genesisHash(), options.algods(), options.quorum(), clock);
     this.state = new BridgeState(pool, options.apps());
     this.blocks = new BlockReader(pool, state.apps());
     this.rounds = new RoundStates(state, blocks);
@@ -235,6 +236,7 @@ public final class AlgorandConnector implements ChainConnector {
 
   @Override
   public Optional<ChainHistory> history() {
+    // Only the message index reads history, so one archival algod is enough.
     AlgodPool own = new AlgodPool(rsm(), options.genesisHash(), options.algods(), clock);
     return Optional.of(
         new PastBlocks(new BlockReader(own, state.apps()), options.deploymentRound()));
@@ -323,7 +325,7 @@ public final class AlgorandConnector implements ChainConnector {
 
   @Override
   public List<Mistake> mistakes(StreamId outgoing) throws ChainUnavailableException {
-    return pool.call(algod -> new DeploymentCheck(options).mistakes(algod, rsm()));
+    return pool.state(algod -> new DeploymentCheck(options).mistakes(algod, rsm()));
   }
 
   @Override
@@ -375,6 +377,11 @@ public final class AlgorandConnector implements ChainConnector {
   @Override
   public List<EndpointStatus> endpoints() {
     return pool.endpoints();
+  }
+
+  @Override
+  public int endpointQuorum() {
+    return options.quorum();
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.mallard.chain.TextFile;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.http.TokenUrl;
+import dev.mallard.chain.internal.QuorumSetting;
 import dev.mallard.chain.spi.ChainSettings;
 import dev.mallard.chain.spi.ConfiguredChain;
 import dev.mallard.chain.spi.ConnectorProvider;
@@ -53,7 +54,8 @@ public final class AlgorandProvider implements ConnectorProvider {
 
   @Override
   public Set<String> keys() {
-    return Set.of(URLS, TOKEN_FILE, GENESIS_HASH, OUTBOX, INBOX, REGISTRY, DEPLOYMENT);
+    return Set.of(
+        URLS, TOKEN_FILE, GENESIS_HASH, OUTBOX, INBOX, REGISTRY, DEPLOYMENT, QuorumSetting.KEY);
   }
 
   /** An operator may write the token itself in place of its file. */
@@ -75,6 +77,7 @@ public final class AlgorandProvider implements ConnectorProvider {
     Optional<Long> inbox = settings.number(INBOX, 1, Long.MAX_VALUE);
     Optional<Long> registry = settings.number(REGISTRY, 1, Long.MAX_VALUE);
     Optional<Long> deployment = settings.number(DEPLOYMENT, 0, Long.MAX_VALUE);
+    int quorum = QuorumSetting.read(settings, URLS, urls);
     if (Stream.of(urls, token, genesisHash, outbox, inbox, registry, deployment)
         .anyMatch(Optional::isEmpty)) {
       return Optional.empty();
@@ -88,7 +91,8 @@ public final class AlgorandProvider implements ConnectorProvider {
                 outbox.orElseThrow(),
                 inbox.orElseThrow(),
                 registry.orElseThrow(),
-                deployment.orElseThrow())));
+                deployment.orElseThrow(),
+                quorum)));
   }
 
   private static Optional<String> token(ChainSettings settings) {

@@ -43,7 +43,7 @@ record DeploymentCheck(AlgorandOptions options) {
         .ifPresent(mistakes::add);
     compare(outbox.get(), "registry", AlgorandProvider.REGISTRY, options.registry())
         .ifPresent(mistakes::add);
-    long lastRound = algod.status().lastRound();
+    long lastRound = algod.stateRound();
     if (options.deploymentRound() > lastRound) {
       mistakes.add(
           new Mistake(
@@ -72,9 +72,11 @@ record DeploymentCheck(AlgorandOptions options) {
         }
       }
     }
-    // The connector asks every algod for an old block, so the longest history counts.
+    // The connector asks every algod for an old block, and needs it from a quorum of them.
     histories.stream()
-        .max(Comparator.comparingLong(BlockHistory::kept))
+        .sorted(Comparator.comparingLong(BlockHistory::kept).reversed())
+        .skip(options.quorum() - 1L)
+        .findFirst()
         .map(DeploymentCheck::describe)
         .ifPresent(checks::add);
     return checks;

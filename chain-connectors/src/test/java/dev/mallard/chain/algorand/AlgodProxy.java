@@ -7,6 +7,7 @@ import dev.mallard.fixture.StubHttpServer;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,6 +27,15 @@ final class AlgodProxy implements AutoCloseable {
 
   /** Selects the groups that are acknowledged and discarded, as if algod had lost its pool. */
   volatile Predicate<Bytes> loses = _ -> false;
+
+  /** The reported last round, as if algod lagged; zero for the true one. */
+  volatile long lastRound;
+
+  /** Selects the simulations that are refused. */
+  volatile Predicate<Bytes> failsSimulation = _ -> false;
+
+  /** Changes a successful response, given the request's path. */
+  volatile BiFunction<String, byte[], byte[]> edits = (_, response) -> response;
 
   private final HttpEndpoint algod;
   private final StubHttpServer server;
@@ -58,6 +68,11 @@ final class AlgodProxy implements AutoCloseable {
               404,
               "{\"message\":\"failed to retrieve information from the ledger\"}"
                   .getBytes(StandardCharsets.UTF_8));
+        } else if (path.equals("/v2/status") && lastRound > 0) {
+          String status =
+              new String(algod.getOrThrow(path), StandardCharsets.UTF_8)
+                  .replaceFirst("(\"last-round\":) *[0-9]+", "$1 " + lastRound);
+          respond(exchange, 200, status.getBytes(StandardCharsets.UTF_8));
         } else if (path.equals("/v2/transactions") && isCongested) {
           respond(
               exchange,
@@ -65,13 +80,17 @@ final class AlgodProxy implements AutoCloseable {
               "{\"message\":\"fee {0} below threshold 250\"}".getBytes(StandardCharsets.UTF_8));
         } else if (path.equals("/v2/transactions") && loses.test(Bytes.wrap(body))) {
           respond(exchange, 200, "{}".getBytes(StandardCharsets.UTF_8));
+        } else if (path.contains("/simulate") && failsSimulation.test(Bytes.wrap(body))) {
+          respond(exchange, 400, "{\"message\":\"it fails\"}".getBytes(StandardCharsets.UTF_8));
         } else if (exchange.getRequestMethod().equals("POST")) {
           respond(
               exchange,
               200,
-              algod.post(path, exchange.getRequestHeaders().getFirst("content-type"), body));
+              edits.apply(
+                  path,
+                  algod.post(path, exchange.getRequestHeaders().getFirst("content-type"), body)));
         } else {
-          respond(exchange, 200, algod.getOrThrow(path));
+          respond(exchange, 200, edits.apply(path, algod.getOrThrow(path)));
         }
       } catch (HttpStatusException e) {
         respond(exchange, e.status(), e.body().getBytes(StandardCharsets.UTF_8));

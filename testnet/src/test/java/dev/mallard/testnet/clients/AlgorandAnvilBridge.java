@@ -76,8 +76,12 @@ final class AlgorandAnvilBridge implements AutoCloseable {
    */
   void start(int validator) throws IOException {
     int preferred = validator == 0 ? AlgorandNetwork.SMALLEST : validator;
-    algorandNodes.configure(
-        validator, algorand.chainSettings(preferred, 0), evmNodes, evm.chain().file().inbox());
+    // Validator 1 needs two of three algods, and tests kill its first.
+    String settings =
+        validator == 1
+            ? algorand.chainSettings(List.of(AlgorandNetwork.SMALLEST, 1, 0), 2)
+            : algorand.chainSettings(List.of(preferred, 0), 1);
+    algorandNodes.configure(validator, settings, evmNodes, evm.chain().file().inbox());
     evmNodes.configure(validator, evm.chainSettings(), algorandNodes, algorand.inbox());
     algorandNodes.start(validator);
     evmNodes.start(validator);

@@ -135,13 +135,14 @@ final class AlgorandSide {
             .payAndCall(FAUCET, greeter, Deposits.ACCOUNT, remote, peer));
   }
 
-  /** Returns the {@code [chain]} settings of a node that uses two algods, in this order. */
-  String chainSettings(int preferred, int fallback) throws IOException {
+  /** Returns the {@code [chain]} settings of a node that uses these algods, in this order. */
+  String chainSettings(List<Integer> algods, int quorum) throws IOException {
     return String.format(
         Locale.ROOT,
         """
         family = "algorand"
-        algod-urls = ["%s", "%s"]
+        algod-urls = [%s]
+        rpc-quorum = %d
         algod-token-file = '%s'
         genesis-hash = "%s"
         outbox-app = %d
@@ -149,9 +150,11 @@ final class AlgorandSide {
         registry-app = %d
         deployment-block = %d
         """,
-        network.node(preferred).rpcUrl(),
-        network.node(fallback).rpcUrl(),
-        AlgodChain.tokenFile(network.node(preferred)),
+        algods.stream()
+            .map(node -> "'" + network.node(node).rpcUrl() + "'")
+            .collect(Collectors.joining(", ")),
+        quorum,
+        AlgodChain.tokenFile(network.node(algods.getFirst())),
         Base64.getEncoder().encodeToString(algod.genesisHash().toArray()),
         apps.outbox().id(),
         apps.inbox().id(),

@@ -44,6 +44,7 @@ public final class Algod {
 
   private final AlgodHttp http;
   private final AlgodHttp longPoll;
+  private final OptionalLong pinned;
 
   /**
    * Creates a client for a command, without connecting. The API token may be empty; one in the URL
@@ -62,6 +63,26 @@ public final class Algod {
     this.http = new AlgodHttp(url, token, timeout, throttledMax);
     // It has its own rate limit, because a gateway may refuse only this route.
     this.longPoll = new AlgodHttp(url, token, timeout.plus(BLOCK_WAIT), throttledMax);
+    this.pinned = OptionalLong.empty();
+  }
+
+  private Algod(Algod same, long round) {
+    this.http = same.http;
+    this.longPoll = same.longPoll;
+    this.pinned = OptionalLong.of(round);
+  }
+
+  /**
+   * Returns a client that reads boxes and their names after the given round in place of the last
+   * one. Algod rejects such a read once the round is more than a few rounds old.
+   */
+  public Algod at(long round) {
+    return new Algod(this, round);
+  }
+
+  /** Returns the round whose boxes this client reads. */
+  public long stateRound() throws AlgodException {
+    return pinned.isPresent() ? pinned.getAsLong() : status().lastRound();
   }
 
   /** Returns the URL for display, without credentials. */
@@ -113,6 +134,9 @@ public final class Algod {
 
   /** Returns a box at the last round, or empty if algod says that it does not exist. */
   public Optional<Box> box(long applicationId, Bytes name) throws AlgodException {
+    if (pinned.isPresent()) {
+      return boxAt(applicationId, name, pinned.getAsLong());
+    }
     return jsonIfFound(
         "/v2/applications/" + Long.toUnsignedString(applicationId) + "/box?name=" + parameter(name),
         "box not found",
@@ -121,6 +145,19 @@ public final class Algod {
             throw new IllegalArgumentException("algod returned another box");
           }
           return new Box(json.uint63("round"), json.bytes("value"));
+        });
+  }
+
+  /** Only a listing takes a round. A name sorts before all others that begin with it. */
+  private Optional<Box> boxAt(long applicationId, Bytes name, long round) throws AlgodException {
+    return json(
+        ("/v2/applications/" + Long.toUnsignedString(applicationId) + "/boxes?include=values")
+            + ("&limit=1&round=" + round + "&prefix=" + parameter(name)),
+        json -> {
+          BoxNames page = BoxNames.of(json, name, Bytes.EMPTY, 1).requireRound(round);
+          return page.names().contains(name)
+              ? Optional.of(new Box(round, BoxScan.valueOf(json.objects("boxes").getFirst())))
+              : Optional.empty();
         });
   }
 
@@ -170,20 +207,18 @@ public final class Algod {
     if (limit < 1 || limit > BoxNames.LIMIT_MAX) {
       throw new IllegalArgumentException("a page has 1 to " + BoxNames.LIMIT_MAX + " names");
     }
+    OptionalLong wanted = round.isPresent() ? round : pinned;
     String query =
         "?limit="
             + limit
             + (prefix.isEmpty() ? "" : "&prefix=" + parameter(prefix))
             + (after.isEmpty() ? "" : "&next=" + parameter(after))
-            + (round.isEmpty() ? "" : "&round=" + round.getAsLong());
+            + (wanted.isEmpty() ? "" : "&round=" + wanted.getAsLong());
     return json(
         "/v2/applications/" + Long.toUnsignedString(applicationId) + "/boxes" + query,
         json -> {
           BoxNames page = BoxNames.of(json, prefix, after, limit);
-          if (page.round() != round.orElse(page.round())) {
-            throw new IllegalArgumentException("the boxes are those of round " + page.round());
-          }
-          return page;
+          return page.requireRound(wanted.orElse(page.round()));
         });
   }
 

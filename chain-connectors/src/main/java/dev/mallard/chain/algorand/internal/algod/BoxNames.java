@@ -34,4 +34,11 @@ public record BoxNames(long round, List<Bytes> names, boolean hasMore) {
     }
     return new BoxNames(json.uint63("round"), names, hasMore);
   }
+
+  BoxNames requireRound(long requested) {
+    if (round != requested) {
+      throw new IllegalArgumentException("the boxes are those of round " + round);
+    }
+    return this;
+  }
 }

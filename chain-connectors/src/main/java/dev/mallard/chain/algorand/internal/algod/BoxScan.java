@@ -49,16 +49,10 @@ public final class BoxScan {
               path,
               body -> {
                 Json json = Json.parse(body);
-                BoxNames names = BoxNames.of(json, prefix, after, BoxNames.LIMIT_MAX);
-                if (names.round() != round) {
-                  throw new IllegalArgumentException(
-                      "the boxes are those of round " + names.round());
-                }
+                BoxNames names =
+                    BoxNames.of(json, prefix, after, BoxNames.LIMIT_MAX).requireRound(round);
                 for (Json box : json.objects("boxes")) {
-                  boxes.add(
-                      decode.apply(
-                          box.bytes("name").slice(prefix.size()),
-                          box.has("value") ? box.bytes("value") : Bytes.EMPTY));
+                  boxes.add(decode.apply(box.bytes("name").slice(prefix.size()), valueOf(box)));
                 }
                 return names;
               });
@@ -69,5 +63,9 @@ public final class BoxScan {
     }
     throw new IOException(
         "application " + application + " has more than " + BOXES_MAX + " boxes to read");
+  }
+
+  static Bytes valueOf(Json box) {
+    return box.has("value") ? box.bytes("value") : Bytes.EMPTY;
   }
 }

@@ -5,15 +5,13 @@ import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.FailureKind;
-import dev.mallard.chain.Printable;
 import dev.mallard.chain.algorand.internal.algod.Algod;
-import dev.mallard.chain.algorand.internal.algod.AlgodException;
-import dev.mallard.chain.algorand.internal.algod.MissingUpgrade;
 import dev.mallard.chain.algorand.internal.algod.NodeStatus;
+import dev.mallard.chain.algorand.internal.plan.Plan;
+import dev.mallard.chain.internal.Agreement;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,33 +19,26 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes32;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The algods of one network, in order of preference. A request goes to the one in use, and to the
- * others if that fails. An algod of another network is never used. Thread-safe.
+ * others if that fails. With a quorum above one, blocks, state and simulations come from an {@link
+ * AlgodQuorum}. An algod of another network is never used. Thread-safe.
  */
 public final class AlgodPool {
-  private static final Logger LOG = LoggerFactory.getLogger(AlgodPool.class);
-
-  /** How long a faulty algod is asked for the latest round only after the others. */
-  private static final Duration FAULT_MEMORY = Duration.ofSeconds(30);
-
   /** After this time without a block, an algod may have lost its peers. */
   private static final Duration STALL = Duration.ofSeconds(10);
 
   private final RsmId chain;
   private final Bytes32 genesisHash;
-  private final List<Member> members;
-  private final InstantSource clock;
-  private volatile Member inUse;
+  private final List<AlgodMember> members;
+  private final Optional<AlgodQuorum> quorum;
+  private volatile AlgodMember inUse;
 
   /** One or more requests to the same algod. It may be run again with another algod. */
   @FunctionalInterface
@@ -55,41 +46,39 @@ public final class AlgodPool {
     T to(Algod algod) throws IOException;
   }
 
-  /** Signals that an algod's responses contradict what this node knows. */
-  static final class FaultException extends IOException {
+  /** Signals that a group passes at some algods, but not at a quorum. It may be executable. */
+  public static final class DisputedException extends Exception {
     private static final long serialVersionUID = 1L;
-    private final EndpointStatus.State state;
 
-    FaultException(EndpointStatus.State state, Algod algod, String problem) {
-      super("algod at " + algod.name() + ": " + problem);
-      this.state = state;
+    DisputedException() {
+      super("the algods' simulations differ");
     }
   }
 
   /** The status with which an algod has just ended a wait for a new block. */
   record Announcement(Algod algod, NodeStatus status) {}
 
-  private record Condition(EndpointStatus.State state, String detail, Instant since) {}
-
-  private static final class Member {
-    private final Algod algod;
-    private final AtomicLong failures = new AtomicLong();
-    private volatile Optional<MissingUpgrade> missingUpgrade = Optional.empty();
-    private volatile Condition condition =
-        new Condition(EndpointStatus.State.UNCHECKED, "", Instant.EPOCH);
-
-    Member(Algod algod) {
-      this.algod = algod;
-    }
+  /** Creates a pool of at least one algod with a quorum of one, without connecting. */
+  public AlgodPool(RsmId chain, Bytes32 genesisHash, List<Algod> algods, InstantSource clock) {
+    this(chain, genesisHash, algods, 1, clock);
   }
 
-  /** Creates a pool of at least one algod, without connecting. */
-  public AlgodPool(RsmId chain, Bytes32 genesisHash, List<Algod> algods, InstantSource clock) {
+  /** Creates a pool in which {@code quorum} of the algods must agree on blocks and state. */
+  public AlgodPool(
+      RsmId chain, Bytes32 genesisHash, List<Algod> algods, int quorum, InstantSource clock) {
     this.chain = chain;
     this.genesisHash = genesisHash;
-    this.members = algods.stream().map(Member::new).toList();
-    this.clock = clock;
+    this.members =
+        algods.stream().map(algod -> new AlgodMember(chain, genesisHash, algod, clock)).toList();
     this.inUse = members.getFirst();
+    this.quorum =
+        quorum == 1
+            ? Optional.empty()
+            : Optional.of(new AlgodQuorum(chain, members, quorum, clock, chosen -> inUse = chosen));
+  }
+
+  int quorum() {
+    return quorum.map(AlgodQuorum::size).orElse(1);
   }
 
   public RsmId chain() {
@@ -101,17 +90,17 @@ public final class AlgodPool {
   }
 
   Algod inUse() {
-    return inUse.algod;
+    return inUse.algod();
   }
 
   /**
-   * Returns the first result. A {@link ChainUnavailableException} from the request is passed on at
-   * once, and blames no algod.
+   * Returns the first result, on which the node must neither attest nor delete stored data. A
+   * {@link ChainUnavailableException} from the request is passed on at once, and blames no algod.
    */
   public <T> T call(Request<T> request) throws ChainUnavailableException {
     List<String> problems = new ArrayList<>();
-    for (Member member : inUseFirst()) {
-      Optional<T> result = attempt(member, request, problems);
+    for (AlgodMember member : inUseFirst()) {
+      Optional<T> result = member.attempt(request, problems);
       if (result.isPresent()) {
         return result.get();
       }
@@ -119,13 +108,22 @@ public final class AlgodPool {
     throw unavailable(problems);
   }
 
-  /** Returns the first result, or empty if every algod that responds lacks the object. */
+  /**
+   * Reads boxes or constants at the newest round that a quorum has. Correct algods must give equal
+   * results for the same round.
+   */
+  public <T> T state(Request<T> request) throws ChainUnavailableException {
+    return quorum.isPresent() ? quorum.get().state(request) : call(request);
+  }
+
+  /** Returns an immutable object, or empty if fewer than a quorum of the algods have it. */
   <T> Optional<T> find(Request<T> request) throws ChainUnavailableException {
+    if (quorum.isPresent()) {
+      return quorum.get().find(request);
+    }
     List<String> problems = new ArrayList<>();
-    for (Member member : inUseFirst()) {
-      Optional<T> found =
-          attempt(member, algod -> ifPresent(algod, request), problems)
-              .flatMap(Function.identity());
+    for (AlgodMember member : inUseFirst()) {
+      Optional<T> found = member.find(request, problems).flatMap(Function.identity());
       if (found.isPresent()) {
         return found;
       }
@@ -137,19 +135,22 @@ public final class AlgodPool {
   }
 
   /**
-   * Chooses the algod to use, and returns the result of {@code read} for its last round. It is the
-   * first algod that keeps up with the network, or else the one with the highest round.
+   * Chooses the algod to use, and returns the result of {@code read} for its last round. With a
+   * quorum of one, it is the first algod that keeps up with the network, or else the one with the
+   * highest round.
    *
    * @param known a round that this node has seen; an algod that lacks it is not chosen
    * @param announced the newest status from the long poll, which replaces a request to that algod
    */
   <T> T atLastRound(long known, Optional<Announcement> announced, LongFunction<Request<T>> read)
       throws ChainUnavailableException {
+    if (quorum.isPresent()) {
+      return quorum.get().atLastRound(announced, read);
+    }
     List<String> problems = new ArrayList<>();
-    Map<Member, Long> stalled = new LinkedHashMap<>();
-    for (Member member : soundFirst()) {
-      Optional<NodeStatus> status =
-          attempt(member, _ -> statusFrom(known, member, announced), problems);
+    Map<AlgodMember, Long> stalled = new LinkedHashMap<>();
+    for (AlgodMember member : soundFirst()) {
+      Optional<NodeStatus> status = member.attempt(_ -> member.poll(known, announced), problems);
       if (status.filter(AlgodPool::isStalled).isPresent()) {
         stalled.put(member, status.get().lastRound());
       } else if (status.isPresent()) {
@@ -159,7 +160,7 @@ public final class AlgodPool {
         }
       }
     }
-    for (Map.Entry<Member, Long> each :
+    for (Map.Entry<AlgodMember, Long> each :
         stalled.entrySet().stream()
             .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
             .toList()) {
@@ -171,45 +172,68 @@ public final class AlgodPool {
     throw unavailable(problems);
   }
 
+  /**
+   * Returns a group that passes a simulation at a quorum of algods, or a failure if as many cannot
+   * plan one.
+   *
+   * @throws ChainUnavailableException if neither holds; its cause is a {@link DisputedException} if
+   *     an algod has planned a group
+   */
+  public Plan plan(Request<Plan> request) throws ChainUnavailableException {
+    return quorum.isPresent() ? quorum.get().plan(request) : call(request);
+  }
+
+  /**
+   * Runs a request at a quorum of algods or more, and returns the results in order of preference.
+   */
+  public <T> List<T> broadcast(Request<T> request) throws ChainUnavailableException {
+    return quorum.isPresent() ? quorum.get().broadcast(request) : List.of(call(request));
+  }
+
+  /**
+   * Returns a result on which correct algods can differ for a while, or empty while it lacks a
+   * quorum.
+   */
+  public <T> Optional<T> agreed(Request<T> request, Agreement.Merge<T> merge)
+      throws ChainUnavailableException {
+    return quorum.isPresent() ? quorum.get().agreed(request, merge) : Optional.of(call(request));
+  }
+
+  /** Returns whether a quorum above one has left a round several rounds behind. Never blocks. */
+  public boolean isPast(long round) {
+    return quorum.isPresent() && quorum.get().isPast(round);
+  }
+
+  /** Fails the request in which an algod has named a past round as its last. */
+  public void requireCurrent(Algod algod, long lastRound) throws IOException {
+    if (isPast(lastRound)) {
+      throw new AlgodMember.FaultException(
+          EndpointStatus.State.BEHIND,
+          algod,
+          "it is at round " + lastRound + ", behind the quorum");
+    }
+  }
+
   /** Returns the state of each algod, in order of preference. Never blocks. */
   public List<EndpointStatus> endpoints() {
-    return members.stream()
-        .map(member -> {
-          Condition condition = member.condition;
-          return new EndpointStatus(
-              member.algod.name(), condition.state(), member.equals(inUse), condition.detail());
-        })
-        .toList();
+    return members.stream().map(member -> member.status(member.equals(inUse))).toList();
   }
 
   /** Returns the failures of each algod. Never blocks. */
   public List<ChainHealth.Endpoint> health() {
-    return members.stream()
-        .map(member ->
-            new ChainHealth.Endpoint(
-                member.algod.name(),
-                member.equals(inUse),
-                member.failures.get(),
-                member.condition.detail()))
-        .toList();
+    return members.stream().map(member -> member.health(member.equals(inUse))).toList();
   }
 
   /**
    * Returns a warning if the algod in use, or a preferred one, lacks an approved consensus upgrade.
-   * The others are not asked for their status. Never blocks.
+   * The others count only with a quorum, which asks all for their status. Never blocks.
    */
   public Optional<Warning> upgradeWarning() {
-    return members.subList(0, members.indexOf(inUse) + 1).stream()
-        .flatMap(member -> upgradeWarning(member).stream())
+    return members
+        .subList(0, quorum.isPresent() ? members.size() : members.indexOf(inUse) + 1)
+        .stream()
+        .flatMap(member -> member.upgradeWarning().stream())
         .findFirst();
-  }
-
-  private static Optional<Warning> upgradeWarning(Member member) {
-    return member.missingUpgrade.map(upgrade ->
-        new Warning(
-            "consensus",
-            "algod at " + member.algod.name() + ": " + upgrade.detail(),
-            MissingUpgrade.REMEDY));
   }
 
   /** Returns an exception that names this chain and a problem. */
@@ -226,111 +250,28 @@ public final class AlgodPool {
     return unavailable(String.join("; ", problems));
   }
 
-  private <T> Optional<T> use(Member member, Request<T> request, List<String> problems)
+  private <T> Optional<T> use(AlgodMember member, Request<T> request, List<String> problems)
       throws ChainUnavailableException {
-    Optional<T> result = attempt(member, request, problems);
+    Optional<T> result = member.attempt(request, problems);
     if (result.isPresent()) {
       inUse = member;
     }
     return result;
   }
 
-  private <T> Optional<T> attempt(Member member, Request<T> request, List<String> problems)
-      throws ChainUnavailableException {
-    try {
-      if (member.condition.state() != EndpointStatus.State.HEALTHY) {
-        requireNetwork(member.algod);
-      }
-      T result = request.to(member.algod);
-      member.condition = new Condition(EndpointStatus.State.HEALTHY, "", Instant.EPOCH);
-      return Optional.of(result);
-    } catch (ChainUnavailableException e) {
-      throw e;
-    } catch (FaultException e) {
-      problems.add(blame(member, e.state, String.valueOf(e.getMessage())));
-    } catch (IOException e) {
-      problems.add(blame(member, EndpointStatus.State.FAILING, String.valueOf(e.getMessage())));
-    } catch (IllegalArgumentException malformed) {
-      String problem =
-          "algod at "
-              + member.algod.name()
-              + ": invalid data: "
-              + Printable.of(String.valueOf(malformed.getMessage()));
-      problems.add(blame(member, EndpointStatus.State.INCONSISTENT, problem));
-    }
-    return Optional.empty();
-  }
-
-  private String blame(Member member, EndpointStatus.State state, String problem) {
-    member.failures.incrementAndGet();
-    member.condition = new Condition(state, problem, clock.instant());
-    return problem;
-  }
-
-  private void requireNetwork(Algod algod) throws IOException {
-    Bytes32 found = algod.genesisHash();
-    if (!found.equals(genesisHash)) {
-      throw otherNetwork(algod, found);
-    }
-  }
-
-  static FaultException otherNetwork(Algod algod, Bytes32 found) {
-    return new FaultException(
-        EndpointStatus.State.WRONG_CHAIN,
-        algod,
-        "its network has the genesis hash "
-            + found.toBase64String()
-            + ": correct chain.algod-urls or chain.genesis-hash");
-  }
-
-  private NodeStatus statusFrom(long known, Member member, Optional<Announcement> announced)
-      throws IOException {
-    Algod algod = member.algod;
-    // Another thread may have found a later round since the announcement.
-    Optional<NodeStatus> offered =
-        announced
-            .filter(each -> each.algod().equals(algod))
-            .map(Announcement::status)
-            .filter(each -> each.lastRound() >= known);
-    NodeStatus status = offered.isPresent() ? offered.get() : algod.status();
-    if (!status.missingUpgrade().equals(member.missingUpgrade)) {
-      member.missingUpgrade = status.missingUpgrade();
-      upgradeWarning(member)
-          .ifPresent(warning ->
-              LOG.warn("chain {}: {}. To do: {}", chain, warning.detail(), warning.remedy()));
-    }
-    if (status.lastRound() < known) {
-      throw new FaultException(
-          EndpointStatus.State.BEHIND,
-          algod,
-          "it is at round " + status.lastRound() + ", behind round " + known);
-    }
-    return status;
-  }
-
   private static boolean isStalled(NodeStatus status) {
     return status.isCatchingUp() || status.sinceLastRound().compareTo(STALL) > 0;
   }
 
-  private static <T> Optional<T> ifPresent(Algod algod, Request<T> request) throws IOException {
-    try {
-      return Optional.of(request.to(algod));
-    } catch (AlgodException.NotFound e) {
-      return Optional.empty();
-    }
-  }
-
-  private List<Member> inUseFirst() {
-    Member first = inUse;
+  private List<AlgodMember> inUseFirst() {
+    AlgodMember first = inUse;
     return Stream.concat(Stream.of(first), members.stream().filter(member -> !member.equals(first)))
         .toList();
   }
 
-  private List<Member> soundFirst() {
-    Instant recent = clock.instant().minus(FAULT_MEMORY);
-    Map<Boolean, List<Member>> byFault =
-        members.stream()
-            .collect(Collectors.partitioningBy(member -> member.condition.since().isAfter(recent)));
+  private List<AlgodMember> soundFirst() {
+    Map<Boolean, List<AlgodMember>> byFault =
+        members.stream().collect(Collectors.partitioningBy(AlgodMember::hasRecentFault));
     return Stream.of(false, true)
         .flatMap(isFaulty -> byFault.getOrDefault(isFaulty, List.of()).stream())
         .toList();

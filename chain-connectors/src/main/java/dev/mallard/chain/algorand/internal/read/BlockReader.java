@@ -7,7 +7,9 @@ import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.Block;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -40,11 +42,18 @@ public final class BlockReader {
     synchronized (following) {
       Optional<BlockHead> known = Optional.ofNullable(head);
       long knownRound = known.map(last -> last.ref().number()).orElse(0L);
-      BlockHead found =
+      List<BridgeBlock> added =
           pool.atLastRound(knownRound, announced, round -> algod -> follow(algod, known, round));
+      added.forEach(this::remember);
+      BlockHead found = added.isEmpty() ? known.orElseThrow() : added.getLast().head();
       head = found;
       return found;
     }
+  }
+
+  /** Returns whether a round that one algod has reported still lacks a quorum. */
+  public boolean awaitsQuorum(long round) throws ChainUnavailableException {
+    return pool.quorum() > 1 && latest().ref().number() < round;
   }
 
   /** Returns the last result of {@link #latest}. Never blocks. */
@@ -78,39 +87,48 @@ public final class BlockReader {
 
   /** Returns a block that algod should still have. */
   public BridgeBlock get(long round) throws ChainUnavailableException {
-    return find(round).orElseThrow(() -> pool.unavailable("no algod has block " + round));
+    return find(round)
+        .orElseThrow(() ->
+            pool.unavailable(
+                (pool.quorum() == 1 ? "no algod has" : AlgodQuorum.tooFew(pool.quorum()) + " have")
+                    + " block "
+                    + round));
   }
 
   /** Returns the TokenBridge's id, which never changes once it is set. */
   long tokenBridge() throws ChainUnavailableException {
     if (tokenBridge == 0) {
-      tokenBridge = pool.call(apps::tokenBridge);
+      tokenBridge = pool.state(apps::tokenBridge);
     }
     return tokenBridge;
   }
 
-  private BlockHead follow(Algod algod, Optional<BlockHead> known, long round) throws IOException {
+  /** Returns the new blocks. They must not be cached until the pool has accepted them. */
+  private List<BridgeBlock> follow(Algod algod, Optional<BlockHead> known, long round)
+      throws IOException {
     if (known.isEmpty() || round - known.get().ref().number() > RECENT_BLOCKS) {
-      return remember(fetch(algod, round)).head();
+      return List.of(fetch(algod, round));
     }
+    List<BridgeBlock> added = new ArrayList<>();
     BlockHead last = known.get();
     while (last.ref().number() < round) {
       BridgeBlock next = fetch(algod, last.ref().number() + 1);
       if (!next.parent().equals(last.ref())) {
-        throw new AlgodPool.FaultException(
+        throw new AlgodMember.FaultException(
             EndpointStatus.State.FORKED,
             algod,
             "its block " + next.round() + " does not follow the final block " + last.ref());
       }
-      last = remember(next).head();
+      added.add(next);
+      last = next.head();
     }
-    return last;
+    return added;
   }
 
   private BridgeBlock fetch(Algod algod, long round) throws IOException {
     Block block = algod.block(round);
     if (!block.genesisHash().equals(pool.genesisHash())) {
-      throw AlgodPool.otherNetwork(algod, block.genesisHash());
+      throw AlgodMember.otherNetwork(algod, block.genesisHash());
     }
     return BridgeBlock.of(block, apps);
   }
@@ -119,11 +137,10 @@ public final class BlockReader {
     return Optional.ofNullable(recent.get(round));
   }
 
-  private synchronized BridgeBlock remember(BridgeBlock block) {
+  private synchronized void remember(BridgeBlock block) {
     recent.put(block.round(), block);
     if (recent.size() > RECENT_BLOCKS) {
       recent.pollFirstEntry();
     }
-    return block;
   }
 }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Reads the applications' boxes at the last round of the algod in use. Thread-safe. */
+/** Reads the applications' boxes through {@link AlgodPool#state}. Thread-safe. */
 public record BridgeState(AlgodPool pool, BridgeApps apps) {
   /** The most names that one request lists. */
   private static final int NAMES_MAX = 4_096;
@@ -28,7 +28,7 @@ public record BridgeState(AlgodPool pool, BridgeApps apps) {
   }
 
   public <T> T read(Read<T> read) throws ChainUnavailableException {
-    return pool.call(algod -> read.from(new BridgeReader(algod, apps)));
+    return pool.state(algod -> read.from(new BridgeReader(algod, apps)));
   }
 
   /** Returns the Outbox's state of the stream to a chain. */
@@ -107,7 +107,8 @@ public record BridgeState(AlgodPool pool, BridgeApps apps) {
     Bytes after =
         from == 0 ? Bytes.EMPTY : Bytes.concatenate(prefix, Bytes.ofUnsignedLong(from - 1));
     return numbers(
-        pool.call(algod -> algod.boxNames(application, prefix, after, limit, OptionalLong.empty())),
+        pool.state(
+            algod -> algod.boxNames(application, prefix, after, limit, OptionalLong.empty())),
         prefix);
   }
 }

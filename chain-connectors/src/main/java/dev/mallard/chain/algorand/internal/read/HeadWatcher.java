@@ -5,6 +5,7 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.NodeStatus;
+import dev.mallard.stake.internal.Backoff;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -18,6 +19,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class HeadWatcher implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HeadWatcher.class);
+
+  /** The pauses of these retries add up to 0.75 s, in which a block reaches the other algods. */
+  private static final int QUORUM_RETRIES = 4;
+
+  private static final Duration QUORUM_PAUSE_MIN = Duration.ofMillis(50);
 
   private final AlgodPool pool;
   private final BlockReader blocks;
@@ -89,10 +95,32 @@ public final class HeadWatcher implements AutoCloseable {
       isHeadFresh.set(false);
       return round;
     }
-    if (status.lastRound() > round) {
-      isHeadFresh.set(follow(new AlgodPool.Announcement(algod, status)));
+    if (status.lastRound() <= round) {
+      return pool.quorum() > 1 ? round : status.lastRound();
     }
+    AlgodPool.Announcement announced = new AlgodPool.Announcement(algod, status);
+    if (pool.quorum() > 1) {
+      return confirmedAfter(round, announced);
+    }
+    isHeadFresh.set(follow(announced));
     return status.lastRound();
+  }
+
+  /** Returns the newest confirmed round, after a short wait for it to pass the given one. */
+  private long confirmedAfter(long round, AlgodPool.Announcement announced) {
+    for (int retry = 0; follow(announced); retry++) {
+      long confirmed = blocks.known().orElseThrow().ref().number();
+      if (confirmed > round) {
+        isHeadFresh.set(true);
+        return confirmed;
+      }
+      if (retry == QUORUM_RETRIES) {
+        break;
+      }
+      LockSupport.parkNanos(Backoff.delay(QUORUM_PAUSE_MIN.toNanos(), retry));
+    }
+    isHeadFresh.set(false);
+    return round;
   }
 
   private boolean follow(AlgodPool.Announcement announced) {

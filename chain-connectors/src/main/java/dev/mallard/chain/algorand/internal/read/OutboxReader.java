@@ -58,11 +58,24 @@ public final class OutboxReader {
   /** Returns the cursor at the deployment. Its block hash is zero if that block is pruned. */
   public OutboxCursor start() throws ChainUnavailableException {
     BlockRef block =
-        blocks
-            .find(deploymentRound)
+        deploymentBlock()
             .map(found -> found.head().ref())
             .orElse(new BlockRef(deploymentRound, Hash32.ZERO));
     return new OutboxCursor(block, 0, Hash32.ZERO);
+  }
+
+  /**
+   * The hash is optional, so the outage of one archival algod of a quorum must not stop a start.
+   */
+  private Optional<BridgeBlock> deploymentBlock() throws ChainUnavailableException {
+    try {
+      return blocks.find(deploymentRound);
+    } catch (ChainUnavailableException unconfirmed) {
+      if (state.pool().quorum() == 1) {
+        throw unconfirmed;
+      }
+      return Optional.empty();
+    }
   }
 
   /** Implements {@link ChainConnector#readOutbox}. */
@@ -267,7 +280,13 @@ public final class OutboxReader {
   }
 
   private ChainUnavailableException pruned(long index) {
-    return state.pool().unavailable("algod has pruned the block of entry " + index);
+    int quorum = state.pool().quorum();
+    return state
+        .pool()
+        .unavailable(
+            "algod has pruned the block of entry "
+                + index
+                + (quorum == 1 ? "" : ": " + AlgodQuorum.tooFew(quorum) + " have it"));
   }
 
   private ChainUnavailableException contradicted(long count) {

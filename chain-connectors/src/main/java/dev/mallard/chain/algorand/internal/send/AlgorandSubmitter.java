@@ -157,6 +157,8 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
     }
     return switch (sender.status(attempt.group())) {
       case GroupSender.Status.Pending _ -> new SubmissionStatus.Pending(sent);
+      case GroupSender.Status.Confirmed(long round) when blocks.awaitsQuorum(round) ->
+          new SubmissionStatus.Pending(sent);
       case GroupSender.Status.Confirmed(long round) ->
           new SubmissionStatus.Mined(sent.transaction(), blocks.get(round).head().ref(), true, 0);
       case GroupSender.Status.Lost _ -> onLost(sent, attempt);

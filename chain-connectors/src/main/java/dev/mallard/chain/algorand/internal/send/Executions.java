@@ -46,15 +46,16 @@ public record Executions(GroupSender sender, InboxClient inbox, RsmId source) {
         calls.add(
             inbox.execute(
                 sender.account(), source, sender.key(), each.entry(), each.pageHashes())));
-    Plan plan = sender.plan(calls);
-    if (!(plan instanceof Plan.Ready ready)) {
-      return plan;
-    }
+    return sender.plan(calls, ready -> limit(ready, base.size(), baseFee, candidates));
+  }
+
+  private static Plan limit(
+      Plan.Ready ready, int baseCalls, long baseFee, List<Candidate> candidates) {
     long allowed = 0;
     for (int i = 0; i < candidates.size(); i++) {
       OutboxEntry entry = candidates.get(i).entry();
       allowed += transactionsMax(entry);
-      if (ready.simulation().transactions().get(ready.firstCall() + base.size() + i).tree().count()
+      if (ready.simulation().transactions().get(ready.firstCall() + baseCalls + i).tree().count()
           > transactionsMax(entry)) {
         return new Plan.Failed(
             "entry " + entry.index() + " needs more transactions than its gas limit pays for");

@@ -15,11 +15,16 @@ import dev.mallard.chain.algorand.internal.tx.SignedGroup;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.algorand.internal.tx.TransactionParams;
+import dev.mallard.chain.internal.Agreement;
 import dev.mallard.chain.spi.NodeContext;
 import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -33,11 +38,13 @@ public final class GroupSender {
   /** A short validity lets a lost group be replaced soon. */
   private static final int VALID_ROUNDS = 10;
 
+  private static final Status EXPIRED = new Status.Lost("the group has expired");
+
   private final AlgodPool pool;
   private final BridgeApps apps;
   private final BridgeAddress key;
   private final Signer account;
-  private final AtomicLong refreshedRound = new AtomicLong();
+  private final Map<Algod, Long> refreshedRounds = new ConcurrentHashMap<>();
   private volatile @Nullable LongFunction<Optional<CompiledApp>> programs;
 
   /** The status of a sent group. */
@@ -91,9 +98,10 @@ public final class GroupSender {
     return pool.call(algod -> algod.account(account.address())).spendable();
   }
 
-  /** Returns whether algod's pool is so full that it demands more than the minimum fee. */
+  /** Returns false only if the pools of a quorum demand no more than the minimum fee. */
   boolean isCongested() throws ChainUnavailableException {
-    return signing(this::params).feePerByte() > 0;
+    return pool.agreed(signing(algod -> params(algod).feePerByte() > 0), Agreement::ifEqual)
+        .orElse(true);
   }
 
   /**
@@ -101,7 +109,19 @@ public final class GroupSender {
    * names the bridge's check, if one failed.
    */
   public Plan plan(List<Transaction> calls) throws ChainUnavailableException {
-    return switch (signing(algod -> plan(algod, calls))) {
+    return plan(calls, ready -> ready);
+  }
+
+  /**
+   * Also applies the caller's limits to each algod's group, so that exceeding them needs a quorum.
+   */
+  Plan plan(List<Transaction> calls, Function<Plan.Ready, Plan> limits)
+      throws ChainUnavailableException {
+    return pool.plan(signing(algod -> limit(plan(algod, calls), limits)));
+  }
+
+  private static Plan limit(Plan plan, Function<Plan.Ready, Plan> limits) {
+    return switch (plan) {
       case Plan.Failed failed -> failed;
       case Plan.Ready ready when ready.fee() > GROUP_FEE_MAX ->
           new Plan.Failed(
@@ -109,16 +129,18 @@ public final class GroupSender {
                   + Fees.format(ready.fee())
                   + " exceeds the limit of "
                   + Fees.format(GROUP_FEE_MAX));
-      case Plan.Ready ready -> ready;
+      case Plan.Ready ready -> limits.apply(ready);
     };
   }
 
-  private <T> T signing(AlgodPool.Request<T> request) throws ChainUnavailableException {
-    try {
-      return pool.call(request);
-    } catch (SigningException e) {
-      throw new ChainUnavailableException(String.valueOf(e.getMessage()), e);
-    }
+  private static <T> AlgodPool.Request<T> signing(AlgodPool.Request<T> request) {
+    return algod -> {
+      try {
+        return request.to(algod);
+      } catch (SigningException e) {
+        throw new ChainUnavailableException(String.valueOf(e.getMessage()), e);
+      }
+    };
   }
 
   /** Plans a call without effect, to check that algod simulates and that the key signs. */
@@ -126,20 +148,29 @@ public final class GroupSender {
     return plan(List.of(apps.inbox().pad(account, 0))) instanceof Plan.Ready;
   }
 
-  /** Puts a group into algod's pool, and returns the reason if algod refuses it. */
+  /** Puts a group into the pools of a quorum, and returns the reason if all refuse it. */
   public Optional<String> send(SignedGroup group) throws ChainUnavailableException {
-    return pool.call(algod -> send(algod, group));
+    List<Optional<String>> refusals = pool.broadcast(algod -> send(algod, group));
+    return refusals.stream().allMatch(Optional::isPresent) ? refusals.getFirst() : Optional.empty();
   }
 
   /** Returns a sent group's status. If algod has lost the group, it is sent again. */
   public Status status(SignedGroup group) throws ChainUnavailableException {
-    return pool.call(algod -> status(algod, group));
+    return pool.agreed(algod -> status(algod, group), GroupSender::merge)
+        .orElseGet(() -> pool.isPast(group.lastValid()) ? EXPIRED : new Status.Pending());
+  }
+
+  /** Algods may lose a group for different reasons. */
+  private static Optional<Status> merge(Status one, Status other) {
+    boolean areLost = one instanceof Status.Lost && other instanceof Status.Lost;
+    return areLost || one.equals(other) ? Optional.of(other) : Optional.empty();
   }
 
   private TransactionParams params(Algod algod) throws AlgodException {
     TransactionParams offered = algod.transactionParams();
     if (offered.feePerByte() > 0
-        && refreshedRound.getAndSet(offered.firstValid()) != offered.firstValid()) {
+        && !Objects.equals(
+            refreshedRounds.put(algod, offered.firstValid()), offered.firstValid())) {
       refreshPrice(algod, offered);
       offered = algod.transactionParams();
     }
@@ -170,8 +201,9 @@ public final class GroupSender {
     }
   }
 
-  private Plan plan(Algod algod, List<Transaction> calls) throws AlgodException {
+  private Plan plan(Algod algod, List<Transaction> calls) throws IOException {
     TransactionParams params = params(algod);
+    pool.requireCurrent(algod, params.firstValid());
     Plan plan;
     try {
       plan = apps.planner(algod, account).plan(calls, params);
@@ -210,7 +242,7 @@ public final class GroupSender {
     } catch (AlgodException.NotFound unknown) {
       // A congested pool would refuse an expired group for its fee, as if it could still run.
       if (algod.status().lastRound() >= group.lastValid()) {
-        return new Status.Lost("the group has expired");
+        return EXPIRED;
       }
       return send(algod, group).<Status>map(Status.Lost::new).orElseGet(Status.Pending::new);
     }

@@ -4,12 +4,12 @@ import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.SendingProblem;
 import dev.mallard.chain.StoredEntries;
-import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
 import dev.mallard.chain.algorand.internal.app.InboxClient;
 import dev.mallard.chain.algorand.internal.app.Page;
 import dev.mallard.chain.algorand.internal.app.SourceBox;
 import dev.mallard.chain.algorand.internal.plan.Plan;
+import dev.mallard.chain.algorand.internal.read.AlgodPool;
 import dev.mallard.chain.algorand.internal.read.BlockReader;
 import dev.mallard.chain.algorand.internal.read.BridgeState;
 import dev.mallard.chain.algorand.internal.send.Executions.Candidate;
@@ -272,14 +272,16 @@ public final class Settler {
 
   /**
    * An entry whose planning keeps throwing after its window counts as failing. An exception counts
-   * only if another call can be planned, because otherwise algod or the signer is at fault.
+   * only if no algod could plan the entry and another call can be planned, because otherwise algod
+   * or the signer is at fault.
    */
   private Plan plan(List<Task> tasks, long clock) throws ChainUnavailableException {
     try {
       return executions.plan(List.of(), 0, tasks.stream().map(Task::candidate).toList());
     } catch (ChainUnavailableException | RuntimeException e) {
       Pending first = tasks.getFirst().pending();
-      if (tasks.size() == 1 && clock > first.due() && sender.canPlan()) {
+      boolean isDisputed = e.getCause() instanceof AlgodPool.DisputedException;
+      if (tasks.size() == 1 && !isDisputed && clock > first.due() && sender.canPlan()) {
         if (first.lateErrors() >= LATE_ERRORS_MAX) {
           return new Plan.Failed("its execution cannot be planned: " + e.getMessage());
         }
@@ -298,7 +300,7 @@ public final class Settler {
 
   private void giveUpUnshown(Task task, long clock) throws ChainUnavailableException {
     if (windowRounds == 0) {
-      windowRounds = state.read(BridgeReader::globals).settings().windowRounds();
+      windowRounds = state.read(reader -> reader.globals().settings().windowRounds());
     }
     long due = task.pending().due() + windowRounds;
     if (clock > due) {

@@ -8,6 +8,7 @@ import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.RpcEnvironment;
 import dev.mallard.chain.evm.RpcLimits;
 import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.chain.internal.Agreement;
 import dev.mallard.stake.RsmId;
 import java.net.URI;
 import java.time.Duration;
@@ -163,8 +164,8 @@ public final class RpcPool {
    * #read} does.
    */
   public <T> T confirmed(String description, Reading<T> reading) throws ChainUnavailableException {
-    return collect(
-        description, reading, new Agreement<T>(quorum, Agreement::ifEqual, endpoint -> {}));
+    Agreement<EndpointState, T> agreement = new Agreement<>(quorum, Agreement::ifEqual, _ -> {});
+    return collect(description, reading, agreement::add);
   }
 
   /**
@@ -217,10 +218,9 @@ public final class RpcPool {
    */
   public <T> T confirmedByHash(String description, Reading<T> reading, Agreement.Merge<T> merge)
       throws ChainUnavailableException {
-    return collect(
-        description,
-        reading,
-        new Agreement<T>(quorum, merge, endpoint -> endpoint.onOutvoted(description)));
+    Agreement<EndpointState, T> agreement =
+        new Agreement<>(quorum, merge, endpoint -> endpoint.onOutvoted(description));
+    return collect(description, reading, agreement::add);
   }
 
   /** Runs a read at one endpoint after another, until the collector has a result. */

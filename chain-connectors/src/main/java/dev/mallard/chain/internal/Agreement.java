@@ -1,4 +1,4 @@
-package dev.mallard.chain.evm.internal.rpc;
+package dev.mallard.chain.internal;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,8 +10,11 @@ import java.util.function.Consumer;
 /**
  * Collects responses until a quorum of endpoints agrees on a result ([OUT-5]). An instance serves a
  * single read.
+ *
+ * @param <E> an endpoint, which may respond only once
+ * @param <T> a response
  */
-public final class Agreement<T> implements RpcPool.Collector<T, T> {
+public final class Agreement<E, T> {
 
   /** Reconciles the responses of two endpoints. */
   @FunctionalInterface
@@ -23,24 +26,24 @@ public final class Agreement<T> implements RpcPool.Collector<T, T> {
 
   private final int quorum;
   private final Merge<T> merge;
-  private final Consumer<EndpointState> onOutvoted;
-  private final Map<EndpointState, T> earlierResponses = new LinkedHashMap<>();
+  private final Consumer<E> onOutvoted;
+  private final Map<E, T> earlierResponses = new LinkedHashMap<>();
 
-  Agreement(int quorum, Merge<T> merge, Consumer<EndpointState> onOutvoted) {
+  public Agreement(int quorum, Merge<T> merge, Consumer<E> onOutvoted) {
     this.quorum = quorum;
     this.merge = merge;
     this.onOutvoted = onOutvoted;
   }
 
-  static <T> Optional<T> ifEqual(T one, T other) {
+  public static <T> Optional<T> ifEqual(T one, T other) {
     return Optional.of(one).filter(other::equals);
   }
 
-  @Override
-  public Optional<T> add(EndpointState endpoint, T response) {
+  /** Adds a response, and returns the result if it completes a quorum. */
+  public Optional<T> add(E endpoint, T response) {
     T common = response;
-    List<EndpointState> dissenting = new ArrayList<>();
-    for (Map.Entry<EndpointState, T> other : earlierResponses.entrySet()) {
+    List<E> dissenting = new ArrayList<>();
+    for (Map.Entry<E, T> other : earlierResponses.entrySet()) {
       Optional<T> merged = merge.of(common, other.getValue());
       if (merged.isPresent()) {
         common = merged.get();
