@@ -7,6 +7,7 @@ import dev.mallard.algorand.client.AlgorandTexts;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.algorand.port.AlgorandDeployment;
 import dev.mallard.algorand.port.AlgorandNetwork;
+import dev.mallard.algorand.role.AlgorandRoles;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Printable;
 import dev.mallard.chain.algorand.AlgorandNotation;
@@ -25,6 +26,7 @@ import dev.mallard.family.Deployment;
 import dev.mallard.family.Family;
 import dev.mallard.family.MismatchException;
 import dev.mallard.family.Network;
+import dev.mallard.family.RolePort;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.model.Finding;
@@ -73,6 +75,11 @@ public final class AlgorandFamily implements Family {
   @Override
   public Optional<AlgorandChainFile> parse(TomlFields fields) {
     return AlgorandChainFile.parse(fields);
+  }
+
+  @Override
+  public RolePort roles(Deployment chain) throws IOException {
+    return new AlgorandRoles(((AlgorandDeployment) chain).chain());
   }
 
   @Override

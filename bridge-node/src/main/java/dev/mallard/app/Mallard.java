@@ -16,6 +16,7 @@ import dev.mallard.app.cli.admin.DeployCommand;
 import dev.mallard.app.cli.admin.FingerprintCommand;
 import dev.mallard.app.cli.admin.GatewayCommand;
 import dev.mallard.app.cli.admin.ProbeCommand;
+import dev.mallard.app.cli.admin.RoleCommand;
 import dev.mallard.app.cli.admin.TokenCommand;
 import dev.mallard.app.cli.audit.AuditCommand;
 import dev.mallard.app.cli.check.CheckCommand;
@@ -244,6 +245,7 @@ public final class Mallard extends CommandGroup {
         new Subcommand(ConnectCommand.class, ConnectCommand::new),
         new Subcommand(PriceCommand.class, PriceCommand::new),
         new Subcommand(TokenCommand.class, TokenCommand::new),
+        new Subcommand(RoleCommand.class, RoleCommand::new),
         new Subcommand(GatewayCommand.class, GatewayCommand::new),
         new Subcommand(LedgerCommand.class, LedgerCommand::new),
         new Subcommand(MirrorCommand.class, MirrorCommand::new),

@@ -9,6 +9,7 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.config.TomlFields;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.Inbox;
+import dev.mallard.evm.admin.EvmRoles;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.check.RpcChecks;
 import dev.mallard.evm.client.ChainClient;
@@ -21,6 +22,7 @@ import dev.mallard.family.Deployment;
 import dev.mallard.family.Family;
 import dev.mallard.family.MismatchException;
 import dev.mallard.family.Network;
+import dev.mallard.family.RolePort;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.chain.Currency;
@@ -88,6 +90,11 @@ public final class EvmFamily implements Family {
   @Override
   public Optional<ChainFile> parse(TomlFields fields) {
     return ChainFile.parse(fields);
+  }
+
+  @Override
+  public RolePort roles(Deployment chain) {
+    return new EvmRoles(((EvmDeployment) chain).chain());
   }
 
   @Override

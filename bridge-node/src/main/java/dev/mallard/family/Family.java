@@ -30,6 +30,9 @@ public interface Family {
   /** Opens a chain of this family. Commands call {@link Chains#open} instead. */
   Deployment open(ChainDescriptor file, Access access) throws IOException;
 
+  /** Returns the roles of a chain that this family has opened. */
+  RolePort roles(Deployment chain) throws IOException;
+
   /** Parses the keys of a chain file, and records all errors in {@code fields}. */
   Optional<? extends ChainDescriptor> parse(TomlFields fields);
 

@@ -1,16 +1,21 @@
 package dev.mallard.family;
 
+import dev.mallard.family.model.Change;
 import dev.mallard.family.model.Plan;
+import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.family.model.connect.Candidates;
 import dev.mallard.family.model.connect.GatewayLinks;
 import dev.mallard.family.model.pause.NotGuardianException;
 import dev.mallard.family.model.pause.Part;
+import dev.mallard.family.model.role.Role;
 import dev.mallard.family.model.validator.Authorization;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Plans the transactions of one key on one {@link Deployment}, and sends nothing. */
 public interface Planner {
@@ -45,6 +50,14 @@ public interface Planner {
 
   /** Plans the transfer of administration to the validators. The chain must have a council. */
   Plan handOver() throws IOException;
+
+  /**
+   * Returns the calls that give a role to an account, which the caller must have examined. Fails if
+   * the role cannot change hands now.
+   *
+   * @param contracts must be all of them on a chain without separate pause switches
+   */
+  List<Change> assign(Role role, AccountAddress account, Set<Part> contracts) throws IOException;
 
   /**
    * Reads the links between this chain's gateway and another's; empty if the pair can have none.

@@ -4,15 +4,19 @@ import dev.mallard.algorand.client.AlgorandTexts;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.algorand.connect.Admission;
 import dev.mallard.algorand.pause.AlgorandPauseSwitch;
+import dev.mallard.algorand.role.AlgorandRoles;
 import dev.mallard.algorand.validator.AlgorandMembership;
 import dev.mallard.family.InboxPlanner;
 import dev.mallard.family.OutboxPlanner;
 import dev.mallard.family.Planner;
 import dev.mallard.family.RegistryPlanner;
 import dev.mallard.family.TokenPlanner;
+import dev.mallard.family.model.Change;
 import dev.mallard.family.model.Plan;
+import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.family.model.connect.Candidates;
 import dev.mallard.family.model.pause.Part;
+import dev.mallard.family.model.role.Role;
 import dev.mallard.family.model.validator.Authorization;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -20,6 +24,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Plans the transactions of one wallet on an Algorand network. */
 public record AlgorandPlanner(AlgorandDeployment deployment, AlgorandWallet wallet)
@@ -66,6 +71,12 @@ public record AlgorandPlanner(AlgorandDeployment deployment, AlgorandWallet wall
   @Override
   public TokenPlanner tokenBridge() {
     return new AlgorandTokenPlanner(deployment, wallet);
+  }
+
+  @Override
+  public List<Change> assign(Role role, AccountAddress account, Set<Part> contracts)
+      throws IOException {
+    return List.of(new AlgorandRoles(deployment.chain()).assign(wallet, role, account));
   }
 
   @Override

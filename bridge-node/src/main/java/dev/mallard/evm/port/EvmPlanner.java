@@ -2,6 +2,7 @@ package dev.mallard.evm.port;
 
 import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.admin.EvmPauseSwitch;
+import dev.mallard.evm.admin.EvmRoles;
 import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.gateway.GatewayLink;
@@ -12,15 +13,20 @@ import dev.mallard.family.OutboxPlanner;
 import dev.mallard.family.Planner;
 import dev.mallard.family.RegistryPlanner;
 import dev.mallard.family.TokenPlanner;
+import dev.mallard.family.model.Change;
 import dev.mallard.family.model.Plan;
+import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.family.model.connect.Candidates;
 import dev.mallard.family.model.connect.GatewayLinks;
 import dev.mallard.family.model.pause.Part;
+import dev.mallard.family.model.role.Role;
 import dev.mallard.family.model.validator.Authorization;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Plans the transactions of one wallet on an EVM chain. */
 public record EvmPlanner(EvmDeployment deployment, WritableChain chain) implements Planner {
@@ -75,6 +81,12 @@ public record EvmPlanner(EvmDeployment deployment, WritableChain chain) implemen
   @Override
   public TokenPlanner tokenBridge() {
     return new EvmTokenPlanner(chain);
+  }
+
+  @Override
+  public List<Change> assign(Role role, AccountAddress account, Set<Part> contracts)
+      throws IOException {
+    return EvmRoles.assign(chain, role, account, contracts);
   }
 
   @Override

@@ -178,6 +178,8 @@ public final class EvmStory {
     advanceTime(Duration.ofHours(26));
     commands.run("council approve 1 --at 71" + validator);
     run(bridge, "price --set --from 71 --wei-per-gas 8000000000" + admin);
+    commands.run("role set guardian " + address(HOLDER) + " --at 71 --contract Inbox" + validator);
+    run(bridge, "role set admin " + address(HOLDER) + " --at 71" + admin);
   }
 
   private void recover(HolderBridge bridge) throws Exception {

@@ -153,5 +153,7 @@ public final class AlgorandStory {
     commands.run("price --set --from 4160 --wei-per-gas 8000000000000" + admin);
     commands.run("council call TokenBridge.prolongPause 31337 --at 4160" + admin);
     commands.run("council call Outbox.announceReplacement 31337 --at 4160" + admin);
+    commands.run("role set guardian " + wallet.address() + admin);
+    commands.run("role set admin --allow-unverified " + wallet.address() + admin);
   }
 }

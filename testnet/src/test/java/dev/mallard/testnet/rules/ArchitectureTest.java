@@ -387,7 +387,7 @@ final class ArchitectureTest {
         .haveNameMatching(
             ".*[.](Token(Add|List|Limit|Slots)|Probe|Deploy|Connect|Key|KeySend|Message)Command([$].*)?")
         .or()
-        .haveNameMatching(".*[.](Claim|Release|Deliver|Retry)Command([$].*)?")
+        .haveNameMatching(".*[.](Claim|Release|Deliver|Retry|RoleSet|RoleShow)Command([$].*)?")
         .or()
         .resideInAPackage("dev.mallard.algorand..")
         .or()

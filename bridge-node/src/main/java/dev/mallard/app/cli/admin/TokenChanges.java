@@ -18,9 +18,9 @@ import java.util.OptionalLong;
 import picocli.CommandLine.Mixin;
 
 /**
- * Carries out the administrator calls of {@code mallard token add} and {@code token limit}. It
- * makes, proposes or approves each call as far as the signing account's role allows, and reports
- * who must act next.
+ * Carries out the administrator calls of {@code mallard token} and {@code role set}. It makes,
+ * proposes or approves each call as far as the signing account's role allows, and reports who must
+ * act next.
  */
 final class TokenChanges {
   @Mixin private JsonOption output = new JsonOption();
@@ -48,6 +48,10 @@ final class TokenChanges {
       OptionalLong proposal,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) String next) {}
 
+  void println(String line) {
+    options.progressWriter().println(line);
+  }
+
   AccountKey openAccount() throws IOException {
     return options.openAccount();
   }
@@ -59,7 +63,11 @@ final class TokenChanges {
    * @return the exit code
    */
   int execute(List<Change> changes, String done) throws IOException {
-    return execute(changes, new LimitSetup(), List.of(), done);
+    return execute(changes, List.of(), done);
+  }
+
+  int execute(List<Change> changes, List<String> warnings, String done) throws IOException {
+    return execute(changes, new LimitSetup(), warnings, done);
   }
 
   /**

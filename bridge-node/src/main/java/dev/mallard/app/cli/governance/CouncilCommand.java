@@ -8,6 +8,7 @@ import dev.mallard.app.cli.CommandGroup;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.app.cli.admin.NomineeCheck;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.evm.admin.AdminCalls;
@@ -15,6 +16,7 @@ import dev.mallard.evm.admin.CouncilCall;
 import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.admin.CouncilClient.Proposal;
 import dev.mallard.evm.admin.CouncilClient.Share;
+import dev.mallard.evm.admin.EvmRoles;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;
@@ -26,6 +28,8 @@ import dev.mallard.family.TokenPlanner;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.pause.Part;
+import dev.mallard.family.model.role.Nominee;
+import dev.mallard.family.model.role.Role;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.TextTable;
@@ -198,6 +202,7 @@ public final class CouncilCommand extends CommandGroup {
                       + " Inbox.renewTable 1002")
           List<String> words,
       @Mixin ChainSelection at,
+      @Mixin NomineeCheck nominees,
       @Mixin TransactionOptions options)
       throws IOException {
     List<String> what = withChainId(words, at);
@@ -208,7 +213,9 @@ public final class CouncilCommand extends CommandGroup {
         OptionalLong.empty(),
         (chain, council, wallet) -> {
           AdminCalls calls = new AdminCalls(chain, openChains(), at::other, this::warn);
-          return council.planProposal(wallet, call, calls.encode(call, arguments(what), true));
+          String data = calls.encode(call, arguments(what), true);
+          checkNominee(chain, call, what.getLast(), nominees);
+          return council.planProposal(wallet, call, data);
         });
   }
 
@@ -233,6 +240,7 @@ public final class CouncilCommand extends CommandGroup {
                       + " Inbox.reanchor 1002")
           List<String> words,
       @Mixin ChainSelection at,
+      @Mixin NomineeCheck nominees,
       @Mixin TransactionOptions options)
       throws IOException {
     List<String> what = withChainId(words, at);
@@ -255,8 +263,26 @@ public final class CouncilCommand extends CommandGroup {
     DeployedChain chain = deployment.chain();
     AdminCalls calls = new AdminCalls(chain, openChains(), at::other, this::warn);
     String data = calls.encode(call, arguments(what), false);
+    checkNominee(chain, call, what.getLast(), nominees);
     Wallet wallet = deployment.as(options.open()).chain().wallet();
     return execute(calls.planCall(wallet, call, data), deployment, what, options);
+  }
+
+  /** A doubtful guardian causes only a warning, because the administrator can appoint another. */
+  private void checkNominee(
+      DeployedChain chain, CouncilCall call, String address, NomineeCheck check)
+      throws IOException {
+    boolean isAdmin = call.function().equals("setAdmin");
+    if (!isAdmin && !call.function().equals("setGuardian")) {
+      return;
+    }
+    Nominee nominee = new EvmRoles(chain).inspect(Families.parseAccount(address));
+    if (isAdmin) {
+      check.verify(chain.file(), Role.ADMIN, address, nominee).ifPresent(this::warn);
+    } else if (!nominee.isVerifiedFor(Role.GUARDIAN)) {
+      warn(nominee.describe(address, chain.file().label()));
+    }
+    warn("this call changes only the " + call.contract() + ": see `mallard role set`");
   }
 
   private int execute(Plan plan, Deployment chain, List<String> what, TransactionOptions options)

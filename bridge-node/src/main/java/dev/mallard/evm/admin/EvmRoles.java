@@ -1,0 +1,212 @@
+package dev.mallard.evm.admin;
+
+import static dev.mallard.evm.client.ContractViews.callAddressView;
+import static dev.mallard.evm.client.ContractViews.callViewIfImplemented;
+import static dev.mallard.evm.client.ContractViews.isSame;
+
+import dev.mallard.contracts.Gateway;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.RefusedException;
+import dev.mallard.evm.client.WritableChain;
+import dev.mallard.family.RolePort;
+import dev.mallard.family.model.Change;
+import dev.mallard.family.model.Step;
+import dev.mallard.family.model.account.AccountAddress;
+import dev.mallard.family.model.pause.Part;
+import dev.mallard.family.model.role.Nominee;
+import dev.mallard.family.model.role.Nominee.Evidence;
+import dev.mallard.family.model.role.Role;
+import dev.mallard.family.model.role.RoleHolder;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
+import org.apache.tuweni.bytes.Bytes32;
+import org.web3j.abi.FunctionEncoder;
+import org.web3j.abi.datatypes.Function;
+import org.web3j.utils.Numeric;
+
+/** The roles on an EVM chain, which the Outbox, the Inbox and the TokenBridge each store. */
+public record EvmRoles(DeployedChain deployment) implements RolePort {
+  private static final long ASSIGN_GAS = 50_000;
+
+  /** The most owners of a Safe that a description names. */
+  private static final int OWNERS_SHOWN = 20;
+
+  @Override
+  public List<RoleHolder> holders() throws IOException {
+    List<RoleHolder> holders = new ArrayList<>();
+    for (Role role : Role.values()) {
+      for (Map.Entry<Part, TokenBridge> each : contracts(deployment).entrySet()) {
+        Optional<AccountAddress> account =
+            Optional.of(holder(role, each.getValue()))
+                .filter(address -> !address.equals(BridgeAddress.ZERO))
+                .map(AccountAddress::of);
+        holders.add(new RoleHolder(role, each.getKey(), account));
+      }
+    }
+    return holders;
+  }
+
+  @Override
+  public Nominee inspect(AccountAddress account) throws IOException {
+    ChainFile file = deployment.file();
+    if (Stream.concat(
+            Stream.of(file.outbox(), file.inbox(), file.registry(), file.bridge()),
+            file.gateway().stream())
+        .anyMatch(account.address()::equals)) {
+      return new Nominee(Evidence.UNABLE, "one of the bridge's own contracts");
+    }
+    String address = account.address().toHex();
+    ChainClient chain = deployment.chain();
+    if (chain.isContract(address)) {
+      return inspectContract(address);
+    }
+    BigInteger balance = chain.balance(address);
+    String funds = deployment.currency().balance(balance);
+    if (chain.nonce(address).signum() > 0) {
+      return new Nominee(
+          Evidence.IN_USE, "an externally owned account with " + funds, balance.signum() == 0);
+    }
+    return new Nominee(
+        balance.signum() > 0 ? Evidence.FUNDED : Evidence.NONE,
+        "an address with " + funds + " that has no contract and has sent no transaction",
+        balance.signum() == 0);
+  }
+
+  @Override
+  public Optional<AccountAddress> gatewayAdmin() throws IOException {
+    Optional<Gateway> gateway =
+        deployment
+            .file()
+            .gateway()
+            .map(address -> deployment.chain().load(Gateway::load, address.toHex()));
+    if (gateway.isEmpty() || callViewIfImplemented(gateway.get().isSealed()).orElse(true)) {
+      return Optional.empty();
+    }
+    return Optional.of(AccountAddress.of(callAddressView(gateway.get().admin())));
+  }
+
+  private Nominee inspectContract(String address) throws IOException {
+    // Other contracts name the registry too, so only an administrator counts as the council.
+    if (deployment.admins().stream().anyMatch(admin -> isSame(admin, address))
+        && deployment.council(address).isPresent()) {
+      return new Nominee(Evidence.IN_USE, "the validators' council");
+    }
+    return describeSafe(address)
+        .map(safe -> new Nominee(Evidence.IN_USE, safe))
+        .orElse(new Nominee(Evidence.NONE, "a contract that is not a Safe"));
+  }
+
+  /** Returns empty unless the contract reports owners, and a threshold that they can reach. */
+  private Optional<String> describeSafe(String address) throws IOException {
+    List<Bytes> threshold = view(address, "getThreshold");
+    // An array's offset and length precede its elements.
+    List<Bytes> array = view(address, "getOwners");
+    if (threshold.size() != 1 || array.size() <= 2) {
+      return Optional.empty();
+    }
+    BigInteger needed = threshold.getFirst().toUnsignedBigInteger();
+    BigInteger count = BigInteger.valueOf(array.size() - 2L);
+    if (!array.get(1).toUnsignedBigInteger().equals(count)
+        || needed.signum() == 0
+        || needed.compareTo(count) > 0) {
+      return Optional.empty();
+    }
+    String owners =
+        array.stream()
+            .skip(2)
+            .limit(OWNERS_SHOWN)
+            .map(word -> word.slice(Bytes32.SIZE - BridgeAddress.ADDRESS_BYTES).toHexString())
+            .map(owner -> AccountAddress.of(BridgeAddress.fromHex(owner)).text())
+            .collect(
+                Collectors.joining(", ", "", count.intValue() > OWNERS_SHOWN ? " and others" : ""));
+    return Optional.of("a " + needed + "-of-" + count + " Safe owned by " + owners);
+  }
+
+  /** Returns the words that a view without parameters returns; none if it reverts. */
+  private List<Bytes> view(String contract, String name) throws IOException {
+    String call = FunctionEncoder.encode(new Function(name, List.of(), List.of()));
+    try {
+      Bytes result =
+          Bytes.wrap(Numeric.hexStringToByteArray(deployment.chain().call(contract, call)));
+      return IntStream.range(0, result.size() / Bytes32.SIZE)
+          .mapToObj(i -> result.slice(i * Bytes32.SIZE, Bytes32.SIZE))
+          .toList();
+    } catch (RefusedException reverted) {
+      return List.of();
+    }
+  }
+
+  /** Returns one call for each of the given contracts. */
+  public static List<Change> assign(
+      WritableChain chain, Role role, AccountAddress account, Set<Part> parts) throws IOException {
+    List<Change> changes = new ArrayList<>();
+    Map<Part, TokenBridge> selected = contracts(chain);
+    selected.keySet().retainAll(parts);
+    for (Map.Entry<Part, TokenBridge> each : selected.entrySet()) {
+      String name = each.getKey().toString();
+      TokenBridge contract = each.getValue();
+      String to = account.address().toHex();
+      Step.Check isDone = () -> holder(role, contract).equals(account.address());
+      if (role == Role.ADMIN && !isDone.holds()) {
+        requireTransferable(chain, name, holder(role, contract));
+      }
+      AdminChange change =
+          new AdminChange(
+              chain,
+              name,
+              role == Role.ADMIN ? contract.setAdmin(to) : contract.setGuardian(to),
+              "make " + account.text() + " the " + role.title() + " of the " + name,
+              ASSIGN_GAS,
+              isDone);
+      changes.add(role == Role.ADMIN ? change.permanent(Role.HAND_OVER) : change);
+    }
+    return changes;
+  }
+
+  private static void requireTransferable(WritableChain chain, String contract, BridgeAddress admin)
+      throws IOException {
+    if (!chain.hasEpoch()) {
+      throw new IOException(
+          chain.file().label()
+              + " has not begun its first epoch, which needs the deployer as administrator:"
+              + " run `mallard connect` first");
+    }
+    if (chain.council(admin.toHex()).isPresent()) {
+      throw new IOException(
+          ("the council administers the " + contract + " of " + chain.file().label())
+              + ", and cannot give its role away"
+              + (chain.version().protectsHolders()
+                  ? ""
+                  : "; only one that release 0.1.0 deployed can, with `mallard council propose`"));
+    }
+  }
+
+  /** The Outbox is last, because commands take its administrator for the chain's. */
+  private static Map<Part, TokenBridge> contracts(DeployedChain chain) {
+    Map<String, TokenBridge> guarded = chain.guarded();
+    Map<Part, TokenBridge> contracts = new LinkedHashMap<>();
+    for (Part part : List.of(Part.TOKEN_BRIDGE, Part.INBOX, Part.OUTBOX)) {
+      Optional.ofNullable(guarded.get(part.toString()))
+          .ifPresent(contract -> contracts.put(part, contract));
+    }
+    return contracts;
+  }
+
+  private static BridgeAddress holder(Role role, TokenBridge contract) throws IOException {
+    return callAddressView(role == Role.ADMIN ? contract.admin() : contract.guardian());
+  }
+}

@@ -1,0 +1,226 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.JsonReport.assertHas;
+import static dev.mallard.testnet.app.TestCli.assertContains;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.mallard.config.input.Eip55;
+import dev.mallard.contracts.Council;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.port.EvmPlanner;
+import dev.mallard.family.Planner;
+import dev.mallard.keys.BridgeKeystore;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.localnet.ReleasedContracts;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.web3j.abi.datatypes.Address;
+
+/** Tests {@code mallard role} on anvil. */
+@Tag("system")
+@SuppressWarnings("NullAway.Init")
+final class RoleCommandsTest {
+  private static final BridgeAddress UNUSED = BridgeAddress.fromHex("0x" + "ab".repeat(20));
+  private static final String CHECKSUMMED = Eip55.checksummed(UNUSED);
+  private static final String FUNDED = Wallet.testCredentials(1).getAddress();
+  private static final String FORCE = " --allow-unverified";
+
+  @TempDir private Path folder;
+  @AutoClose private SetupChain chain;
+
+  @BeforeEach
+  void start() throws IOException {
+    chain = new SetupChain(folder, 31_511, 0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1", "2.0", "current"})
+  void bothRolesChangeHands(String version) throws Exception {
+    if (version.equals("2.0")) {
+      chain.beginVersion20(4);
+    }
+    chain.deploy(version.equals("1") ? 1 : 2);
+    installSafe(2);
+    assertContains(TestCli.runFailing(set("admin " + CHECKSUMMED)), "first epoch");
+    activate();
+
+    TestCli.run(set("guardian " + FUNDED + " --contract TokenBridge"));
+    assertEquals(FUNDED, chain.bridge().guardian().send());
+    assertEquals(chain.admin().address(), chain.inbox().guardian().send());
+    assertContains(
+        TestCli.run(set("admin " + CHECKSUMMED + " --dry-run")),
+        "a 2-of-3 Safe owned by 0x",
+        "remains the guardian",
+        "Permanent: ");
+    assertEquals(Set.of(chain.admin().address()), chain.deployed().admins());
+
+    assertHas(JsonReport.of(0, set("admin " + UNUSED.toHex())), "/isComplete=true");
+    assertEquals(Set.of(UNUSED.toHex()), chain.deployed().admins());
+    assertContains(TestCli.run(set("admin " + CHECKSUMMED)), "is " + CHECKSUMMED);
+    assertContains(
+        TestCli.runFailing(set("guardian " + FUNDED)), "its administrator, the contract");
+    assertHas(
+        JsonReport.of(0, show()),
+        "/roles/0/role='admin'",
+        "/roles/0/account='" + CHECKSUMMED + "'",
+        "/roles/1/contracts=['TokenBridge']",
+        "/roles/2/contracts=['Inbox','Outbox']");
+  }
+
+  @Test
+  void aDoubtfulAddressGetsNoRole() throws Exception {
+    chain.deploy(2);
+    activate();
+    BigInteger nonce = chain.admin().nonce();
+    assertUsageError("admin " + CHECKSUMMED.substring(0, 41) + "1" + FORCE, "mistyped");
+    assertUsageError("admin " + BridgeAddress.ZERO.toHex() + FORCE, "zero address");
+    assertUsageError("admin " + UNUSED.toHex() + FORCE, "checksum");
+    assertUsageError("admin " + CHECKSUMMED + " --contract Inbox", "omit --contract");
+    assertUsageError("owner " + CHECKSUMMED, "admin, guardian");
+    Path second =
+        Files.writeString(
+            folder.resolve("second.toml"),
+            chain.file().toToml().replace("id = " + chain.id, "id = 5"));
+    assertUsageError("guardian " + FUNDED + " --chain " + second, "name one with --at");
+    assertFalse(TestCli.runFailing(set("guardian " + UNUSED.toHex())).contains(CHECKSUMMED));
+    assertContains(TestCli.runFailing(set("admin " + FUNDED)), "has sent no transaction");
+    assertContains(
+        TestCli.runFailing(set("admin " + Eip55.checksummed(chain.file().inbox()) + FORCE)),
+        "the bridge's own contracts");
+    for (int threshold : List.of(0, 4)) {
+      installSafe(threshold);
+      assertContains(TestCli.runFailing(set("admin " + CHECKSUMMED)), "not a Safe");
+    }
+    // Contracts that stop, revert, and hit an invalid opcode.
+    for (String code : List.of("0x00", "0x60006000fd", "0xfe")) {
+      chain.rpc.order("anvil_setCode", UNUSED.toHex(), code);
+      assertContains(TestCli.runFailing(set("admin " + CHECKSUMMED)), "not a Safe");
+    }
+    assertEquals(nonce, chain.admin().nonce());
+
+    assertContains(TestCli.run(set("guardian " + CHECKSUMMED + FORCE)), "Warning: ");
+    assertEquals(UNUSED.toHex(), chain.outbox().guardian().send());
+
+    chain.send(chain.inbox(), chain.inbox().setAdmin(BridgeAddress.ZERO.toHex()));
+    assertContains(TestCli.run(show()), "administrator (Inbox): none");
+    assertContains(TestCli.runFailing(set("guardian " + FUNDED)), "has no administrator");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void aCouncilAppointsTheGuardianAndKeepsItsOwnRole(int version) throws Exception {
+    chain.deploy(version);
+    activate();
+    // The current Council needs functions that a version 1 registry lacks.
+    String council =
+        chain.client.deploy(
+            chain.admin(),
+            ReleasedContracts.binary(version, Council.class),
+            List.of(new Address(chain.file().registry().toHex())));
+    for (TokenBridge contract : chain.deployed().guarded().values()) {
+      chain.send(contract, contract.setAdmin(council));
+    }
+    chain.rpc.order("anvil_setBalance", chain.validator.address().toHex(), "0xde0b6b3a7640000");
+    Path password = Files.writeString(folder.resolve("validator.password"), "open sesame");
+    String validator =
+        Files.writeString(
+                folder.resolve("validator.json"),
+                BridgeKeystore.encrypt(chain.validator, password, 2, new SecureRandom()))
+            .toString();
+    assertContains(TestCli.run(show()), "the validators' council");
+    assertContains(
+        TestCli.runFailing(set("admin " + chain.admin().address(), validator)),
+        "give its role away");
+
+    assertHas(
+        JsonReport.of(0, set("guardian " + FUNDED, validator)),
+        "/isComplete=false",
+        "/steps/2/proposal=3");
+    chain.advanceTime(Duration.ofHours(26));
+    assertHas(JsonReport.of(0, set("guardian " + FUNDED)), "/isComplete=true");
+    for (TokenBridge contract : chain.deployed().guarded().values()) {
+      assertEquals(FUNDED, contract.guardian().send());
+    }
+  }
+
+  @Test
+  void aSplitHandOverFailsAndWhatRemainsIsNamed() throws Exception {
+    chain.deploy(2);
+    activate();
+    chain.send(chain.bridge(), chain.bridge().setAdmin(FUNDED));
+    assertContains(
+        TestCli.runFailing(set("admin " + CHECKSUMMED + FORCE)),
+        "different administrators",
+        "until it is funded",
+        "can link the gateway");
+    assertContains(TestCli.run(show()), "administrator (TokenBridge)", "administrator (Gateway)");
+  }
+
+  @Test
+  void aRawCallHasTheSameGuard() throws Exception {
+    chain.deploy(2);
+    String call = "council call --yes --chain " + chain.path + " --key " + chain.key + " Inbox.";
+    assertContains(
+        TestCli.runFailing((call + "setAdmin " + CHECKSUMMED).split(" ", -1)),
+        "has sent no transaction",
+        FORCE);
+    assertEquals(chain.admin().address(), chain.inbox().admin().send());
+    assertContains(
+        TestCli.output((call + "setGuardian " + CHECKSUMMED).split(" ", -1)),
+        "has sent no transaction");
+    assertEquals(UNUSED.toHex(), chain.inbox().guardian().send());
+    TestCli.run((call + "setAdmin " + CHECKSUMMED + FORCE).split(" ", -1));
+    assertEquals(UNUSED.toHex(), chain.inbox().admin().send());
+  }
+
+  private void activate() throws IOException {
+    Planner admin = EvmPlanner.of(chain.chainEnd());
+    admin
+        .beginFirstEpoch(admin.deployment().registry().candidates(Set.of(), Set.of()))
+        .remaining()
+        .execute();
+  }
+
+  /** Installs a stand-in for a Safe with three owners. */
+  private void installSafe(int threshold) throws IOException {
+    StubContract safe = StubContract.install(chain.rpc, UNUSED);
+    safe.answer("getThreshold", BigInteger.valueOf(threshold));
+    safe.answer(
+        "getOwners",
+        Stream.of(32, 3, 11, 12, 13).map(BigInteger::valueOf).toArray(BigInteger[]::new));
+  }
+
+  private String[] show() {
+    return new String[] {"role", "show", "--chain=" + chain.path};
+  }
+
+  private String[] set(String arguments) {
+    return set(arguments, chain.key);
+  }
+
+  private String[] set(String arguments, String key) {
+    return ("role set " + arguments + " --yes --chain " + chain.path + " --key " + key)
+        .split(" ", -1);
+  }
+
+  private void assertUsageError(String arguments, String reason) {
+    assertContains(TestCli.output(set(arguments)), reason);
+    assertEquals(2, TestCli.execute(set(arguments)));
+  }
+}
