@@ -10,21 +10,22 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.bouncycastle.crypto.digests.SHA512tDigest;
 import org.web3j.crypto.MnemonicUtils;
 
 /**
- * Decodes the 25 words with which Algorand's wallets back up an account. Each is 11 bits, by the
- * English word list of BIP-39: 24 hold the seed in little-endian order, and the last is a checksum.
- * Error messages never quote a word.
+ * Decodes the words with which Algorand's wallets back up their keys: the 25 of one account, or the
+ * 24 of an {@link Arc52Wallet}, which are a BIP-39 phrase. Both use the English word list of
+ * BIP-39. Error messages never quote a word.
  */
 public final class AlgorandMnemonic {
-  public static final int WORDS = 25;
-
+  private static final int WORDS = 25;
+  private static final int HD_WORDS = 24;
   private static final int WORD_BITS = 11;
   private static final int SEED_BYTES = 32;
   private static final List<String> WORD_LIST = MnemonicUtils.getWords();
-  private static final Set<Integer> BIP39_LENGTHS = Set.of(12, 15, 18, 21, 24);
+  private static final Set<Integer> SHORT_BIP39_LENGTHS = Set.of(12, 15, 18, 21);
 
   /** Comments, and the labels and addresses that goal, algokey and .env files add. */
   private static final Pattern DECORATION =
@@ -41,28 +42,58 @@ public final class AlgorandMnemonic {
   private AlgorandMnemonic() {}
 
   /**
-   * Returns the key of a mnemonic. Case, numbering, punctuation and line breaks do not matter.
+   * Returns the only key of 25 words, or the keys of 24. Case, numbering, punctuation and line
+   * breaks do not matter.
    *
    * @throws IllegalArgumentException if the text is not a valid mnemonic; the message gives the
    *     cause
    */
-  public static Ed25519Key parse(String text) {
+  public static Stream<Ed25519Key> keys(String text) {
     List<String> words = words(text);
-    if (words.size() != WORDS) {
+    if (words.size() != WORDS && words.size() != HD_WORDS) {
       throw new IllegalArgumentException(
-          ("it has " + words.size() + (words.size() == 1 ? " word" : " words") + ", not " + WORDS)
-              + (BIP39_LENGTHS.contains(words.size())
-                  ? ". If none is missing, it is the BIP-39 phrase of a hardware or HD wallet, which"
-                      + " cannot be imported: use an account that has a 25-word mnemonic"
+          ("it has " + words.size() + (words.size() == 1 ? " word" : " words") + ", not 25 or 24")
+              + (SHORT_BIP39_LENGTHS.contains(words.size())
+                  ? ". If none is missing, it is a shorter BIP-39 phrase, which cannot be imported"
                   : ""));
     }
-    BitSet bits = new BitSet();
-    for (int word = 0; word < WORDS; word++) {
-      int value = WORD_LIST.indexOf(words.get(word));
-      if (value < 0) {
+    for (int word = 0; word < words.size(); word++) {
+      if (!WORD_LIST.contains(words.get(word))) {
         throw new IllegalArgumentException(
             "word " + (word + 1) + " is not in the word list: check its spelling");
       }
+    }
+    if (words.size() == WORDS) {
+      return Stream.of(decodeSeed(words));
+    }
+    if (!isHdPhrase(words)) {
+      throw new IllegalArgumentException(
+          "its 24 words fail the checksum of a BIP-39 phrase: check the words and their order, and"
+              + " whether one of 25 is missing");
+    }
+    return Arc52Wallet.keys(MnemonicUtils.generateSeed(String.join(" ", words), ""));
+  }
+
+  /**
+   * Returns whether further words could belong to a mnemonic. The first 24 of 25 words pass as a
+   * BIP-39 phrase once in 256 times, but then the 24th holds only the last three bits of the seed.
+   */
+  public static boolean mayContinue(String text) {
+    List<String> words = words(text);
+    return isHdPhrase(words)
+        ? WORD_LIST.indexOf(words.getLast()) < (1 << (SEED_BYTES * Byte.SIZE % WORD_BITS))
+        : words.size() < WORDS;
+  }
+
+  private static boolean isHdPhrase(List<String> words) {
+    return words.size() == HD_WORDS && MnemonicUtils.validateMnemonic(String.join(" ", words));
+  }
+
+  /** Each word is 11 bits: 24 hold the seed in little-endian order, and the last is a checksum. */
+  private static Ed25519Key decodeSeed(List<String> words) {
+    BitSet bits = new BitSet();
+    for (int word = 0; word < WORDS; word++) {
+      int value = WORD_LIST.indexOf(words.get(word));
       for (int bit = 0; bit < WORD_BITS; bit++) {
         bits.set(word * WORD_BITS + bit, ((value >> bit) & 1) != 0);
       }
@@ -77,7 +108,7 @@ public final class AlgorandMnemonic {
     return new Ed25519Key(seed);
   }
 
-  /** Returns the number of words that {@link #parse} finds in a text. */
+  /** Returns the number of words that {@link #keys} finds in a text. */
   public static int countWords(String text) {
     return words(text).size();
   }

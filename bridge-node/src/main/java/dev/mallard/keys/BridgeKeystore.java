@@ -25,7 +25,7 @@ import org.web3j.protocol.ObjectMapperFactory;
 /**
  * Reads and writes the bridge key as a Web3 keystore (version 3), whose password is typed or kept
  * in a separate file. It does not use web3j for decryption, because web3j's scrypt needs 256 MiB of
- * heap for a keystore with geth's parameters. {@link KeyType} defines a variant for Ed25519 keys.
+ * heap for a keystore with geth's parameters. {@link KeyType} defines variants for Ed25519 keys.
  */
 public final class BridgeKeystore {
   /** The scrypt cost parameter n for new keystores, the same as geth's. */
@@ -103,7 +103,8 @@ public final class BridgeKeystore {
       for (Bytes password : passwords) {
         byte[] derived = derive(keystore, crypto.getKdfparams(), password.toArray());
         if (mac(type, derived, secret).equals(Hash32.fromHex("0x" + crypto.getMac()))) {
-          return verifyAddress(keystore, file, type.key(scheme, decrypt(crypto, derived, secret)));
+          return verifyAddress(
+              keystore, file, type.key(scheme, decrypt(type, crypto, derived, secret)));
         }
       }
       throw new IOException(
@@ -242,11 +243,12 @@ public final class BridgeKeystore {
         Bytes.concatenate(type.macPrefix(), macKey, Bytes.wrap(secret)).toArrayUnsafe());
   }
 
-  private static byte[] decrypt(WalletFile.Crypto crypto, byte[] derived, byte[] secret)
+  private static byte[] decrypt(
+      KeyType type, WalletFile.Crypto crypto, byte[] derived, byte[] secret)
       throws GeneralSecurityException {
     byte[] iv = HexFormat.of().parseHex(crypto.getCipherparams().getIv());
     byte[] plain = cipher(Cipher.DECRYPT_MODE, derived, iv).doFinal(secret);
-    byte[] key = new byte[BridgeKey.BYTES];
+    byte[] key = new byte[type.keyBytes()];
     System.arraycopy(plain, 0, key, key.length - plain.length, plain.length);
     return key;
   }

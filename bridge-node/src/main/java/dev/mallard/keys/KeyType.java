@@ -11,7 +11,8 @@ import org.apache.tuweni.bytes.Bytes;
  */
 enum KeyType {
   SECP256K1("aes-128-ctr", ""),
-  ED25519("aes-128-ctr/ed25519", "ed25519");
+  ED25519("aes-128-ctr/ed25519", "ed25519"),
+  ED25519_EXPANDED("aes-128-ctr/ed25519-expanded", "ed25519-expanded");
 
   private final String cipher;
   private final String macPrefix;
@@ -24,7 +25,7 @@ enum KeyType {
   static KeyType of(StoredKey key) {
     return switch (key) {
       case BridgeKey _ -> SECP256K1;
-      case Ed25519Key _ -> ED25519;
+      case Ed25519Key ed25519 -> ed25519.hasSeed() ? ED25519 : ED25519_EXPANDED;
     };
   }
 
@@ -47,6 +48,10 @@ enum KeyType {
     return cipher;
   }
 
+  int keyBytes() {
+    return this == ED25519_EXPANDED ? Ed25519Key.EXPANDED_BYTES : BridgeKey.BYTES;
+  }
+
   Bytes macPrefix() {
     return Bytes.wrap(macPrefix.getBytes(StandardCharsets.US_ASCII));
   }
@@ -55,6 +60,7 @@ enum KeyType {
     return switch (this) {
       case SECP256K1 -> BridgeKey.of(scheme, privateKey);
       case ED25519 -> new Ed25519Key(privateKey);
+      case ED25519_EXPANDED -> Ed25519Key.ofExpanded(privateKey);
     };
   }
 }

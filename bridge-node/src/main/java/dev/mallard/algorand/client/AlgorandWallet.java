@@ -39,7 +39,7 @@ public record AlgorandWallet(Algod algod, Bytes32 genesisHash, Signer signer) {
     return switch (key) {
       case BridgeKey own ->
           BridgeKeyAccount.signer(own.address(), text -> own.sign(text).compact());
-      case Ed25519Key own -> new Ed25519Signer(Bytes32.wrap(own.exportPrivateKey()));
+      case Ed25519Key own -> new Ed25519Signer(own.publicKey(), own::sign);
       case RekeyedAccount(String address, StoredKey authorizer) ->
           signerOf(authorizer).signingFor(Address.parse(address));
     };

@@ -35,9 +35,11 @@ import org.junit.jupiter.api.Test;
 final class AlgorandKeysTest extends ManualBridgeTestBase {
   private static final long ALGO = 1_000_000;
   private static final Ed25519Key KEY =
-      AlgorandMnemonic.parse(
-          "question vicious half afford object treat virus plug filter sample leave shrimp senior nut"
-              + " trick ready track sunny where insect lake wire breeze able vacuum");
+      AlgorandMnemonic.keys(
+              "question vicious half afford object treat virus plug filter sample leave shrimp senior nut"
+                  + " trick ready track sunny where insect lake wire breeze able vacuum")
+          .findFirst()
+          .orElseThrow();
   private static final Address OWN =
       Address.parse("6OOEJKF63FETWLRWZMGQXNFUE4UDFGHIS665H6L4RFTCCCBHEHZALXDB6A");
   private static final String AS_OWN = " --key ./own.json --yes";
@@ -86,6 +88,23 @@ final class AlgorandKeysTest extends ManualBridgeTestBase {
     cli.expect(0, deploy + asRekeyed, OWN.toString());
     AlgorandChainFile deployed = (AlgorandChainFile) Families.read(temp.resolve("7.toml"));
     assertEquals(OWN, AlgorandChain.connect(deployed).reader().globals().admin());
+  }
+
+  @Test
+  void anArc52AccountPaysAndSignsForARekeyedAdministrator() throws IOException {
+    String words = "zoo ".repeat(23) + "vote";
+    Address account =
+        new Address(AlgorandMnemonic.keys(words).skip(1).findFirst().orElseThrow().publicKey());
+    Files.writeString(temp.resolve("words"), words);
+    Files.writeString(temp.resolve("hd.password"), "open sesame");
+    cli.expect(0, "key import ./hd.json --mnemonic-file ./words --address " + account);
+    algod.fund(account, 10 * ALGO);
+    cli.expect(0, SEND + " --key ./hd.json --yes");
+    assertEquals(9 * ALGO - 1_000, algod.client().account(account).amount());
+
+    rekey(bridge.admin, account);
+    cli.expect(
+        0, "pause --key ./hd.json --yes --account " + bridge.admin.address(), "is paused until");
   }
 
   @Test

@@ -34,13 +34,16 @@ record FolderCli(Path folder) {
 
   /**
    * Asserts a command's exit code and parts of its output, and returns the output. In the command,
-   * "./" stands for the folder, which is also the {@code --dir} of a command that names no chain
-   * file.
+   * "./" stands for the folder, which is also the {@code --dir} of a command that needs a chain and
+   * names no chain file.
    */
   String expect(int exitCode, String command, String... parts) {
     String[] arguments =
         Pattern.compile(" ")
-            .splitAsStream(command.contains(".toml") ? command : command + " --dir ./")
+            .splitAsStream(
+                command.contains(".toml") || command.startsWith("key import")
+                    ? command
+                    : command + " --dir ./")
             .map(word -> word.startsWith("./") ? folder.resolve(word).toString() : word)
             .toArray(String[]::new);
     StringWriter out = new StringWriter();

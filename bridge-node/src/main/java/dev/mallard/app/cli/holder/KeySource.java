@@ -6,13 +6,17 @@ import dev.mallard.app.cli.Terminal;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.chain.TextFile;
 import dev.mallard.config.input.PrivateKeys;
+import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.keys.AlgorandMnemonic;
+import dev.mallard.keys.Arc52Wallet;
+import dev.mallard.keys.Ed25519Key;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.keys.StoredKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes32;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -42,11 +46,22 @@ final class KeySource extends CommandSupport {
       paramLabel = "FILE",
       converter = Converters.SecretPath.class,
       description =
-          "A file with the 25 words of an Algorand account; /dev/stdin for a pipe. Its keystore works only on Algorand.")
+          "A file with the 25 or 24 words of an Algorand account; /dev/stdin for a pipe. Its keystore works only on Algorand.")
   private @Nullable Path mnemonicFile;
 
-  @Option(names = "--mnemonic", description = "Prompt for the 25 words of an Algorand account.")
+  @Option(
+      names = "--mnemonic",
+      description = "Prompt for the 25 or 24 words of an Algorand account.")
   private boolean asksMnemonic;
+
+  @Option(
+      names = "--address",
+      paramLabel = "ADDRESS",
+      converter = Converters.Account.class,
+      description =
+          "The Algorand address whose key to import; required with 24 words. Fails unless the words"
+              + " derive it.")
+  private @Nullable AccountAddress address;
 
   /** Returns the names of the given options, which exclude each other. */
   List<String> given() {
@@ -56,10 +71,15 @@ final class KeySource extends CommandSupport {
   }
 
   StoredKey read(Terminal terminal) throws IOException {
+    boolean isMnemonic = asksMnemonic || mnemonicFile != null;
+    if (address != null) {
+      require(isMnemonic, "--address needs --mnemonic or --mnemonic-file");
+      require(address.bytes().size() == Bytes32.SIZE, "--address takes an Algorand address");
+    }
     if (keystore != null) {
       return TransactionOptions.openKeystore(terminal, keystore, null);
     }
-    return asksMnemonic || mnemonicFile != null ? readMnemonic(terminal) : readHex(terminal);
+    return isMnemonic ? select(readMnemonic(terminal)) : readHex(terminal);
   }
 
   private StoredKey readHex(Terminal terminal) throws IOException {
@@ -82,10 +102,34 @@ final class KeySource extends CommandSupport {
     }
   }
 
-  private StoredKey readMnemonic(Terminal terminal) throws IOException {
+  private Ed25519Key select(Stream<Ed25519Key> keys) throws IOException {
+    AccountAddress wanted = address;
+    if (wanted != null) {
+      return keys.filter(key -> key.publicKey().equals(wanted.bytes()))
+          .findFirst()
+          .orElseThrow(() -> notDerived(wanted));
+    }
+    Ed25519Key first = keys.findFirst().orElseThrow();
+    // A Ledger's phrase, and sometimes 25 words with one missing, also derive ARC-52 accounts.
+    require(
+        first.hasSeed(),
+        "24 words derive many accounts: add --address with the address that your wallet shows. If"
+            + " the wallet gave you 25 words, one is missing");
+    return first;
+  }
+
+  private static IOException notDerived(AccountAddress wanted) {
+    return new IOException(
+        ("the words do not derive " + wanted.text())
+            + ". If that account was rekeyed, name the address that signs for it. For 24 words, the"
+            + (" search covers ARC-52 accounts and indexes below " + Arc52Wallet.NUMBERS_SEARCHED)
+            + ", without a passphrase; a Ledger's words are not supported");
+  }
+
+  private Stream<Ed25519Key> readMnemonic(Terminal terminal) throws IOException {
     String text = mnemonicFile == null ? askMnemonic(terminal) : TextFile.read(mnemonicFile);
     try {
-      return AlgorandMnemonic.parse(text);
+      return AlgorandMnemonic.keys(text);
     } catch (IllegalArgumentException invalid) {
       throw new IOException(
           (mnemonicFile == null ? "the input is not a" : mnemonicFile + " contains no")
@@ -103,12 +147,12 @@ final class KeySource extends CommandSupport {
     StringBuilder text =
         new StringBuilder(
             terminal
-                .askSecret("Mnemonic (25 words, not shown): ")
+                .askSecret("Mnemonic (25 or 24 words, not shown): ")
                 .orElseThrow(() ->
                     new IOException(
                         "there is no terminal to type the words on: give --mnemonic-file")));
-    int words = AlgorandMnemonic.countWords(text.toString());
-    while (words < AlgorandMnemonic.WORDS) {
+    while (AlgorandMnemonic.mayContinue(text.toString())) {
+      int words = AlgorandMnemonic.countWords(text.toString());
       String line =
           terminal
               .askSecret("From word " + (words + 1) + " on (" + QUIT + ": no more): ")
@@ -116,7 +160,7 @@ final class KeySource extends CommandSupport {
       if (line.strip().equalsIgnoreCase(QUIT)) {
         break;
       }
-      words = AlgorandMnemonic.countWords(text.append('\n').append(line).toString());
+      text.append('\n').append(line);
     }
     return text.toString();
   }

@@ -53,6 +53,14 @@ final class KeyCommandTest {
   private static final String ACCOUNT =
       "6OOEJKF63FETWLRWZMGQXNFUE4UDFGHIS665H6L4RFTCCCBHEHZALXDB6A";
 
+  /** An ARC-52 phrase, and from xhd-wallet-api 1.0.3 its address at account 2, index 3. */
+  private static final String HD_WORDS =
+      "destroy shy same bicycle what peanut magnet wait best olive humor desk"
+          + " cabbage excuse animal gorilla wool flower caught develop dog act polar harbor";
+
+  private static final String HD_ACCOUNT =
+      "FBZL3ZTW2BXT3SXO4TR6G35XZ7AGVSTPRCVRQPVMSDDYKRMDJUWEXMREV4";
+
   @TempDir private Path folder = Path.of("");
 
   /**
@@ -230,6 +238,41 @@ final class KeyCommandTest {
         (WORDS.replace(" ", ",, ,") + ",sesame,sesame").split(",", -1));
     key("import ./b.json --keystore ./a.json", "sesame");
     assertEquals(ACCOUNT, algorandAccount(key("show ./b.json --json")));
+  }
+
+  @Test
+  void importsTheNamedAccountOf24WordsAndChangesItsPassword() {
+    key(
+        "import ./a.json --mnemonic --address " + HD_ACCOUNT,
+        (HD_WORDS + " sesame sesame").split(" ", -1));
+    key("import ./b.json --keystore ./a.json", "sesame");
+    assertEquals(HD_ACCOUNT, algorandAccount(key("show ./b.json --json")));
+  }
+
+  @Test
+  void theWordsMustDeriveTheAddress() throws IOException {
+    String line = "import ./a.json --mnemonic --address ";
+    assertRefused(key("import ./a.json --mnemonic", HD_WORDS), "add --address");
+    assertRefused(key(line + ACCOUNT, HD_WORDS), "do not derive " + ACCOUNT);
+    assertRefused(key(line + HD_ACCOUNT, WORDS), "do not derive " + HD_ACCOUNT);
+    assertRefused(key(line + ADDRESS, HD_WORDS), "takes an Algorand address");
+    assertRefused(key("import ./a.json --address " + ACCOUNT, KEY), "needs --mnemonic");
+    assertEquals(List.of(), files());
+  }
+
+  @Test
+  void theFirst24Of25WordsAreNotMistakenForABip39Phrase() {
+    String both =
+        "lamp shed curious goddess deny lens unaware moral story raise stable pave"
+            + " idea glare ranch swing sleep palm build tuna stem like engine absent";
+    assertRefused(key("import ./a --mnemonic", both, "q"), "one is missing");
+    assertEquals(
+        "EBBVXT7KXSMSX3GHHULADLAAUFYBFDGLIWTYATTB2K25KGQ3HQQIIC6TX4",
+        algorandAccount(key("import ./a --mnemonic --json", both, "smoke")));
+    String derived = "5PCIHM2UHR3VBMXIUE4VTNQUIOX4PZWCNY2LV7YJIBPUHCWRG273FYIADE";
+    assertEquals(
+        derived,
+        algorandAccount(key("import ./b --mnemonic --json --address " + derived, both, "q")));
   }
 
   @Test

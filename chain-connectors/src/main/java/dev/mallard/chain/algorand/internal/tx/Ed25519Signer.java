@@ -2,6 +2,7 @@ package dev.mallard.chain.algorand.internal.tx;
 
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
+import java.util.function.UnaryOperator;
 import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
 import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
@@ -11,12 +12,21 @@ import org.bouncycastle.math.ec.rfc8032.Ed25519;
 public final class Ed25519Signer implements Signer {
   private static final Bytes PREFIX = Bytes.of('T', 'X');
 
-  private final Ed25519PrivateKeyParameters key;
   private final Address address;
+  private final UnaryOperator<Bytes> signatureOf;
 
   public Ed25519Signer(Bytes32 seed) {
-    this.key = new Ed25519PrivateKeyParameters(seed.toArray());
-    this.address = new Address(Bytes32.wrap(key.generatePublicKey().getEncoded()));
+    this(new Ed25519PrivateKeyParameters(seed.toArray()));
+  }
+
+  /** Creates a signer for a key that the caller holds. */
+  public Ed25519Signer(Bytes32 publicKey, UnaryOperator<Bytes> signatureOf) {
+    this.address = new Address(publicKey);
+    this.signatureOf = signatureOf;
+  }
+
+  private Ed25519Signer(Ed25519PrivateKeyParameters key) {
+    this(Bytes32.wrap(key.generatePublicKey().getEncoded()), message -> signWith(key, message));
   }
 
   @Override
@@ -26,9 +36,13 @@ public final class Ed25519Signer implements Signer {
 
   @Override
   public MsgpackMap sign(MsgpackMap transaction) {
-    byte[] message = Bytes.concatenate(PREFIX, transaction.encoded()).toArrayUnsafe();
+    Bytes signature = signatureOf.apply(Bytes.concatenate(PREFIX, transaction.encoded()));
+    return MsgpackMap.EMPTY.withBytes("sig", signature).with("txn", transaction);
+  }
+
+  private static Bytes signWith(Ed25519PrivateKeyParameters key, Bytes message) {
     byte[] signature = new byte[Ed25519.SIGNATURE_SIZE];
-    key.sign(Ed25519.Algorithm.Ed25519, null, message, 0, message.length, signature, 0);
-    return MsgpackMap.EMPTY.withBytes("sig", Bytes.wrap(signature)).with("txn", transaction);
+    key.sign(Ed25519.Algorithm.Ed25519, null, message.toArray(), 0, message.size(), signature, 0);
+    return Bytes.wrap(signature);
   }
 }
