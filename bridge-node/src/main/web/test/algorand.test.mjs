@@ -2,7 +2,13 @@
 import assert from 'node:assert/strict';
 import { after, afterEach, before, beforeEach, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { generateAccount, getApplicationAddress } from 'algosdk';
+import {
+  base64ToBytes,
+  decodeSignedTransaction,
+  encodeUnsignedSimulateTransaction,
+  generateAccount,
+  getApplicationAddress,
+} from 'algosdk';
 import { build } from 'esbuild';
 import { bytesToHex, decodeFunctionData, getAddress, keccak256, parseEther, slice, zeroAddress } from 'viem';
 import { generatePrivateKey } from 'viem/accounts';
@@ -112,6 +118,12 @@ test('a group that the wallet has changed or rejected is not submitted', async (
   const other = await algorand.buildTransfer({ ...OUTBOUND, amount: 6n });
   await failsAs('refused', () => wallet.signTxns(other.walletTransactions));
   await failsAs('refused', async (group) => group.map(() => null));
+  for (const change of [
+    () => 'not a transaction',
+    (signed) => Uint8Array.of(...signed, ...signed),
+    (signed) => encodeUnsignedSimulateTransaction(decodeSignedTransaction(signed).txn),
+  ])
+    await failsAs('refused', async (group) => (await wallet.signTxns(group)).map(base64ToBytes).map(change));
   await failsAs('rejected', () => Promise.reject({ code: 4001 }));
   await failsAs('unknown', () => Promise.reject({ code: 4000 }));
   assert.equal(fake.state.boxes.size, 0);

@@ -39,12 +39,23 @@ export async function sign(group: UnsignedGroup, wallet: AlgorandWallet): Promis
     throw new MallardError('no-wallet', 'There is no Algorand wallet.', 'Pass an object with ARC-1’s `signTxns`.');
   const returned = await requestSignatures(wallet, group.walletTransactions);
   return group.transactions.map((transaction, i) => {
-    const item = returned?.[i];
-    const signed = typeof item === 'string' ? base64ToBytes(item) : item;
-    if (signed && decodeSignedTransaction(signed).txn.txID() === transaction.txID()) return signed;
+    const signed = readSigned(returned?.[i], transaction);
+    if (signed) return signed;
     const remedy = 'The group was not submitted. Use another wallet or account.';
     throw new MallardError('refused', 'The wallet has changed a transaction, or has not signed it.', remedy);
   });
+}
+
+/** Returns the bytes if they are the expected transaction with a signature, which algod then verifies. */
+function readSigned(item: string | Uint8Array | null | undefined, expected: Transaction): Uint8Array | undefined {
+  if (!item) return undefined;
+  try {
+    const bytes = typeof item === 'string' ? base64ToBytes(item) : item;
+    const { txn, sig, msig, lsig } = decodeSignedTransaction(bytes);
+    return (sig ?? msig ?? lsig) && txn.txID() === expected.txID() ? bytes : undefined;
+  } catch {
+    return undefined;
+  }
 }
 
 async function requestSignatures(
