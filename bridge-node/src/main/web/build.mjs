@@ -12,6 +12,7 @@ import { gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
 import openapiTypes, { astToString } from 'openapi-typescript';
 import typescript from 'typescript';
+import { licensesOf } from './licenses.mjs';
 
 const run = promisify(execFile);
 const here = import.meta.dirname;
@@ -20,8 +21,28 @@ const page = path.join(target, 'classes/dev/mallard/page');
 const client = path.join(target, 'web/client');
 const openapi = path.resolve(here, '../resources/dev/mallard/api/openapi.yaml');
 
+/** Returns a plugin that replaces text in a package's file, and fails once an upgrade has removed that text. */
+function patch(filter, text, replacement) {
+  const load = (file) => {
+    const source = fs.readFileSync(file.path, 'utf8');
+    const contents = source.replaceAll(text, replacement);
+    if (contents === source) throw new Error(`${file.path} has changed: review its patch in build.mjs`);
+    return { contents };
+  };
+  return { name: 'patch', setup: ({ onLoad }) => onLoad({ filter }, load) };
+}
+
+const patches = [
+  // use-wallet embeds libraries, without their licences, for wallets that the page does not offer.
+  patch(/@txnlab\/use-wallet\/dist\/index\.js$/, /^\/\/ \.\.\/\.\.\/node_modules\/.*?(?=^\/\/ src\/)/gms, ''),
+  // A wrong end tag hides the link to the app, and leaves an empty dialog on a phone.
+  patch(/defly-connect\/dist\/App-\w+\.js$/, '</pera-wallet-modal-header/>', '</defly-wallet-modal-header>'),
+];
+
 async function buildPage() {
-  await build({
+  const { metafile } = await build({
+    absWorkingDir: here,
+    metafile: true,
     entryPoints: { page: path.join(here, 'page/main.tsx'), style: path.join(here, 'page/style.css') },
     outdir: page,
     bundle: true,
@@ -31,13 +52,23 @@ async function buildPage() {
     target: 'es2022',
     jsx: 'automatic',
     jsxImportSource: 'preact',
-    external: ['font.woff2'],
+    // use-wallet imports these packages only for wallets that the page does not offer.
+    external: ['font.woff2', '@agoralabs-sh/*', '@walletconnect/modal', '@walletconnect/sign-client', '@web3auth/*'],
+    plugins: patches,
+    // WalletConnect reads Node's `global` while it loads.
+    define: { global: 'globalThis' },
+    alias: {
+      'lottie-web': './page/algorand/no-animations.ts',
+      '@evanhahn/lottie-web-light': './page/algorand/no-animations.ts',
+    },
     logLevel: 'warning',
   });
   const font = 'node_modules/@fontsource-variable/hanken-grotesk/files/hanken-grotesk-latin-wght-normal.woff2';
   fs.copyFileSync(path.join(here, font), path.join(page, 'font.woff2'));
+  const bundled = Object.values(metafile.outputs).flatMap(({ inputs }) => Object.keys(inputs));
+  fs.writeFileSync(path.join(page, 'licenses.txt'), licensesOf([...bundled, font]));
   for (const name of ['icon.svg', 'index.html']) fs.copyFileSync(path.join(here, 'page', name), path.join(page, name));
-  for (const name of fs.readdirSync(page).filter((one) => /\.(js|css|svg|html)$/.test(one))) {
+  for (const name of fs.readdirSync(page).filter((one) => /\.(js|css|svg|html|txt)$/.test(one))) {
     const file = path.join(page, name);
     fs.writeFileSync(`${file}.gz`, gzipSync(fs.readFileSync(file), { level: 9 }));
   }

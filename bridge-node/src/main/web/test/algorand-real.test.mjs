@@ -6,6 +6,7 @@ import { bytesToHex, encodeFunctionData, erc20Abi, numberToHex, parseEther, zero
 import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts';
 import { checkLayout, closePage, connectAlgorandWallet, fill, openForm, press, walletOf } from './algorand-wallets.mjs';
 import { importClient, startBrowser } from './browser.mjs';
+import { dropExpectedLogs, startFakePhone } from './fake-phone.mjs';
 import { call } from './real-world.mjs';
 
 const ALGO = 1_000_000n;
@@ -123,6 +124,19 @@ test('the most ALGO leaves through Lute’s window, and some returns', async () 
   await shows('Arrived');
   assert.equal(await balance(), left + 2_500_000n);
 });
+
+for (const name of ['Pera', 'Defly']) {
+  test(`ALGO leaves through ${name}’s library, under the node’s own security policy`, async (context) => {
+    const { relay } = (await (await fetch(`${url}/wallets.json`)).json())[name.toLowerCase()];
+    const phone = await startFakePhone(wallet, Number(new URL(relay).port));
+    context.after(phone.close);
+    page = await openForm(browser, url, evmWallet, wallet, { from: network.id, amount: '2.5' });
+    await phone.connect(page, name);
+    await press(page, 'Send 2.5 ALGO');
+    await shows('Arrived');
+    dropExpectedLogs(page);
+  });
+}
 
 test('an asset leaves once despite a reload, and its delayed return is released', async () => {
   await optIn(gold);

@@ -22,6 +22,8 @@ export async function startBrowser() {
   // The page needs no graphics card, and emulating one takes most of the browser's time.
   const isForGraphics = (arg) => /gpu|swiftshader|use-gl/.test(arg);
   const args = [...chromium.args.filter((arg) => !unwanted.includes(arg) && !isForGraphics(arg)), '--disable-gpu'];
+  // Wallets' libraries name their vendors' hosts, which no test may reach.
+  args.push('--no-proxy-server', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost');
   return playwright.launch({ executablePath: await chromium.executablePath(), args }).catch((error) => {
     const [, library] = /error while loading shared libraries: ([^:\s]+)/.exec(error.message) ?? [];
     if (!library) throw error;

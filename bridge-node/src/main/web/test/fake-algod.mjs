@@ -108,7 +108,9 @@ export async function startFakeAlgod(nodeUrl) {
     if (target.pathname.startsWith('/v2/')) return reply(...serveAlgod(target, await buffer(request), state));
     if (target.pathname === '/v1/deployment') return reply(200, deployment);
     if (target.pathname === '/v1/quote') return reply(200, quoteOf(target.searchParams, state));
-    const forward = (upstream) => upstream.pipe(response.writeHead(upstream.statusCode, upstream.headers));
+    if (target.pathname === '/wallets.json' && state.wallets) return reply(200, state.wallets);
+    const forward = (upstream) =>
+      upstream.pipe(response.writeHead(upstream.statusCode, { ...upstream.headers, ...state.headers }));
     http.get(target, { headers: request.headers }, forward).on('error', () => response.destroy());
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');

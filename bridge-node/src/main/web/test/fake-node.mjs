@@ -282,6 +282,8 @@ export async function startFakeNode({ port = 0, history } = {}) {
         return json(searchOf(byTime(), query));
       case '/v1/messages':
         return json(listOf(byTime(), query));
+      case '/wallets.json':
+        return json({});
       case '/openapi.yaml':
         return response.end(fs.readFileSync(openapi));
     }

@@ -1,17 +1,26 @@
-import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import type { ComponentChildren, JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
 import type { Chain, MallardError } from '../../client/index.js';
 import { readAlgorandAddress } from '../../client/input.js';
 import { Cell, useCell } from '../cell.js';
 import { shorten } from '../format.js';
 import { Account, Dialog, Trouble } from '../parts.js';
 import type { Connection, WalletAdapter } from './wallets.js';
-import { algorandConnection, availableWallets, notConnected, popupRequest, setConnection } from './wallets.js';
+import {
+  algorandConnection,
+  allowedMobileWallets,
+  availableWallets,
+  mobileRequest,
+  notConnected,
+  popupRequest,
+  setConnection,
+} from './wallets.js';
 
-const choosingFor = new Cell<Chain | undefined>(undefined);
+/** A new object for each request, which replaces a dialog that still waits for its wallet. */
+const choosingFor = new Cell<{ chain: Chain } | undefined>(undefined);
 
 export function chooseAlgorandWallet(chain: Chain): void {
-  choosingFor.value = chain;
+  choosingFor.value = { chain };
 }
 
 /** Shows the connected account as a row of a list of facts. */
@@ -30,10 +39,44 @@ export function AlgorandWalletRow({ chain }: { chain: Chain }): JSX.Element {
   );
 }
 
-export function AlgorandDialogs(): JSX.Element | null {
-  const chain = useCell(choosingFor);
+export function AlgorandDialogs(): JSX.Element {
+  const choice = useCell(choosingFor);
+  return (
+    <>
+      {choice && <WalletChoice key={choice} chain={choice.chain} />}
+      <LuteRequest />
+      <MobileRequest />
+    </>
+  );
+}
+
+/** Not modal, because that would disable the dialogs of the wallet's library. */
+function Waiting({ onCancel, children }: { onCancel?: () => void; children: ComponentChildren }): JSX.Element {
+  return (
+    <aside class="wallet-request" aria-label="Wallet request">
+      <p role="status">{children}</p>
+      {onCancel && (
+        <button class="quiet" onClick={onCancel}>
+          Cancel
+        </button>
+      )}
+    </aside>
+  );
+}
+
+function MobileRequest(): JSX.Element | null {
+  const request = useCell(mobileRequest);
+  if (!request) return null;
+  return (
+    <Waiting onCancel={request.cancel}>
+      <strong>Confirm in {request.name}.</strong> If it shows no request, cancel and connect it again.
+    </Waiting>
+  );
+}
+
+function LuteRequest(): JSX.Element | null {
   const popup = useCell(popupRequest);
-  if (!popup) return chain ? <WalletChoice chain={chain} /> : null;
+  if (!popup) return null;
   return (
     <Dialog title="Sign with Lute" onClose={popup.cancel}>
       <p role="status">
@@ -53,9 +96,12 @@ export function AlgorandDialogs(): JSX.Element | null {
 }
 
 function WalletChoice({ chain }: { chain: Chain }): JSX.Element {
+  const [mobile, setMobile] = useState<WalletAdapter[]>();
+  const [pairing, setPairing] = useState<WalletAdapter>();
   const [offered, setOffered] = useState<Connection[]>();
   const [error, setError] = useState<MallardError>();
   const current = useCell(algorandConnection);
+  useEffect(() => void allowedMobileWallets().then(setMobile, (cause) => setError(notConnected(cause))), []);
   const close = () => (choosingFor.value = undefined);
   const finish = (connection: Connection | undefined) => {
     setConnection(connection);
@@ -63,6 +109,7 @@ function WalletChoice({ chain }: { chain: Chain }): JSX.Element {
   };
   const connect = async (wallet: WalletAdapter) => {
     setError(undefined);
+    if (wallet.hasOwnDialog) setPairing(wallet);
     try {
       const accounts = (await wallet.accounts(chain)).map((one) => readAlgorandAddress('account', one).address);
       const connections = accounts.map((account) => ({ wallet, account }));
@@ -72,10 +119,13 @@ function WalletChoice({ chain }: { chain: Chain }): JSX.Element {
     } catch (cause) {
       setError(notConnected(cause));
     }
+    setPairing(undefined);
   };
+  if (pairing) return <Waiting>Connecting to {pairing.name}…</Waiting>;
+  const wallets = [...availableWallets(), ...(mobile ?? [])];
   const choices = offered
     ? offered.map((one) => ({ key: one.account, label: <Account value={one.account} />, choose: () => finish(one) }))
-    : availableWallets().map((one) => ({ key: one.id, label: one.name, choose: () => void connect(one) }));
+    : wallets.map((one) => ({ key: one.id, label: one.name, choose: () => void connect(one) }));
   return (
     <Dialog title={offered ? 'Choose an account' : 'Choose an Algorand wallet'} onClose={close}>
       <ul class="wallets">
@@ -87,7 +137,7 @@ function WalletChoice({ chain }: { chain: Chain }): JSX.Element {
           </li>
         ))}
       </ul>
-      {!offered && <p class="soft">Wallets that connect by QR code, such as Pera and Defly, cannot sign on this page.</p>}
+      {!offered && mobile?.length === 0 && <p class="soft">This node’s operator has not enabled Pera or Defly.</p>}
       {current && (
         <button class="link" onClick={() => finish(undefined)}>
           Disconnect

@@ -54,7 +54,7 @@ public final class ApiServer implements AutoCloseable {
         view,
         metrics,
         guide,
-        WebUi.read(WebUi.FOLDER, guide.browserRpcs()));
+        WebUi.read(WebUi.FOLDER, guide.browserRpcs(), config.algorandWallets()));
   }
 
   /** Creates the server with custom limits and web UI files, for tests. */

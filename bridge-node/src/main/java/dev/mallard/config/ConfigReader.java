@@ -192,7 +192,8 @@ final class ConfigReader {
                     ORIGINS_MAX,
                     ORIGIN_REMEDY,
                     ConfigReader::origin),
-                fields.files(ConfigKey.API_CHAIN_FILES, CHAINS_MAX, "chain files")));
+                fields.files(ConfigKey.API_CHAIN_FILES, CHAINS_MAX, "chain files"),
+                MobileWallet.read(fields)));
     if (api.isPresent() && !api.get().isLoopback() && !fields.has(ConfigKey.API_TOKEN_FILE)) {
       fields.note(
           ConfigKey.API_TOKEN_FILE,

@@ -219,6 +219,7 @@ public record NodeConfig(
    *     *} allows all
    * @param chainFiles the chain files of the local and remote chains, as written by {@code mallard
    *     deploy}
+   * @param algorandWallets the wallets that the web UI offers besides those that need no relay
    */
   public record Api(
       String host,
@@ -226,12 +227,25 @@ public record NodeConfig(
       Optional<Path> tokenFile,
       boolean isPublic,
       List<String> allowedOrigins,
-      List<Path> chainFiles) {
+      List<Path> chainFiles,
+      List<MobileWallet> algorandWallets) {
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.[0-9]{1,3}){3}|::1");
 
     public Api {
       allowedOrigins = List.copyOf(allowedOrigins);
       chainFiles = List.copyOf(chainFiles);
+      algorandWallets = List.copyOf(algorandWallets);
+    }
+
+    /** Creates settings whose web UI contacts no wallet's relay. */
+    public Api(
+        String host,
+        int port,
+        Optional<Path> tokenFile,
+        boolean isPublic,
+        List<String> allowedOrigins,
+        List<Path> chainFiles) {
+      this(host, port, tokenFile, isPublic, allowedOrigins, chainFiles, List.of());
     }
 
     /** Creates settings for a non-public API without extra origins or chain files. */

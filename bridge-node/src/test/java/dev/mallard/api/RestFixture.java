@@ -54,7 +54,7 @@ final class RestFixture implements AutoCloseable {
             view,
             () -> "mallard_up 1\n",
             guide,
-            WebUi.read(WEB_UI_FOLDER, guide.browserRpcs()));
+            WebUi.read(WEB_UI_FOLDER, guide.browserRpcs(), config.algorandWallets()));
     port = server.start();
   }
 

@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.api.http.ApiLimits;
 import dev.mallard.api.http.Client;
 import dev.mallard.api.http.Request;
 import dev.mallard.api.http.Response;
 import dev.mallard.api.http.WebUi;
+import dev.mallard.config.MobileWallet;
+import dev.mallard.config.NodeConfig;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpMethod;
 import java.io.ByteArrayInputStream;
@@ -18,6 +21,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -97,7 +101,7 @@ final class WebUiTest {
 
   @Test
   void aNodeWithoutTheWebUiReturnsNotFoundWithARemedy() throws IOException {
-    WebUi none = WebUi.read("dev/mallard/nowhere/", List.of());
+    WebUi none = WebUi.read("dev/mallard/nowhere/", List.of(), List.of());
     Response response = none.response(rootRequest());
     assertEquals(404, response.status());
     assertTrue(response.body().toString().contains("/openapi.yaml"));
@@ -113,10 +117,33 @@ final class WebUiTest {
     assertEquals(
         "default-src 'self'; connect-src 'self' https://algod.example http://127.0.0.1:4001;"
             + " img-src 'self' data:; style-src 'self'; frame-ancestors 'none'",
-        WebUi.read(RestFixture.WEB_UI_FOLDER, rpcs)
+        WebUi.read(RestFixture.WEB_UI_FOLDER, rpcs, List.of())
             .response(rootRequest())
             .headers()
             .get("Content-Security-Policy"));
+  }
+
+  @Test
+  void onlyTheConfiguredWalletsAreOfferedAndAllowed() throws Exception {
+    assertEquals("{}", rest.get("/wallets.json").body());
+    List<MobileWallet> wallets =
+        List.of(
+            new MobileWallet(MobileWallet.Vendor.PERA, Optional.empty()),
+            new MobileWallet(
+                MobileWallet.Vendor.DEFLY, Optional.of(URI.create("https://a.example"))));
+    var config =
+        new NodeConfig.Api("127.0.0.1", 0, Optional.empty(), false, List.of(), List.of(), wallets);
+    try (RestFixture allowing = new RestFixture(ApiLimits.defaults(), config)) {
+      assertEquals(
+          "{\"pera\":{},\"defly\":{\"relay\":\"https://a.example\"}}",
+          allowing.get("/wallets.json").body());
+      assertEquals(
+          "default-src 'self'; connect-src 'self' https://wc.perawallet.app wss://*.perawallet.app"
+              + " wss://a.example data:; img-src 'self' data:; style-src 'self' 'unsafe-inline';"
+              + " form-action 'self'; base-uri 'none'; media-src"
+              + " https://s3.amazonaws.com/wc.perawallet.app/audio.mp3; frame-ancestors 'none'",
+          header(allowing.get("/"), "Content-Security-Policy"));
+    }
   }
 
   private static Request rootRequest() {

@@ -393,6 +393,32 @@ final class ConfigFileTest {
   }
 
   @Test
+  void algorandWalletsAreKnownNamesWithAnOptionalRelay() throws IOException {
+    assertEquals(List.of(), validConfig(example.read()).api().algorandWallets());
+    example.with("# algorand-wallets", "algorand-wallets = ['pera', 'defly=https://a.example:8/']");
+    assertEquals(
+        List.of(
+            new MobileWallet(MobileWallet.Vendor.PERA, Optional.empty()),
+            new MobileWallet(
+                MobileWallet.Vendor.DEFLY, Optional.of(URI.create("https://a.example:8")))),
+        validConfig(example.read()).api().algorandWallets());
+    for (String wrong :
+        List.of(
+            "lute",
+            "pera,pera",
+            "pera=",
+            "pera=wss://a",
+            "pera=https://*.a",
+            "pera=https://a..b",
+            "pera=https://a:65536",
+            "pera=https://a/b",
+            "pera=https://a; script-src *")) {
+      List<String> found = errors(example.read(Map.of(), Map.of("api.algorand-wallets", wrong)));
+      assertTrue(has(found, "api.algorand-wallets", "each"), found::toString);
+    }
+  }
+
+  @Test
   void publicApiNeedsATokenFile() throws IOException {
     example.with("# public", "public = true");
     List<String> found = errors(example.read());

@@ -1,7 +1,9 @@
 package dev.mallard.api.http;
 
 import dev.mallard.chain.PayloadHash;
+import dev.mallard.config.MobileWallet;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.JarURLConnection;
@@ -19,7 +21,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
-import java.util.stream.Collectors;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -32,6 +33,7 @@ public final class WebUi {
   public static final String FOLDER = "dev/mallard/page/";
 
   private static final String INDEX = "index.html";
+  private static final String WALLETS = "wallets.json";
   private static final String GZIP_SUFFIX = ".gz";
 
   /**
@@ -67,10 +69,10 @@ public final class WebUi {
 
   /** Returns a UI without files, for a server that has only operations. */
   public static WebUi none() {
-    return new WebUi(Map.of(), "");
+    return new WebUi(Map.of(), "", List.of());
   }
 
-  private WebUi(Map<String, byte[]> contents, String policy) {
+  private WebUi(Map<String, byte[]> contents, String policy, List<MobileWallet> wallets) {
     contents.forEach((name, bytes) -> {
       if (!name.endsWith(GZIP_SUFFIX)) {
         files.put(
@@ -78,24 +80,21 @@ public final class WebUi {
             prepareFile(name, bytes, contents.getOrDefault(name + GZIP_SUFFIX, bytes), policy));
       }
     });
+    if (!contents.isEmpty()) {
+      byte[] json = walletsJson(wallets);
+      files.put("/" + WALLETS, prepareFile(WALLETS, json, json, policy));
+    }
   }
 
-  /** Returns the policy that lets the UI connect only to this node and to the RPCs' origins. */
-  private static String securityPolicy(List<URI> rpcs) {
-    String origins =
-        rpcs.stream()
-            .filter(rpc -> rpc.getHost() != null)
-            .map(rpc ->
-                " "
-                    + rpc.getScheme()
-                    + "://"
-                    + rpc.getHost()
-                    + (rpc.getPort() < 0 ? "" : ":" + rpc.getPort()))
-            .distinct()
-            .collect(Collectors.joining());
-    return "default-src 'self'; connect-src 'self'"
-        + origins
-        + "; img-src 'self' data:; style-src 'self'; frame-ancestors 'none'";
+  /** Tells the UI which wallets its policy allows. */
+  private static byte[] walletsJson(List<MobileWallet> wallets) {
+    JsonObject json = new JsonObject();
+    for (MobileWallet wallet : wallets) {
+      JsonObject settings = new JsonObject();
+      wallet.relay().ifPresent(relay -> settings.put("relay", relay.toString()));
+      json.put(wallet.vendor().id(), settings);
+    }
+    return json.toBuffer().getBytes();
   }
 
   private static StaticFile prepareFile(String name, byte[] bytes, byte[] gzipped, String policy) {
@@ -132,8 +131,9 @@ public final class WebUi {
    *
    * @param folder the folder's name, ending with a slash
    * @param rpcs the RPCs that the UI may call
+   * @param wallets the wallets whose hosts the UI may contact
    */
-  public static WebUi read(String folder, List<URI> rpcs) {
+  public static WebUi read(String folder, List<URI> rpcs, List<MobileWallet> wallets) {
     URL index = WebUi.class.getClassLoader().getResource(folder + INDEX);
     try {
       return new WebUi(
@@ -142,7 +142,8 @@ public final class WebUi {
               : index.openConnection() instanceof JarURLConnection jar
                   ? inJar(jar, folder)
                   : inFolder(Path.of(index.toURI()).resolveSibling(".").normalize()),
-          securityPolicy(rpcs));
+          ContentSecurityPolicy.of(rpcs, wallets),
+          wallets);
     } catch (IOException | URISyntaxException broken) {
       throw new IllegalStateException("the web UI in " + index + " cannot be read", broken);
     }

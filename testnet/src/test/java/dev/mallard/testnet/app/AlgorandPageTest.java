@@ -1,10 +1,15 @@
 package dev.mallard.testnet.app;
 
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.tx.Ed25519Signer;
+import dev.mallard.config.ConfigFile;
+import dev.mallard.config.ConfigResult;
+import dev.mallard.config.NodeConfig;
 import dev.mallard.fixture.Waiter;
+import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +45,7 @@ final class AlgorandPageTest {
                   + bridge.evm.id
                   + " --key="
                   + bridge.evm.key));
+      bridge.configs.set(1, withMobileWallets(temp.resolve("evm/node.toml")));
       bridge.startNodes();
       Map<String, String> environment =
           Map.of(
@@ -65,6 +71,15 @@ final class AlgorandPageTest {
         run.cancel(true);
       }
     }
+  }
+
+  /** The browser tests start their fake relay at the port that this configuration names. */
+  private static NodeConfig withMobileWallets(Path file) throws IOException {
+    String relay = "http://127.0.0.1:" + FreePorts.pick(1).getFirst();
+    Map<String, String> wallets =
+        Map.of("api.algorand-wallets", "pera=" + relay + ",defly=" + relay);
+    return assertInstanceOf(ConfigResult.Valid.class, ConfigFile.read(file, Map.of(), wallets))
+        .config();
   }
 
   /** Makes a block, and keeps algod's clock at the browser's. */

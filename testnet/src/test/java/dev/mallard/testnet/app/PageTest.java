@@ -51,6 +51,25 @@ final class PageTest {
   }
 
   @Test
+  void peraAndDeflySignThroughAFakeRelay() throws Exception {
+    String[] command = {
+      "node",
+      "--test",
+      "--test-reporter=tap",
+      "--test-name-pattern=on demand",
+      "test/mobile-wallets.test.mjs"
+    };
+    String output = new BrowserTests(temp).run(Map.of(), command);
+    assertTrue(output.contains("# pass 2"), output);
+  }
+
+  @Test
+  @Tag("daily")
+  void everyCaseOfPeraAndDeflyPasses() throws Exception {
+    new BrowserTests(temp).run(Map.of(), "npm", "run", "test:mobile");
+  }
+
+  @Test
   void theClientPassesTheSharedStatusCases() throws Exception {
     new BrowserTests(temp).run(Map.of(), "npm", "run", "test:status");
   }
