@@ -5,10 +5,14 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.bridge.send.Runner;
+import dev.mallard.chain.evm.ContractsFeature;
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.chain.evm.EvmVersion;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractBuild;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;
@@ -156,6 +160,7 @@ public final class CouncilClient {
     String effect =
         (HAND_OVER + " of " + RuleText.duration(timelock))
             + ("; the TokenBridge's guardian remains " + callView(deployment.bridge().guardian()));
+    String code = creationCode(deployment.version());
     Address registry = new Address(deployment.file().registry().toHex());
     List<Step> steps = new ArrayList<>();
     steps.add(
@@ -165,10 +170,7 @@ public final class CouncilClient {
             () -> deployment.chain().hasCode(councilAddress),
             Runner.labelled(
                 label,
-                () ->
-                    deployment
-                        .chain()
-                        .deploy(deployment.wallet(), Council.BINARY, List.of(registry)))));
+                () -> deployment.chain().deploy(deployment.wallet(), code, List.of(registry)))));
     administered.forEach((name, contract) ->
         steps.add(
             new Step(
@@ -178,6 +180,13 @@ public final class CouncilClient {
                     deployment.transaction(contract, contract.setAdmin(councilAddress)))
                 .permanent(effect)));
     return deployment.plan(steps);
+  }
+
+  /** Later Councils ask the registry for slashed keys, so they could never vote on version 1. */
+  private static String creationCode(ContractsVersion version) throws IOException {
+    return version.has(ContractsFeature.STAKE_LIMITS)
+        ? Council.BINARY
+        : ContractBuild.released("0.1.0", Council.BINARY, EvmVersion.CANCUN).getFirst();
   }
 
   /** Returns the proposals that have not expired, newest first. */

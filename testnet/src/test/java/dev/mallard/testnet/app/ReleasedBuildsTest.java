@@ -2,11 +2,13 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.localnet.ReleasedContracts.VERSION_2_0;
 import static dev.mallard.testnet.localnet.ReleasedContracts.VERSION_2_1;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.EvmVersion;
 import dev.mallard.contracts.CosmosStaking;
+import dev.mallard.contracts.Council;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.Migrator;
 import dev.mallard.contracts.QbftContractStake;
@@ -15,6 +17,8 @@ import dev.mallard.contracts.SonicStake;
 import dev.mallard.evm.client.ContractBuild;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -40,6 +44,13 @@ final class ReleasedBuildsTest {
       })
   void theBuildsOfRelease030AreKnown(Class<?> wrapper) throws IOException {
     assertKnown(VERSION_2_1, wrapper);
+  }
+
+  @Test
+  void theCouncilForVersion1IsThatOfRelease010() throws IOException {
+    assertEquals(
+        List.of(ReleasedContracts.binary(1, Council.class)),
+        ContractBuild.released("0.1.0", Council.BINARY, EvmVersion.CANCUN));
   }
 
   private static void assertKnown(ContractsVersion version, Class<?> wrapper) throws IOException {
