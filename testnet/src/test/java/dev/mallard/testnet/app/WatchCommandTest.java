@@ -318,6 +318,7 @@ final class WatchCommandTest {
           --rpc=http://127.0.0.1/?key=secret | needs its chain
           --rpc=7=http://127.0.0.1/secret | not watched
           --rpc=31451=http://127.0.0.1 --rpc=31451=http://127.0.0.1/ | twice
+          --rpc=31451=http://127.0.0.1 --rpc=31451=http://a:secret@127.0.0.1:80 --rpc-quorum=2 | twice
           --clock-margin=0 | not between
           --at=7 | not a watched chain
           --api-host=0.0.0.0 | --api-token-file

@@ -2,6 +2,7 @@ package dev.mallard.app.cli.watch;
 
 import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.CommandSupport;
+import dev.mallard.chain.internal.QuorumSetting;
 import dev.mallard.config.input.Urls;
 import dev.mallard.family.chain.ChainDescriptor;
 import java.net.URI;
@@ -52,12 +53,8 @@ final class WatchRpcs extends CommandSupport {
         throw usageError("--rpc: " + invalid.getMessage());
       }
     }
-    long distinct =
-        own.stream()
-            .map(url -> URI.create(url.toString().replaceFirst("/+$", "")))
-            .distinct()
-            .count();
-    require(distinct == own.size(), "--rpc lists an endpoint of " + chain.label() + " twice");
+    require(
+        !QuorumSetting.hasDuplicate(own), "--rpc lists an endpoint of " + chain.label() + " twice");
     require(
         own.size() <= ENDPOINTS_MAX,
         "--rpc lists more than " + ENDPOINTS_MAX + " endpoints of " + chain.label());
