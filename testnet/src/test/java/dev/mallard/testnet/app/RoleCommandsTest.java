@@ -6,14 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.mallard.config.input.Eip55;
-import dev.mallard.contracts.Council;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.port.EvmPlanner;
 import dev.mallard.family.Planner;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.testnet.localnet.ReleasedContracts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.web3j.abi.datatypes.Address;
 
 /** Tests {@code mallard role} on anvil. */
 @Tag("system")
@@ -52,10 +50,7 @@ final class RoleCommandsTest {
   @ParameterizedTest
   @ValueSource(strings = {"1", "2.0", "current"})
   void bothRolesChangeHands(String version) throws Exception {
-    if (version.equals("2.0")) {
-      chain.beginVersion20(4);
-    }
-    chain.deploy(version.equals("1") ? 1 : 2);
+    deploy(version);
     installSafe(2);
     assertContains(TestCli.runFailing(set("admin " + CHECKSUMMED)), "first epoch");
     activate();
@@ -123,19 +118,11 @@ final class RoleCommandsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2})
-  void aCouncilAppointsTheGuardianAndKeepsItsOwnRole(int version) throws Exception {
-    chain.deploy(version);
+  @ValueSource(strings = {"1", "2.0", "current"})
+  void aCouncilAppointsTheGuardianAndKeepsItsOwnRole(String version) throws Exception {
+    deploy(version);
     activate();
-    // The current Council needs functions that a version 1 registry lacks.
-    String council =
-        chain.client.deploy(
-            chain.admin(),
-            ReleasedContracts.binary(version, Council.class),
-            List.of(new Address(chain.file().registry().toHex())));
-    for (TokenBridge contract : chain.deployed().guarded().values()) {
-      chain.send(contract, contract.setAdmin(council));
-    }
+    CouncilClient.handOver(chain.chainEnd()).remaining().execute();
     chain.rpc.order("anvil_setBalance", chain.validator.address().toHex(), "0xde0b6b3a7640000");
     Path password = Files.writeString(folder.resolve("validator.password"), "open sesame");
     String validator =
@@ -173,20 +160,24 @@ final class RoleCommandsTest {
   }
 
   @Test
-  void aRawCallHasTheSameGuard() throws Exception {
+  void aRawCallWarnsAndGoesOnAsInEarlierReleases() throws Exception {
     chain.deploy(2);
     String call = "council call --yes --chain " + chain.path + " --key " + chain.key + " Inbox.";
-    assertContains(
-        TestCli.runFailing((call + "setAdmin " + CHECKSUMMED).split(" ", -1)),
-        "has sent no transaction",
-        FORCE);
-    assertEquals(chain.admin().address(), chain.inbox().admin().send());
-    assertContains(
-        TestCli.output((call + "setGuardian " + CHECKSUMMED).split(" ", -1)),
-        "has sent no transaction");
+    for (String function : List.of("setGuardian ", "setAdmin ")) {
+      assertContains(
+          TestCli.output((call + function + CHECKSUMMED).split(" ", -1)),
+          "has sent no transaction",
+          "mallard role set");
+    }
     assertEquals(UNUSED.toHex(), chain.inbox().guardian().send());
-    TestCli.run((call + "setAdmin " + CHECKSUMMED + FORCE).split(" ", -1));
     assertEquals(UNUSED.toHex(), chain.inbox().admin().send());
+  }
+
+  private void deploy(String version) throws Exception {
+    if (version.equals("2.0")) {
+      chain.beginVersion20(4);
+    }
+    chain.deploy(version.equals("1") ? 1 : 2);
   }
 
   private void activate() throws IOException {

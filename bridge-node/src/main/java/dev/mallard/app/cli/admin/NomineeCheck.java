@@ -12,7 +12,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The guard against giving a role to a wrong address, with the option that relaxes it. */
-public final class NomineeCheck extends CommandSupport {
+final class NomineeCheck extends CommandSupport {
   private static final String UNVERIFIED = "--allow-unverified";
 
   @Option(
@@ -27,7 +27,7 @@ public final class NomineeCheck extends CommandSupport {
    *
    * @param address a valid address, as the user has typed it
    */
-  public Optional<String> verify(ChainDescriptor file, Role role, String address, Nominee nominee)
+  Optional<String> verify(ChainDescriptor file, Role role, String address, Nominee nominee)
       throws IOException {
     if (nominee.isVerifiedFor(role)) {
       return Optional.empty();

@@ -8,7 +8,6 @@ import dev.mallard.app.cli.CommandGroup;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TransactionOptions;
-import dev.mallard.app.cli.admin.NomineeCheck;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.evm.admin.AdminCalls;
@@ -202,7 +201,6 @@ public final class CouncilCommand extends CommandGroup {
                       + " Inbox.renewTable 1002")
           List<String> words,
       @Mixin ChainSelection at,
-      @Mixin NomineeCheck nominees,
       @Mixin TransactionOptions options)
       throws IOException {
     List<String> what = withChainId(words, at);
@@ -214,7 +212,7 @@ public final class CouncilCommand extends CommandGroup {
         (chain, council, wallet) -> {
           AdminCalls calls = new AdminCalls(chain, openChains(), at::other, this::warn);
           String data = calls.encode(call, arguments(what), true);
-          checkNominee(chain, call, what.getLast(), nominees);
+          warnOfNominee(chain, call, what.getLast());
           return council.planProposal(wallet, call, data);
         });
   }
@@ -240,7 +238,6 @@ public final class CouncilCommand extends CommandGroup {
                       + " Inbox.reanchor 1002")
           List<String> words,
       @Mixin ChainSelection at,
-      @Mixin NomineeCheck nominees,
       @Mixin TransactionOptions options)
       throws IOException {
     List<String> what = withChainId(words, at);
@@ -263,23 +260,20 @@ public final class CouncilCommand extends CommandGroup {
     DeployedChain chain = deployment.chain();
     AdminCalls calls = new AdminCalls(chain, openChains(), at::other, this::warn);
     String data = calls.encode(call, arguments(what), false);
-    checkNominee(chain, call, what.getLast(), nominees);
+    warnOfNominee(chain, call, what.getLast());
     Wallet wallet = deployment.as(options.open()).chain().wallet();
     return execute(calls.planCall(wallet, call, data), deployment, what, options);
   }
 
-  /** A doubtful guardian causes only a warning, because the administrator can appoint another. */
-  private void checkNominee(
-      DeployedChain chain, CouncilCall call, String address, NomineeCheck check)
+  /** Unlike {@code role set}, this only warns, because released scripts may make these calls. */
+  private void warnOfNominee(DeployedChain chain, CouncilCall call, String address)
       throws IOException {
     boolean isAdmin = call.function().equals("setAdmin");
     if (!isAdmin && !call.function().equals("setGuardian")) {
       return;
     }
     Nominee nominee = new EvmRoles(chain).inspect(Families.parseAccount(address));
-    if (isAdmin) {
-      check.verify(chain.file(), Role.ADMIN, address, nominee).ifPresent(this::warn);
-    } else if (!nominee.isVerifiedFor(Role.GUARDIAN)) {
+    if (!nominee.isVerifiedFor(isAdmin ? Role.ADMIN : Role.GUARDIAN)) {
       warn(nominee.describe(address, chain.file().label()));
     }
     warn("this call changes only the " + call.contract() + ": see `mallard role set`");
