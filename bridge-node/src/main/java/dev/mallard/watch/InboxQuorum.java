@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Follows an Inbox through each endpoint of its chain, and reports what a quorum of them shows. */
 final class InboxQuorum {
@@ -52,7 +53,13 @@ final class InboxQuorum {
     }
   }
 
-  private record Current(Member member, InboxTrack track, ChainView.Observation seen) {}
+  private record Current(Member member, InboxTrack track, ChainView.Observation seen) {
+    Optional<Sighting> refuted() {
+      return track.unverified().stream()
+          .filter(sighting -> member.source.outcome(sighting).isProof())
+          .findFirst();
+    }
+  }
 
   /** Continues the saved tracks of those endpoints that still have the same place and name. */
   InboxQuorum(WatchContext context, WatchedStream watched, Map<String, InboxTrack.Saved> saved) {
@@ -136,9 +143,7 @@ final class InboxQuorum {
     for (Current one : current) {
       SourceQuorum source = one.member().source;
       one.track().apply(source::outcome);
-      one.track().unverified().stream()
-          .filter(sighting -> source.outcome(sighting).isProof())
-          .findFirst()
+      one.refuted()
           .ifPresent(sighting ->
               findings.add(
                   new Proof.Finding(
@@ -161,7 +166,7 @@ final class InboxQuorum {
 
   /** Returns since when a quorum has shown entries that are not verified. */
   Optional<Instant> uncheckedSince() {
-    return current.stream()
+    return inDoubt()
         .flatMap(one -> one.track().uncheckedSince().stream())
         .sorted()
         .skip(context.quorum() - 1L)
@@ -179,25 +184,42 @@ final class InboxQuorum {
    * did so {@code recently}. It does not during a rewind, or once its validator set has expired.
    */
   boolean isOpen(Duration recently) {
-    return count(one ->
-        !one.track().unverified().isEmpty()
-            && !one.seen().trust().isRewinding()
-            && Duration.between(one.seen().trust().trustedUntil(), one.seen().time())
-                    .compareTo(recently)
-                <= 0)
+    return inDoubt()
+            .filter(one ->
+                !one.seen().trust().isRewinding()
+                    && Duration.between(one.seen().trust().trustedUntil(), one.seen().time())
+                            .compareTo(recently)
+                        <= 0)
+            .count()
         >= context.quorum();
   }
 
+  /** Returns whether a quorum shows refuted positions, without counting stale endpoints. */
+  boolean isRefuted() {
+    return inDoubt().filter(one -> one.refuted().isPresent()).count() >= context.quorum();
+  }
+
+  /** Returns the endpoints that show unverified entries, and may count towards a pause. */
+  private Stream<Current> inDoubt() {
+    return current.stream().filter(one -> !one.track().unverified().isEmpty() && !isStale(one));
+  }
+
   /**
-   * Returns whether a quorum shows unverified entries in recent blocks, unlike a node that is
-   * syncing.
+   * Returns whether an endpoint shows old history: it is syncing, or has stalled at a position that
+   * a quorum has passed with genuine entries.
    */
-  boolean isRecent() {
-    boolean mayBeIdle = context.settings().headAgeMax().isZero();
-    return count(one ->
-        !one.track().unverified().isEmpty()
-            && (mayBeIdle || !context.hasPassed(REPLAY_AGE, one.seen().time())))
-        >= context.quorum();
+  private boolean isStale(Current one) {
+    Duration ageMax = context.settings().headAgeMax();
+    ChainView.Observation seen = one.seen();
+    if (ageMax.isZero()) {
+      return false;
+    }
+    long ahead =
+        count(other ->
+            other.seen().block() > seen.block()
+                && other.track().verified() >= seen.accepted().last());
+    return context.hasPassed(REPLAY_AGE, seen.time())
+        || (ahead >= context.quorum() && context.hasPassed(ageMax, seen.time()));
   }
 
   long accepted() {
@@ -217,10 +239,7 @@ final class InboxQuorum {
 
   /** Returns the indexes of the endpoints that show unverified entries, and so are up to date. */
   List<Integer> witnesses() {
-    return current.stream()
-        .filter(one -> !one.track().unverified().isEmpty())
-        .map(one -> members.indexOf(one.member()))
-        .toList();
+    return inDoubt().map(one -> members.indexOf(one.member())).toList();
   }
 
   /** Returns the highest value that a quorum has reached, or zero without a quorum. */

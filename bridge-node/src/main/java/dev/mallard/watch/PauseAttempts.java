@@ -4,10 +4,13 @@ import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.Printable;
 import dev.mallard.stake.RsmId;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,9 +25,9 @@ final class PauseAttempts {
   private final Poller<Guardian, Boolean> attempts;
   private final Poller<Guardian, Boolean> checks;
   private final boolean hasGuardian;
+  private final Map<Integer, String> loggedErrors = new ConcurrentHashMap<>();
   private Instant lastAttempt = Instant.EPOCH;
   private int turn;
-  private Optional<String> loggedError = Optional.empty();
 
   PauseAttempts(WatchContext context, WatchedStream stream) {
     this.context = context;
@@ -43,14 +46,6 @@ final class PauseAttempts {
    * another endpoint's attempt, which may have been swallowed: the chain refuses a second pause.
    */
   void pause(List<Integer> endpoints) {
-    Optional<String> error = error();
-    if (error.isPresent() && !error.equals(loggedError)) {
-      LOG.error(
-          "The pause on {} failed, and will be retried: {}",
-          chainLabel(chain),
-          Printable.of(error.get()));
-    }
-    loggedError = error;
     if (!hasGuardian
         || Duration.between(lastAttempt, context.now()).abs().compareTo(RETRY_INTERVAL) < 0) {
       return;
@@ -60,11 +55,28 @@ final class PauseAttempts {
         attempts.startOne(
             endpoint,
             guardian -> {
-              guardian.pause(endpoint);
+              attempt(guardian, endpoint);
               return true;
             });
     if (hasStarted) {
       lastAttempt = context.now();
+    }
+  }
+
+  private void attempt(Guardian guardian, int endpoint) throws IOException {
+    try {
+      guardian.pause(endpoint);
+      loggedErrors.clear();
+    } catch (IOException | RuntimeException failure) {
+      String error = Printable.of(String.valueOf(failure.getMessage()));
+      if (!error.equals(loggedErrors.put(endpoint, error))) {
+        LOG.error(
+            "The pause on {} through RPC {} failed, and will be retried: {}",
+            chainLabel(chain),
+            endpoint + 1,
+            error);
+      }
+      throw failure;
     }
   }
 

@@ -115,9 +115,8 @@ final class StreamWatch {
       // A stored proof does not count: the RPC that gave it may have been replaced as faulty.
       needsPause =
           isExposed()
-              && inbox.isRecent()
               && (!wasPaused || context.hasPassed(CONFIRMATION_TIME, lastProtected))
-              && (proof.isPresent() || isUncheckedTooLong());
+              && (inbox.isRefuted() || isUncheckedTooLong());
       status =
           Optional.of(
               new Status(

@@ -320,6 +320,36 @@ final class StreamWatchTest extends WatchTestBase {
   }
 
   @Test
+  void anOldForgeryAtOneEndpointAndANewEntryAtAnotherCauseNoPause() throws IOException {
+    useThreeEndpoints(1);
+    forgeConflict();
+    inbox.clock = InstantSource.offset(clock, Duration.ofDays(-40));
+    inboxes.getLast().accepted = genuine(10);
+    run(30, 0);
+  }
+
+  @Test
+  void aStalledEndpointsPrunedEntryCausesNoPauseOnceALaterOneIsVerified() throws IOException {
+    useThreeEndpoints(1);
+    pauseUncheckedAfterAnHour();
+    sources.forEach(view -> view.prunedBelow = 9);
+    inbox.accepted = genuine(5);
+    inbox.clock = InstantSource.fixed(now.minus(Duration.ofHours(2)));
+    inboxes.getLast().accepted = genuine(9);
+    run(4_000, 0);
+  }
+
+  @Test
+  void anEndpointThatHidesAForgeryDoesNotOutvoteACurrentOne() throws IOException {
+    useThreeEndpoints(1);
+    inboxes.getLast().accepted = genuine(9);
+    inboxes.getLast().clock = InstantSource.offset(clock, Duration.ofHours(1));
+    run(10, 0);
+    forgeConflict();
+    run(10, 1);
+  }
+
+  @Test
   void forgedPayoutsThatCanNoLongerBeListedStillPause() {
     forgeConflict();
     inbox.waiting = List.of(payout(1, 9_000));
