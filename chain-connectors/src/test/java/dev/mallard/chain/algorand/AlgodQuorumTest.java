@@ -16,6 +16,7 @@ import dev.mallard.chain.EndpointStatus.State;
 import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.Fence;
 import dev.mallard.chain.algorand.internal.app.TestBridge;
+import dev.mallard.chain.algorand.internal.plan.Plan;
 import dev.mallard.chain.algorand.internal.read.AlgodPool;
 import dev.mallard.chain.algorand.internal.read.BlockReader;
 import dev.mallard.chain.algorand.internal.read.HeadWatcher;
@@ -284,6 +285,22 @@ final class AlgodQuorumTest {
           return algod.stateRound();
         });
     assertEquals(20, round);
+    assertEquals(State.INCONSISTENT, pool.endpoints().getFirst().state());
+  }
+
+  @Test
+  void aResponseThatBreaksThePlannerCostsOneVote() throws IOException {
+    AlgodPool pool = pool();
+    String preferred = pool.endpoints().getFirst().url();
+    Plan agreed = new Plan.Failed("refused by the others");
+    assertEquals(
+        agreed,
+        pool.plan(algod -> {
+          if (algod.name().equals(preferred)) {
+            throw new ArithmeticException("an injected error");
+          }
+          return agreed;
+        }));
     assertEquals(State.INCONSISTENT, pool.endpoints().getFirst().state());
   }
 

@@ -3,6 +3,7 @@ package dev.mallard.chain.algorand;
 import static dev.mallard.chain.algorand.RemoteStream.INCOMING;
 import static dev.mallard.chain.algorand.RemoteStream.OUTGOING;
 import static dev.mallard.chain.algorand.internal.app.TestRecipient.SUCCEED;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -175,6 +176,43 @@ final class ConnectorQuorumTest {
         };
     assertTrue(new Submissions(submitter).mined(remote.delivery(1, message(SUCCEED))).success());
     assertEquals(round, firstValid.get());
+  }
+
+  @Test
+  void anAlgodThatPlansAnExecutionTooSlowlyDoesNotGetItsGroupSent() throws Exception {
+    remote.acceptOnly(bridge, 1, message(SUCCEED));
+    AtomicLong stalledUntil = new AtomicLong(-1);
+    first.edits =
+        (path, response) -> {
+          if (path.contains("/simulate")
+              && isExecution(Bytes.wrap(response))
+              && stalledUntil.get() < 0) {
+            assertDoesNotThrow(() -> {
+              bridge.passRounds(7);
+              views.head();
+              stalledUntil.set(bridge.round());
+            });
+          }
+          return response;
+        };
+    // The last group that the second algod simulates is the one that is sent.
+    AtomicLong firstValid = new AtomicLong();
+    second.edits =
+        (path, response) -> {
+          if (path.contains("/simulate") && isExecution(Bytes.wrap(response))) {
+            MsgpackMap field = MsgpackValue.parse(response).map();
+            for (String name : List.of("txn-groups", "txn-results")) {
+              field = field.get(name).list(MsgpackValue::map).getFirst();
+            }
+            for (String name : List.of("txn-result", "txn", "txn")) {
+              field = field.get(name).map();
+            }
+            firstValid.set(field.get("fv").uint64());
+          }
+          return response;
+        };
+    assertEquals(Map.of(1L, Outcome.EXECUTED), settleLate());
+    assertEquals(stalledUntil.get(), firstValid.get());
   }
 
   @Test

@@ -156,9 +156,10 @@ final class AlgodQuorum {
   Plan plan(Request<Plan> request) throws ChainUnavailableException {
     List<String> problems = new CopyOnWriteArrayList<>();
     List<Plan> failures = new ArrayList<>();
+    AlgodRequests<Plan> planning = new AlgodRequests<>(member -> member.attempt(request, problems));
     boolean isDisputed = false;
     for (AlgodMember member : soundFirst()) {
-      Optional<Plan> plan = member.attempt(request, problems);
+      Optional<Plan> plan = planning.ask(member);
       if (plan.orElse(null) instanceof Plan.Ready ready) {
         if (passesElsewhere(ready.group(), member, problems)) {
           return ready;

@@ -88,7 +88,7 @@ final class AlgodRequests<T> {
   }
 
   /** A response that breaks a decoder must cost only that algod's vote. */
-  private Optional<T> ask(AlgodMember member) throws ChainUnavailableException {
+  Optional<T> ask(AlgodMember member) throws ChainUnavailableException {
     try {
       return attempt.at(member);
     } catch (RuntimeException e) {

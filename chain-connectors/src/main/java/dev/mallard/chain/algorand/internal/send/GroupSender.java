@@ -212,6 +212,8 @@ public final class GroupSender {
       // calls.
       return new Plan.Failed(String.valueOf(e.getMessage()));
     }
+    // A slow algod could use up the validity, and expired groups count towards giving up.
+    pool.requireCurrent(algod, params.firstValid());
     return plan instanceof Plan.Failed(String reason)
         ? new Plan.Failed(explain(algod, reason))
         : plan;
