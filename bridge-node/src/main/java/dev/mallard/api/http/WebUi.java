@@ -1,23 +1,26 @@
 package dev.mallard.api.http;
 
+import dev.mallard.api.json.Json;
 import dev.mallard.chain.PayloadHash;
 import dev.mallard.config.MobileWallet;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.JarURLConnection;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Enumeration;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
@@ -67,6 +70,8 @@ public final class WebUi {
   private record StaticFile(
       String tag, Response uncompressed, Response gzipped, Response notModified) {}
 
+  record WalletSettings(Optional<String> relay) {}
+
   /** Returns a UI without files, for a server that has only operations. */
   public static WebUi none() {
     return new WebUi(Map.of(), "", List.of());
@@ -88,13 +93,10 @@ public final class WebUi {
 
   /** Tells the UI which wallets its policy allows. */
   private static byte[] walletsJson(List<MobileWallet> wallets) {
-    JsonObject json = new JsonObject();
-    for (MobileWallet wallet : wallets) {
-      JsonObject settings = new JsonObject();
-      wallet.relay().ifPresent(relay -> settings.put("relay", relay.toString()));
-      json.put(wallet.vendor().id(), settings);
-    }
-    return json.toBuffer().getBytes();
+    Map<String, WalletSettings> settings = new LinkedHashMap<>();
+    wallets.forEach(wallet ->
+        settings.put(wallet.vendor().id(), new WalletSettings(wallet.relay().map(URI::toString))));
+    return Json.write(settings).getBytes(StandardCharsets.UTF_8);
   }
 
   private static StaticFile prepareFile(String name, byte[] bytes, byte[] gzipped, String policy) {
