@@ -157,6 +157,7 @@ final class RoleCommandsTest {
         "until it is funded",
         "can link the gateway");
     assertContains(TestCli.run(show()), "administrator (TokenBridge)", "administrator (Gateway)");
+    assertEquals(Set.of(FUNDED, UNUSED.toHex()), chain.deployed().admins());
   }
 
   @Test
