@@ -92,8 +92,8 @@ public final class AlgorandFamily implements Family {
   }
 
   @Override
-  public AccountAddress requireAccountOf(AccountKey key) {
-    return AlgorandAccounts.of(AlgorandWallet.signerOf(key).address());
+  public AccountAddress requireAccountOf(AccountKey key) throws IOException {
+    return AlgorandAccounts.of(AlgorandWallet.requireAddress(key));
   }
 
   @Override

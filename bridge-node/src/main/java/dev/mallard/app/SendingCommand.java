@@ -3,8 +3,11 @@ package dev.mallard.app;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.app.cli.UserPath;
 import dev.mallard.app.cli.governance.PauseCommand;
+import dev.mallard.app.cli.signing.SignerOptions;
 import dev.mallard.bridge.send.Invocation;
 import dev.mallard.bridge.send.Runner;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.model.account.AccountAddress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -122,7 +125,12 @@ public final class SendingCommand {
           argument instanceof OptionSpec option
               ? option.longestName()
               : ((CommandLine.Model.PositionalParamSpec) argument).index().toString();
-      if (!INCIDENTAL.contains(name)) {
+      // With a keystore, the same EVM account needs no option.
+      boolean isEvmAccount =
+          name.equals("--account")
+              && argument.getValue() instanceof AccountAddress account
+              && account.family().equals(ChainDescriptor.DEFAULT_FAMILY);
+      if (!isEvmAccount && !INCIDENTAL.contains(name) && !SignerOptions.NAMES.contains(name)) {
         arguments.put(
             name,
             argument.originalStringValues().stream()

@@ -55,7 +55,12 @@ public sealed interface KeyLocation {
      * signing request.
      */
     public RemoteKey open(SignatureScheme scheme, Duration timeout) {
-      return new RemoteKey(url, publicKey, scheme, new SignerTransport(url, ca, timeout));
+      return open(scheme, timeout, ConfigKey.IDENTITY_SIGNER);
+    }
+
+    /** Returns a client whose errors refer to the given configuration key or option. */
+    public RemoteKey open(SignatureScheme scheme, Duration timeout, String setting) {
+      return new RemoteKey(url, publicKey, scheme, new SignerTransport(url, ca, timeout, setting));
     }
   }
 }

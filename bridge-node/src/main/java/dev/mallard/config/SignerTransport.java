@@ -10,19 +10,27 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Sends requests to a remote signer. The CAs of RPC endpoints are not trusted for it. */
 final class SignerTransport implements RemoteKey.Transport {
   private static final int RESPONSE_BYTES_MAX = 1024;
   private static final int NOT_FOUND = 404;
+  private static final String KEYS = "/api/v1/eth1/publicKeys";
+
+  /** Holds about 30,000 keys. */
+  private static final int LIST_BYTES_MAX = 4 << 20;
 
   private final HttpEndpoint signer;
   private final Duration timeout;
+  private final String setting;
 
-  SignerTransport(URI url, Optional<CaFile> ca, Duration timeout) {
+  /** Creates a transport whose errors name the settings with the given prefix. */
+  SignerTransport(URI url, Optional<CaFile> ca, Duration timeout, String setting) {
+    this.setting = setting;
     HttpTransport transport =
-        HttpTransport.trusting(() -> ServerTrust.only(ca), ConfigKey.IDENTITY_SIGNER_CA_FILE);
+        HttpTransport.trusting(() -> ServerTrust.only(ca), setting + "-ca-file");
     this.signer = new HttpEndpoint(url, transport, timeout, RESPONSE_BYTES_MAX);
     this.timeout = timeout;
   }
@@ -37,12 +45,23 @@ final class SignerTransport implements RemoteKey.Transport {
     } catch (HttpStatusException refusal) {
       throw new IOException(
           refusal.status() == NOT_FOUND
-              ? "unknown key; set identity.signer-key to one of the keys listed at the signer's"
-                  + " /api/v1/eth1/publicKeys"
+              ? unknownKey()
               : "responded with status "
                   + refusal.status()
                   + " and no signature; check the signer's log",
           refusal);
     }
+  }
+
+  @Override
+  public void requireListed(String keyId) throws IOException {
+    byte[] list = signer.withLimits(timeout, LIST_BYTES_MAX).getOrThrow(KEYS);
+    if (!new String(list, StandardCharsets.US_ASCII).toLowerCase(Locale.ROOT).contains(keyId)) {
+      throw new IOException(unknownKey());
+    }
+  }
+
+  private String unknownKey() {
+    return "unknown key; set " + setting + "-key to one of the keys listed at the signer's " + KEYS;
   }
 }

@@ -106,7 +106,7 @@ public final class EvmFamily implements Family {
 
   @Override
   public AccountAddress requireAccountOf(AccountKey key) throws IOException {
-    return parseAccount(key.secp256k1().address().toHex());
+    return parseAccount(key.evmAddress().toHex());
   }
 
   @Override

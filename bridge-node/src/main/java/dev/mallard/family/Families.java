@@ -8,7 +8,6 @@ import dev.mallard.family.chain.ChainFileReader;
 import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.RekeyedAccount;
-import dev.mallard.keys.StoredKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,7 +39,7 @@ public final class Families {
 
   /** Returns an account with the key that signs for it, or throws if its family has no rekeying. */
   public static AccountKey rekeyed(
-      AccountAddress account, StoredKey key, Function<String, RuntimeException> usageError) {
+      AccountAddress account, AccountKey key, Function<String, RuntimeException> usageError) {
     AccountKey rekeyed = new RekeyedAccount(account.text(), key);
     if (named(account.family()).orElseThrow().accountOf(rekeyed).isEmpty()) {
       throw usageError.apply(

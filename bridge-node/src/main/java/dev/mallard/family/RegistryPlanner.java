@@ -3,7 +3,7 @@ package dev.mallard.family;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.validator.BondPlan;
 import dev.mallard.family.model.validator.EpochOutlook;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
@@ -43,7 +43,7 @@ public interface RegistryPlanner {
   Plan planLeave() throws IOException;
 
   /** Plans to move the bond to another key. */
-  Plan planKeyRotation(BridgeKey next) throws IOException;
+  Plan planKeyRotation(AccountKey next) throws IOException;
 
   /** Plans to pay the bond of a key that has left back to its owner. */
   Plan planWithdrawal() throws IOException;

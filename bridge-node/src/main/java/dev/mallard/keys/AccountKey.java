@@ -1,9 +1,20 @@
 package dev.mallard.keys;
 
+import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 
 /** The key with which a command signs transactions. It need not have an account on every family. */
-public sealed interface AccountKey permits StoredKey, RekeyedAccount {
-  /** Returns the key for use on an EVM chain or as a bridge key, or fails with the reason. */
+public sealed interface AccountKey permits StoredKey, RekeyedAccount, ExternalAccount {
+  /** Returns the secp256k1 key that this process holds, or fails with the reason. */
   BridgeKey secp256k1() throws IOException;
+
+  /** Returns the account on EVM chains, or fails with the reason why there is none. */
+  default BridgeAddress evmAddress() throws IOException {
+    return secp256k1().address();
+  }
+
+  /** Returns the signer of arbitrary texts, or fails with the reason why there is none. */
+  default BridgeSigner bridgeSigner() throws IOException {
+    return secp256k1();
+  }
 }

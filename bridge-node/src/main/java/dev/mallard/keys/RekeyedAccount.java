@@ -3,7 +3,7 @@ package dev.mallard.keys;
 import java.io.IOException;
 
 /** An Algorand account, by its address, and the key to which it was rekeyed. */
-public record RekeyedAccount(String address, StoredKey authorizer) implements AccountKey {
+public record RekeyedAccount(String address, AccountKey authorizer) implements AccountKey {
   /** Always fails: the authorizer's own EVM account is not the one that the user named. */
   @Override
   public BridgeKey secp256k1() throws IOException {

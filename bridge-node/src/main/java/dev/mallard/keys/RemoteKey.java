@@ -16,11 +16,11 @@ import java.util.regex.Pattern;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A bridge key held by a remote HTTP signer with the Web3Signer API. Every returned signature is
+ * A secp256k1 key held by a remote HTTP signer with the Web3Signer API. Every returned signature is
  * verified before use. After a failure, calls wait with exponential back-off before they contact
  * the signer again.
  */
-public final class RemoteKey implements BridgeSigner {
+public final class RemoteKey implements BridgeSigner, ExternalAccount {
   /** The default timeout for one signing request. */
   public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
@@ -37,13 +37,10 @@ public final class RemoteKey implements BridgeSigner {
   /** Matches a 65-byte signature in hex: r, s and v. */
   private static final Pattern SIGNATURE = Pattern.compile("0x[0-9a-fA-F]{130}");
 
-  private static final int S_OFFSET = 32;
-  private static final int PARITY_BIT = 0x80;
-
   private static final SignerState WORKING = new SignerState(Optional.empty(), 0, 0);
 
   private final URI signer;
-  private final String path;
+  private final String keyId;
   private final BridgeAddress address;
   private final SignatureScheme scheme;
   private final Transport http;
@@ -57,6 +54,9 @@ public final class RemoteKey implements BridgeSigner {
      * An interrupt fails the call, and the thread's interrupt flag stays set.
      */
     String post(String path, String json) throws IOException;
+
+    /** Fails unless the signer lists the key. */
+    void requireListed(String keyId) throws IOException;
   }
 
   /** Measures and waits out the back-off. The defaults use this machine's clock. */
@@ -111,12 +111,22 @@ public final class RemoteKey implements BridgeSigner {
     this.scheme = scheme;
     this.address = address;
     this.http = http;
-    this.path = "/api/v1/eth1/sign/" + keyId;
+    this.keyId = keyId;
   }
 
   @Override
   public BridgeAddress address() {
     return address;
+  }
+
+  @Override
+  public BridgeAddress evmAddress() {
+    return address;
+  }
+
+  @Override
+  public BridgeSigner bridgeSigner() {
+    return this;
   }
 
   @Override
@@ -126,7 +136,10 @@ public final class RemoteKey implements BridgeSigner {
       timer.pause(before.sinceNanos() + before.pauseNanos() - timer.nanoTime());
     }
     try {
-      String response = http.post(path, "{\"data\":\"0x" + HexFormat.of().formatHex(text) + "\"}");
+      String response =
+          http.post(
+              "/api/v1/eth1/sign/" + keyId,
+              "{\"data\":\"0x" + HexFormat.of().formatHex(text) + "\"}");
       Signature signature = parseSignature(response, KeccakAccumulator.keccak(text));
       state = WORKING;
       return signature;
@@ -137,34 +150,39 @@ public final class RemoteKey implements BridgeSigner {
     }
   }
 
-  /**
-   * Parses and verifies the signature in a response. Both parities are tried, because signers
-   * encode v in different ways.
-   */
+  /** Parses and verifies the signature in a response. */
   private Signature parseSignature(String response, Hash32 digest) throws IOException {
     String hex = response.strip();
     if (!SIGNATURE.matcher(hex).matches()) {
       throw new IOException("responded with status 200 and no signature; check the signer's log");
     }
     byte[] compact = HexFormat.of().parseHex(hex, 2, 2 + 2 * Signature.BYTES);
-    for (int parity : new int[] {0, PARITY_BIT}) {
-      byte[] tried = compact.clone();
-      tried[S_OFFSET] |= (byte) parity;
-      Signature signature = new Signature(Bytes.wrap(tried));
-      if (scheme.recover(digest, signature).equals(Optional.of(address))) {
-        return signature;
-      }
+    return scheme
+        .withParity(digest, compact, address)
+        .orElseThrow(() ->
+            new IOException(
+                "the returned signature is not by the key of "
+                    + address
+                    + ", or is for a different message"));
+  }
+
+  /** Fails unless the signer responds and lists this key. It is not asked to sign. */
+  public void requireListed() throws IOException {
+    try {
+      http.requireListed(keyId);
+    } catch (IOException failed) {
+      throw new IOException(describe(failed), failed);
     }
-    throw new IOException(
-        "the returned signature is not by the key of "
-            + address
-            + ", or is for a different message");
+  }
+
+  private String describe(IOException failed) {
+    String reason = failed.getMessage() == null ? "no response" : failed.getMessage();
+    String port = signer.getPort() < 0 ? "" : ":" + signer.getPort();
+    return "the signer at " + signer.getHost() + port + ": " + reason;
   }
 
   private SignerUnavailableException onFailed(IOException failed) {
-    String reason = failed.getMessage() == null ? "no response" : failed.getMessage();
-    String port = signer.getPort() < 0 ? "" : ":" + signer.getPort();
-    String message = "the signer at " + signer.getHost() + port + ": " + reason;
+    String message = describe(failed);
     long pause = Backoff.next(state.pauseNanos(), PAUSE_NANOS_MIN, PAUSE_NANOS_MAX);
     state = new SignerState(Optional.of(message), pause, timer.nanoTime());
     return new SignerUnavailableException(message, failed);

@@ -29,7 +29,7 @@ public record AlgorandChange(
 
   @Override
   public boolean hasRole() throws IOException {
-    return !needsAdmin || admin().equals(wallet.address());
+    return needsAdmin ? admin().equals(wallet.address()) : !wallet.isReadOnly();
   }
 
   @Override

@@ -12,6 +12,7 @@ import dev.mallard.chain.algorand.internal.algod.PendingTransaction;
 import dev.mallard.chain.algorand.internal.tx.Group;
 import dev.mallard.chain.algorand.internal.tx.SignedGroup;
 import dev.mallard.chain.algorand.internal.tx.TransactionId;
+import dev.mallard.keys.SignerUnavailableException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -61,12 +62,17 @@ final class AlgorandTransactions implements TransactionPort<AlgorandTransactions
 
   @Override
   public SignedTransaction sign(
-      Unsigned unsigned, Optional<TransactionRecord> earlier, int collisions) {
+      Unsigned unsigned, Optional<TransactionRecord> earlier, int collisions) throws IOException {
     String calls = unsigned.group().callsDigest().toHexString();
     if (earlier.isPresent() && earlier.get().signed().get("calls").equals(calls)) {
       return earlier.get().signed();
     }
-    SignedGroup group = unsigned.group().sign();
+    SignedGroup group;
+    try {
+      group = unsigned.group().sign();
+    } catch (SignerUnavailableException unavailable) {
+      throw new IOException(unavailable.getMessage(), unavailable);
+    }
     List<String> ids = group.ids().stream().map(TransactionId::toString).toList();
     String id = ids.get(unsigned.main());
     return new SignedTransaction(

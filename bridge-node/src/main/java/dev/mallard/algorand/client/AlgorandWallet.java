@@ -9,8 +9,10 @@ import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.codec.Sha512t256;
 import dev.mallard.chain.algorand.internal.plan.Plan.Ready;
 import dev.mallard.chain.algorand.internal.tx.Ed25519Signer;
+import dev.mallard.chain.algorand.internal.tx.KeylessSigner;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.algorand.internal.tx.TransactionParams;
@@ -20,7 +22,8 @@ import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.Ed25519Key;
 import dev.mallard.keys.RekeyedAccount;
-import dev.mallard.keys.StoredKey;
+import dev.mallard.keys.RemoteKey;
+import dev.mallard.keys.WalletAccount;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
@@ -29,6 +32,22 @@ import org.apache.tuweni.bytes.Bytes32;
 
 /** An account that signs only for the network with the given genesis hash. */
 public record AlgorandWallet(Algod algod, Bytes32 genesisHash, Signer signer) {
+  /** Stands for a key without an Algorand account. It has no role, and its plans fail. */
+  private static final Signer NO_ACCOUNT =
+      new KeylessSigner(new Address(Sha512t256.hash("no account")));
+
+  private static final String NO_ACCOUNT_REASON =
+      "--account names an EVM account, which cannot sign on Algorand";
+
+  /** Returns a key's address, or fails if it has no Algorand account. */
+  public static Address requireAddress(AccountKey key) throws IOException {
+    Signer signer = signerOf(key);
+    if (signer.equals(NO_ACCOUNT)) {
+      throw new IOException(NO_ACCOUNT_REASON);
+    }
+    return signer.address();
+  }
+
   /** Returns the account that a key acts as. */
   public static AlgorandWallet of(Algod algod, Bytes32 genesisHash, AccountKey key) {
     return new AlgorandWallet(algod, genesisHash, signerOf(key));
@@ -40,8 +59,11 @@ public record AlgorandWallet(Algod algod, Bytes32 genesisHash, Signer signer) {
       case BridgeKey own ->
           BridgeKeyAccount.signer(own.address(), text -> own.sign(text).compact());
       case Ed25519Key own -> new Ed25519Signer(own.publicKey(), own::sign);
-      case RekeyedAccount(String address, StoredKey authorizer) ->
+      case RekeyedAccount(String address, AccountKey authorizer) ->
           signerOf(authorizer).signingFor(Address.parse(address));
+      case RemoteKey remote ->
+          BridgeKeyAccount.signer(remote.address(), text -> remote.sign(text).compact());
+      case WalletAccount _ -> NO_ACCOUNT;
     };
   }
 
@@ -52,6 +74,11 @@ public record AlgorandWallet(Algod algod, Bytes32 genesisHash, Signer signer) {
   public AlgorandWallet resumed() throws IOException {
     Runner.resume(new AlgorandTransactions(this));
     return this;
+  }
+
+  /** Returns whether the wallet has no account, so that its address must not be shown. */
+  public boolean isReadOnly() {
+    return signer.equals(NO_ACCOUNT);
   }
 
   public Address address() {
@@ -155,6 +182,9 @@ public record AlgorandWallet(Algod algod, Bytes32 genesisHash, Signer signer) {
 
   /** Returns why the key cannot sign for the account in the given state, or empty if it can. */
   public Optional<String> signingObstacle(Account state) {
+    if (isReadOnly()) {
+      return Optional.of(NO_ACCOUNT_REASON);
+    }
     Address expected = state.rekeyedTo().orElse(address());
     Address actual = signer.authorizer().address();
     if (expected.equals(actual)) {

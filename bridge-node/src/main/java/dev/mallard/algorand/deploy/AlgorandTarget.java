@@ -5,6 +5,7 @@ import static dev.mallard.algorand.account.AlgorandAccounts.algo;
 import dev.mallard.algorand.account.AlgodEndpoint;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.algorand.token.WrappedAssets;
 import dev.mallard.chain.algorand.internal.app.Deployer;
 import dev.mallard.chain.algorand.internal.app.Deposits;
@@ -56,7 +57,7 @@ public record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback
   }
 
   private DeployDraft withoutFile(AccountKey key) throws IOException {
-    Address admin = node.wallet(key).address();
+    Address admin = AlgorandWallet.requireAddress(key);
     Deployer.Settings settings =
         DeploySettings.apply(
             request, DeploySettings.defaults(request.chain().orElseThrow(), admin));

@@ -36,7 +36,7 @@ public record AlgorandPlanner(AlgorandDeployment deployment, AlgorandWallet wall
 
   @Override
   public String account() {
-    return wallet.address().toString();
+    return wallet.isReadOnly() ? "none" : wallet.address().toString();
   }
 
   @Override
@@ -86,7 +86,8 @@ public record AlgorandPlanner(AlgorandDeployment deployment, AlgorandWallet wall
 
   @Override
   public boolean isRekeyedAway() throws IOException {
-    return wallet.signingObstacle(wallet.algod().account(wallet.address())).isPresent();
+    return !wallet.isReadOnly()
+        && wallet.signingObstacle(wallet.algod().account(wallet.address())).isPresent();
   }
 
   @Override

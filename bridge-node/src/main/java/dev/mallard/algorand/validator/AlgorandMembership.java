@@ -23,7 +23,7 @@ import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.Step;
 import dev.mallard.family.model.validator.BondPlan;
 import dev.mallard.family.model.validator.EpochOutlook;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
@@ -71,7 +71,7 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
   }
 
   @Override
-  public Plan planKeyRotation(BridgeKey next) throws IOException {
+  public Plan planKeyRotation(AccountKey next) throws IOException {
     throw new IOException(AlgorandTexts.NO_KEY_ROTATION);
   }
 

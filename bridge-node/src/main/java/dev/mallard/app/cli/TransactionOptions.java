@@ -2,17 +2,22 @@ package dev.mallard.app.cli;
 
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.app.cli.signing.SignerOptions;
 import dev.mallard.bridge.send.Runner;
 import dev.mallard.chain.Printable;
 import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
+import dev.mallard.keys.ExternalAccount;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.keys.StoredKey;
+import dev.mallard.keys.WalletAccount;
+import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -22,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,15 +47,24 @@ public final class TransactionOptions extends CommandSupport {
   @Option(names = "--dry-run", description = "Only show the planned transactions and their cost.")
   private boolean dryRun;
 
+  /** The options that select the account and its signer. */
+  public static final List<String> ACCOUNT_NAMES =
+      Stream.of(List.of("--key", "--password-file", "--account"), SignerOptions.NAMES)
+          .flatMap(List::stream)
+          .toList();
+
   /**
    * The names of this class's command-line options. A command that sends no transaction uses the
    * list to warn that they have no effect.
    */
   public static final List<String> NAMES =
-      List.of("--key", "--password-file", "--account", "--yes", "--dry-run");
+      Stream.concat(ACCOUNT_NAMES.stream(), Stream.of("--yes", "--dry-run")).toList();
 
   /** The options that select the account and its key. */
   public static final class AccountOptions extends CommandSupport {
+    /** The options that each say how the account signs. */
+    private static final List<String> SOURCES = List.of("--key", "--signer", "--wallet");
+
     private final Terminal terminal = Terminal.ofProcess();
 
     @Option(
@@ -73,23 +88,46 @@ public final class TransactionOptions extends CommandSupport {
         names = "--account",
         paramLabel = "ADDRESS",
         converter = Converters.Account.class,
-        description = "On Algorand, act as this account, which was rekeyed to the key.")
+        description =
+            "The account to act as, if no key implies it, as with --wallet. On Algorand, also an account that was rekeyed to the key.")
     private @Nullable AccountAddress account;
 
-    /** Returns whether the user has named a key. */
+    @Mixin private SignerOptions signer = new SignerOptions();
+
+    /** Returns whether the user has said how the account signs. */
     public boolean isChosen() {
-      return keystore != null;
+      return SOURCES.stream().anyMatch(this::isGiven);
     }
 
-    /** Opens the account, with a keystore to use if {@code --key} is not given. */
+    /** Opens the account, with a keystore to use if the options name no signer. */
     public AccountKey open(Optional<Path> defaultKeystore) throws IOException {
+      List<String> sources = SOURCES.stream().filter(this::isGiven).toList();
+      require(sources.size() <= 1, "give only one of " + String.join(" and ", sources));
+      require(
+          passwordFile == null || keystore != null || sources.isEmpty(),
+          "--password-file needs --key");
+      Optional<ExternalAccount> external = signer.open(this::walletAddress, this::usageError);
+      AccountKey key = external.isPresent() ? external.get() : openStored(defaultKeystore);
+      return account == null || key instanceof WalletAccount
+          ? key
+          : Families.rekeyed(account, key, this::usageError);
+    }
+
+    private StoredKey openStored(Optional<Path> defaultKeystore) throws IOException {
       Path key =
           Optional.ofNullable(keystore)
               .or(() -> defaultKeystore)
-              .orElseThrow(
-                  () -> new IOException("give the keystore of the paying account with --key"));
-      StoredKey stored = openKeystore(terminal, key, passwordFile);
-      return account == null ? stored : Families.rekeyed(account, stored, this::usageError);
+              .orElseThrow(() ->
+                  new IOException(
+                      "give the keystore of the paying account with --key, or use --signer or --wallet"));
+      return openKeystore(terminal, key, passwordFile);
+    }
+
+    private BridgeAddress walletAddress() {
+      if (account == null || !account.family().equals(ChainDescriptor.DEFAULT_FAMILY)) {
+        throw usageError("--wallet needs --account with an EVM address");
+      }
+      return account.address();
     }
   }
 
@@ -128,14 +166,21 @@ public final class TransactionOptions extends CommandSupport {
     return dryRun;
   }
 
-  /** Opens the keystore given with {@code --key}, for a command that acts only on EVM chains. */
-  public BridgeKey open() throws IOException {
+  /** Returns the file given with {@code --key}. */
+  public Optional<Path> keystore() {
+    return Optional.ofNullable(account.keystore);
+  }
+
+  /** Like {@link #openAccount()}, for a command that acts only on EVM chains. */
+  public AccountKey open() throws IOException {
     return open(Optional.empty());
   }
 
-  /** Like {@link #open()}, with a keystore to use if {@code --key} is not given. */
-  public BridgeKey open(Optional<Path> defaultKeystore) throws IOException {
-    return openAccount(defaultKeystore).secp256k1();
+  /** Like {@link #open()}, with a keystore to use if the options name no signer. */
+  public AccountKey open(Optional<Path> defaultKeystore) throws IOException {
+    AccountKey key = openAccount(defaultKeystore);
+    BridgeAddress _ = key.evmAddress();
+    return key;
   }
 
   /** Opens the given keystore, which must hold a secp256k1 key. */
@@ -144,12 +189,12 @@ public final class TransactionOptions extends CommandSupport {
     return openKeystore(terminal, key, file).secp256k1();
   }
 
-  /** Opens the account that {@code --key} and {@code --account} select, for any family. */
+  /** Opens the account that the options select, for any family. */
   public AccountKey openAccount() throws IOException {
     return openAccount(Optional.empty());
   }
 
-  /** Like {@link #openAccount()}, with a keystore to use if {@code --key} is not given. */
+  /** Like {@link #openAccount()}, with a keystore to use if the options name no signer. */
   public AccountKey openAccount(Optional<Path> defaultKeystore) throws IOException {
     return account.open(defaultKeystore);
   }
@@ -207,8 +252,8 @@ public final class TransactionOptions extends CommandSupport {
 
   /**
    * Prints the plans' transactions that have not been made yet, with their cost, and sends them
-   * unless this is a dry run. If {@code --key} was given without {@code --yes}, asks for
-   * confirmation first.
+   * unless this is a dry run. If a signer was named without {@code --yes}, asks for confirmation
+   * first.
    */
   public Result execute(List<? extends Plan> plans) throws IOException {
     PrintWriter out = progressWriter();
@@ -244,7 +289,7 @@ public final class TransactionOptions extends CommandSupport {
 
   /** Asks a question on the terminal, unless {@code --yes} has answered it. */
   public boolean confirms(String question) throws IOException {
-    // Only a key given with --key needs confirmation: the default key belongs to a test network.
+    // Only the default key needs no confirmation, because it belongs to a test network.
     if (yes || !account.isChosen()) {
       return true;
     }

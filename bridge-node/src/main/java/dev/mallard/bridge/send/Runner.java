@@ -563,7 +563,7 @@ public final class Runner {
       for (TransactionRecord one : run.transactions()) {
         if (one.status().isOpen() || one.counts()) {
           lines.add("Interrupted: " + one.describe() + ".");
-          if (one.label().equals(TRANSFER)) {
+          if (one.label().equals(TRANSFER) && !one.signed().reference().isEmpty()) {
             lines.add("Follow it with: mallard transfer --follow " + one.signed().reference());
           }
         }

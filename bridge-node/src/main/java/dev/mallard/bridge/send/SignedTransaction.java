@@ -10,7 +10,7 @@ import java.util.Objects;
  *
  * @param slot the nonce, or on a chain without nonces the last round in which it is valid
  * @param ids the ids of all its versions, oldest first; at most one of them executes
- * @param reference what {@code transfer --follow} accepts for it
+ * @param reference what {@code transfer --follow} accepts for it; empty if that is not known yet
  * @param content what its family needs to send it again
  */
 public record SignedTransaction(

@@ -13,6 +13,7 @@ import dev.mallard.chain.evm.TransactionClient.Progress;
 import dev.mallard.chain.evm.TransactionClient.Versions;
 import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.chain.evm.UnconfirmedException;
+import dev.mallard.keys.WalletRpc;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.web3j.protocol.core.DefaultBlockParameter;
@@ -32,13 +34,17 @@ import org.web3j.protocol.core.methods.response.EthBlock;
 import org.web3j.protocol.core.methods.response.EthEstimateGas;
 
 /** Signs, sends and looks up a wallet's transactions. A recorded transaction keeps its nonce. */
-record EvmTransactions(Wallet wallet, ChainClient chain)
+record EvmTransactions(Wallet wallet, ChainClient chain, AccountSigner signer)
     implements TransactionPort<TransactionTemplate> {
   /** A varied gas limit is lower by less than this, which the estimate's margin covers. */
   private static final int GAS_VARIATION = 2_048;
 
   /** After this many collisions, the lower gas limits count as used up. */
   private static final int LOWERINGS_MAX = 16;
+
+  EvmTransactions(Wallet wallet, ChainClient chain) {
+    this(wallet, chain, wallet.signer());
+  }
 
   @Override
   public TransactionPort.Sender sender() {
@@ -60,13 +66,30 @@ record EvmTransactions(Wallet wallet, ChainClient chain)
   public SignedTransaction sign(
       TransactionTemplate unsigned, Optional<TransactionRecord> earlier, int collisions)
       throws IOException {
+    SignedTransaction signed;
+    try {
+      signed = signVersion(unsigned, earlier, collisions);
+    } catch (UncheckedIOException notSigned) {
+      throw Objects.requireNonNull(notSigned.getCause());
+    }
+    if (signer.sendingWallet().isEmpty()
+        || earlier.filter(one -> one.signed().equals(signed)).isPresent()) {
+      return signed;
+    }
+    return new SignedTransaction(
+        signed.slot(), List.of(WalletSending.ID_PREFIX + signed.reference()), "", signed.content());
+  }
+
+  private SignedTransaction signVersion(
+      TransactionTemplate unsigned, Optional<TransactionRecord> earlier, int collisions)
+      throws IOException {
     TransactionTemplate call = withGas(unsigned, vary(unsigned.gas(), collisions));
     long nonce = wallet.nonce().longValueExact();
     boolean isPooled = earlier.filter(one -> one.status() == Status.POOLED).isPresent();
     // Some nodes hide their pool, so a missing transaction may hold the nonce that looks free.
     if (earlier.isPresent() && (isPooled || earlier.get().signed().slot() == nonce)) {
       Versions old = decode(earlier.get().signed());
-      Optional<Versions> higher = chain.transactions().outbid(wallet.signer(), old, call);
+      Optional<Versions> higher = chain.transactions().outbid(signer, old, call);
       if (higher.isPresent() && canAfford(higher.get())) {
         chain.report(
             "outbidding " + earlier.get().id() + " with fees of " + describeFees(higher.get()));
@@ -79,7 +102,7 @@ record EvmTransactions(Wallet wallet, ChainClient chain)
       }
       nonce = Math.max(nonce, chain.nonce(wallet.address()).longValueExact());
     }
-    return encode(chain.transactions().sign(wallet.signer(), nonce, call));
+    return encode(chain.transactions().sign(signer, nonce, call));
   }
 
   private boolean canAfford(Versions signed) throws IOException {
@@ -127,6 +150,18 @@ record EvmTransactions(Wallet wallet, ChainClient chain)
   @Override
   public TransactionRecord send(
       TransactionRecord transaction, TransactionPort.Recorder replacements) throws IOException {
+    Optional<WalletRpc> sending = signer.sendingWallet();
+    if (sending.isPresent()) {
+      return new WalletSending(this, sending.get(), replacements).send(transaction);
+    }
+    if (WalletSending.mayHavePaid(transaction)) {
+      throw new UnconfirmedException(
+          WalletSending.unverified(transaction).orElseThrow().toHex(),
+          "a wallet has sent it, so repeat this with that --wallet");
+    }
+    if (transaction.status() == Status.POOLED) {
+      signer.onPooled();
+    }
     Progress progress =
         switch (transaction.status()) {
           case SIGNED -> Progress.UNSENT;
@@ -141,7 +176,7 @@ record EvmTransactions(Wallet wallet, ChainClient chain)
           chain
               .transactions()
               .complete(
-                  wallet.signer(),
+                  signer,
                   versions.getFirst(),
                   progress,
                   next -> {
@@ -215,6 +250,9 @@ record EvmTransactions(Wallet wallet, ChainClient chain)
         return transaction.with(Status.OTHER_CHAIN);
       }
     }
+    if (WalletSending.mayHavePaid(transaction)) {
+      return transaction.with(Status.MISSING); // Finishing it verifies it, and sends nothing.
+    }
     Versions signed = decode(transaction.signed());
     // Read first, so that a transaction that is mined meanwhile does not look like another's.
     boolean isNonceUsed = firstOpenSlot() > signed.nonce();
@@ -241,16 +279,17 @@ record EvmTransactions(Wallet wallet, ChainClient chain)
   }
 
   /** Decides a transaction's fate from the one that has its nonce in a final block. */
-  private TransactionRecord followNonce(TransactionRecord transaction) throws IOException {
+  TransactionRecord followNonce(TransactionRecord transaction) throws IOException {
     Versions signed = decode(transaction.signed());
     long checkpoint = transaction.checkpoints().keySet().stream().reduce(0L, Math::max);
     Optional<NonceUse> use =
-        chain.transactions().findNonce(wallet.signer().address(), signed.nonce(), checkpoint);
+        chain.transactions().findNonce(signer.address(), signed.nonce(), checkpoint);
     if (use.isEmpty()) {
       return transaction.with(Status.UNKNOWN);
     }
     if (!use.get().makes(signed.template())) {
-      return transaction.with(Status.DROPPED);
+      return transaction.with(
+          WalletSending.mayHavePaid(transaction) ? Status.UNKNOWN : Status.DROPPED);
     }
     List<Hash32> hashes =
         Stream.concat(signed.hashes().stream(), Stream.of(use.get().hash())).distinct().toList();
@@ -264,7 +303,7 @@ record EvmTransactions(Wallet wallet, ChainClient chain)
         : copied.with(Status.UNKNOWN);
   }
 
-  private TransactionRecord included(TransactionRecord transaction, SubmissionStatus.Mined mined) {
+  TransactionRecord included(TransactionRecord transaction, SubmissionStatus.Mined mined) {
     wallet.advanceTo(BigInteger.valueOf(transaction.signed().slot() + 1));
     SignedTransaction placed =
         transaction
@@ -291,7 +330,7 @@ record EvmTransactions(Wallet wallet, ChainClient chain)
         .isPresent();
   }
 
-  private Optional<EthBlock.Block> header(DefaultBlockParameter which) {
+  Optional<EthBlock.Block> header(DefaultBlockParameter which) {
     try {
       return Optional.ofNullable(chain.web3j().ethGetBlockByNumber(which, false).send().getBlock())
           .filter(block -> block.getHash() != null && block.getNumberRaw() != null);
@@ -320,7 +359,7 @@ record EvmTransactions(Wallet wallet, ChainClient chain)
             "feePerGas", signed.feePerGas().toString()));
   }
 
-  private static Versions decode(SignedTransaction signed) {
+  static Versions decode(SignedTransaction signed) {
     return new Versions(
         signed.slot(),
         new TransactionTemplate(
@@ -328,7 +367,9 @@ record EvmTransactions(Wallet wallet, ChainClient chain)
             new BigInteger(signed.get("value")),
             signed.get("data"),
             Long.parseLong(signed.get("gas"))),
-        signed.ids().stream().map(Hash32::fromHex).toList(),
+        signed.ids().stream()
+            .map(id -> Hash32.fromHex(id.replace(WalletSending.ID_PREFIX, "")))
+            .toList(),
         new BigInteger(signed.get("priorityFee")),
         new BigInteger(signed.get("feePerGas")));
   }

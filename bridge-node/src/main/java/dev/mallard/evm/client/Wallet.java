@@ -4,7 +4,6 @@ import dev.mallard.bridge.send.Runner;
 import dev.mallard.bridge.send.TransactionPort;
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.evm.NonceTakenException;
-import dev.mallard.chain.evm.TransactionSigner;
 import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.family.model.Plan;
@@ -21,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import org.apache.tuweni.bytes.Bytes;
 import org.web3j.crypto.Bip32ECKeyPair;
 import org.web3j.crypto.ContractUtils;
 import org.web3j.crypto.Credentials;
@@ -64,18 +62,6 @@ public final class Wallet implements TransactionPort.Payer {
   /** The nonce that was lost last. A replacement's is below {@link #nonce}. */
   private long takenNonce;
 
-  private record Signer(BridgeKey key) implements TransactionSigner {
-    @Override
-    public BridgeAddress address() {
-      return key.address();
-    }
-
-    @Override
-    public Bytes sign(byte[] transaction) {
-      return key.sign(transaction).compact();
-    }
-  }
-
   private Wallet(ChainClient chain, AccountKey key, BigInteger nonce) {
     this.chain = chain;
     this.key = key;
@@ -86,8 +72,8 @@ public final class Wallet implements TransactionPort.Payer {
    * Opens the account of a key, and reads its next nonce from the chain. First finishes what an
    * interrupted run of the command has left pending, because plans depend on its effect.
    */
-  public static Wallet open(ChainClient chain, AccountKey account) throws IOException {
-    BridgeKey key = account.secp256k1();
+  public static Wallet open(ChainClient chain, AccountKey key) throws IOException {
+    BridgeAddress _ = key.evmAddress();
     Wallet wallet = new Wallet(chain, key, BigInteger.ZERO);
     Runner.resume(wallet.port());
     Optional<Long> reused = Runner.supersededSlot(wallet.port().sender());
@@ -110,12 +96,21 @@ public final class Wallet implements TransactionPort.Payer {
    * role, and whose plans fail with the reason.
    */
   public static Wallet openOrReadOnly(ChainClient chain, AccountKey key) throws IOException {
-    return key instanceof BridgeKey ? open(chain, key) : new Wallet(chain, key, BigInteger.ZERO);
+    return accountOf(key).isPresent() ? open(chain, key) : new Wallet(chain, key, BigInteger.ZERO);
+  }
+
+  /** Returns a key's account, or empty if it has none on EVM chains. */
+  public static Optional<BridgeAddress> accountOf(AccountKey key) {
+    try {
+      return Optional.of(key.evmAddress());
+    } catch (IOException none) {
+      return Optional.empty();
+    }
   }
 
   /** Returns whether the wallet has no account, so that its address must not be shown. */
   public boolean isReadOnly() {
-    return !(key instanceof BridgeKey);
+    return accountOf(key).isEmpty();
   }
 
   /** Returns the web3j credentials of a test account. */
@@ -142,7 +137,7 @@ public final class Wallet implements TransactionPort.Payer {
   }
 
   public String address() {
-    return (key instanceof BridgeKey own ? own.address() : NO_ACCOUNT).toHex();
+    return accountOf(key).orElse(NO_ACCOUNT).toHex();
   }
 
   public ChainClient chain() {
@@ -182,7 +177,7 @@ public final class Wallet implements TransactionPort.Payer {
    */
   @Override
   public Plan.Estimate estimate(BigInteger gas, BigInteger sent) throws IOException {
-    BigInteger balance = chain.balance(signer().address().toHex());
+    BigInteger balance = chain.balance(key.evmAddress().toHex());
     BigInteger withMinimum = chain.feePerGasWithMinimum().multiply(gas);
     BigInteger fees =
         withMinimum.add(sent).compareTo(balance) <= 0
@@ -205,8 +200,8 @@ public final class Wallet implements TransactionPort.Payer {
         : new IOException("could not " + step.description() + ": " + failure.getMessage(), failure);
   }
 
-  TransactionSigner signer() throws IOException {
-    return new Signer(key.secp256k1());
+  AccountSigner signer() {
+    return new AccountSigner(key, accountOf(key).orElse(NO_ACCOUNT), chain);
   }
 
   /** Returns the nonce of the account's next transaction. */

@@ -33,7 +33,6 @@ import dev.mallard.family.model.guide.Governance;
 import dev.mallard.family.model.pause.Part;
 import dev.mallard.family.model.pause.Pause;
 import dev.mallard.keys.AccountKey;
-import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -42,6 +41,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The bridge's contracts on an opened EVM chain. */
@@ -175,13 +175,14 @@ public final class EvmDeployment implements OpenedChain {
   }
 
   private synchronized Wallet wallet(AccountKey key) throws IOException {
-    if (!(key instanceof BridgeKey own)) {
+    Optional<BridgeAddress> account = Wallet.accountOf(key);
+    if (account.isEmpty()) {
       return Wallet.openOrReadOnly(chain.chain(), key);
     }
-    Wallet wallet = wallets.get(own.address());
+    Wallet wallet = wallets.get(account.get());
     if (wallet == null) {
-      wallet = Wallet.open(chain.chain(), own);
-      wallets.put(own.address(), wallet);
+      wallet = Wallet.open(chain.chain(), key);
+      wallets.put(account.get(), wallet);
     }
     return wallet;
   }

@@ -73,9 +73,7 @@ public final class EvmNetwork implements Network {
   @Override
   public AccountBalance balance(AccountKey key) throws IOException {
     return new AccountBalance(
-        client(profile).balance(key.secp256k1().address().toHex()),
-        Optional.empty(),
-        Optional.empty());
+        client(profile).balance(key.evmAddress().toHex()), Optional.empty(), Optional.empty());
   }
 
   @Override

@@ -22,7 +22,7 @@ import dev.mallard.family.model.Step;
 import dev.mallard.family.model.validator.BondPlan;
 import dev.mallard.family.model.validator.EpochOutlook;
 import dev.mallard.family.model.validator.StakeLimits;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -315,10 +315,10 @@ public final class Registration implements RegistryPlanner {
    * @param next the new key, whose account pays for a heartbeat that it sends itself
    */
   @Override
-  public Plan planKeyRotation(BridgeKey next) throws IOException {
+  public Plan planKeyRotation(AccountKey next) throws IOException {
     requireRegistered();
-    String successor = next.address().toHex();
-    Registration after = withKey(next.address());
+    String successor = next.evmAddress().toHex();
+    Registration after = withKey(next.evmAddress());
     if (isReplaced()) {
       requireReplacedBy(after);
     } else if (after.isRegistered()) {
@@ -337,7 +337,7 @@ public final class Registration implements RegistryPlanner {
                 after.isRegistered()
                     || (Runner.executed(nextWallet, label).isPresent() && after.isAwake()),
             Runner.labelled(label, nextWallet.transaction(registry, registry.awake())));
-    byte[] proof = proof(next);
+    byte[] proof = proof(next.bridgeSigner());
     Step replace =
         new Step(
             "replace " + key.toHex() + " with " + successor,

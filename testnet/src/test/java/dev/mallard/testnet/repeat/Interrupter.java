@@ -90,6 +90,20 @@ public final class Interrupter implements AutoCloseable {
     proxies.put(chain, StubHttpServer.start("/", exchange -> handle(chain, exchange)));
   }
 
+  public List<ObservedChain> chains() {
+    return List.copyOf(proxies.keySet());
+  }
+
+  /** Kills the running command now. */
+  public synchronized void kill() throws IOException {
+    filesAtKill = files();
+  }
+
+  /** Runs a command without a kill. */
+  public Result run(String line) throws Exception {
+    return run(line, () -> Point.NEVER);
+  }
+
   /** Describes the transactions that the chains have included since the last call. */
   public synchronized List<String> newTransactions() throws IOException {
     includePending();
@@ -197,7 +211,7 @@ public final class Interrupter implements AutoCloseable {
         chain.includePending();
       }
     }
-    filesAtKill = files();
+    kill();
     throw new HttpStatusException(503, "", "killed");
   }
 

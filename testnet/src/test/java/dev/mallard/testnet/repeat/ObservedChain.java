@@ -83,6 +83,10 @@ public interface ObservedChain {
       this.http = new HttpEndpoint(url, Duration.ofMinutes(1), 1 << 24);
     }
 
+    public ChainClient client() {
+      return client;
+    }
+
     @Override
     public int port() {
       return url.getPort();

@@ -46,6 +46,7 @@ public final class FakeSigner implements AutoCloseable {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
     server.setExecutor(threads);
     server.createContext(PATH, this::handle);
+    server.createContext("/api/v1/eth1/publicKeys", this::list);
     server.start();
     url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
   }
@@ -83,6 +84,14 @@ public final class FakeSigner implements AutoCloseable {
   /** Sets whether new responses go silent, permanently, between their headers and their body. */
   public void withholdBodies(boolean isWithheld) {
     isBodyWithheld = isWithheld;
+  }
+
+  private void list(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      byte[] keys = ("[\"" + publicKey() + "\"]").getBytes(StandardCharsets.US_ASCII);
+      exchange.sendResponseHeaders(200, keys.length);
+      exchange.getResponseBody().write(keys);
+    }
   }
 
   private void handle(HttpExchange exchange) throws IOException {

@@ -198,9 +198,9 @@ public final class DeployCommand extends BaseCommand {
   }
 
   private int deploy(DeployDraft draft, DeployRequest request) throws IOException {
-    Path keystore = command().getParseResult().matchedOption("--key").getValue();
+
     Publication publication = new Publication(request, draft, Optional.ofNullable(webRoot));
-    publication.requireSafeWebRoot(keystore);
+    publication.requireSafeWebRoot(options.keystore());
     ChainNames.learn(draft.chain(), request.listing());
     draft.permanent().forEach(line -> println("Permanent: " + line + "."));
     draft.safeguards().forEach(line -> println("Safeguard: " + line + "."));

@@ -21,7 +21,7 @@ import dev.mallard.evm.gateway.GatewayMessages;
 import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.Step;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
@@ -112,7 +112,7 @@ public final class GatewayCommand extends CommandGroup {
       @Mixin TransactionOptions options)
       throws IOException {
     ChainFile file = ChainFile.read(path);
-    BridgeKey key = options.open();
+    AccountKey key = options.open();
     WritableChain end = open(file, key);
     Comparison.requireNoError(DeploymentCheck.run(end));
     if (file.gateway().isPresent() && !isReplaced) {
@@ -165,7 +165,7 @@ public final class GatewayCommand extends CommandGroup {
       throws IOException {
     List<ChainFile> files =
         List.of(ChainFile.read(paths.getFirst()), ChainFile.read(paths.getLast()));
-    BridgeKey key = options.open();
+    AccountKey key = options.open();
     EvmDeployment one = EvmDeployment.in(openChains(), files.getFirst());
     EvmDeployment other = EvmDeployment.in(openChains(), files.getLast());
     List<WritableChain> ends = List.of(one.as(key).chain(), other.as(key).chain());
@@ -251,7 +251,7 @@ public final class GatewayCommand extends CommandGroup {
   private int changeCredit(CreditOptions credit, TransactionOptions options, CreditChange change)
       throws IOException {
     ChainFile file = credit.bridge.at(credit.at).getFirst();
-    BridgeKey key = options.open(credit.bridge.testUserKeystore());
+    AccountKey key = options.open(credit.bridge.testUserKeystore());
     WritableChain end = open(file, key);
     GatewayContract gateway = GatewayContract.open(end);
     TransactionOptions.Result result = options.execute(change.plan(gateway, end));
@@ -281,7 +281,7 @@ public final class GatewayCommand extends CommandGroup {
     Hash32 id = Hash32.fromHex("0x" + hex.substring(2));
     List<ChainFile> files =
         bridge.at(null).stream().filter(file -> file.gateway().isPresent()).toList();
-    BridgeKey key = options.open(bridge.testUserKeystore());
+    AccountKey key = options.open(bridge.testUserKeystore());
     for (ChainFile file : files) {
       WritableChain end = open(file, key);
       Plan plan =
@@ -309,13 +309,13 @@ public final class GatewayCommand extends CommandGroup {
     MessageId id = messageId(text);
     bridge.requireEvm(id.stream().source().value());
     ChainFile file = bridge.named(id.stream().destination());
-    BridgeKey key = options.open(bridge.testUserKeystore());
+    AccountKey key = options.open(bridge.testUserKeystore());
     WritableChain end = open(file, key);
     GatewayMessages messages = new GatewayMessages(GatewayContract.open(end));
     return options.execute(messages.planRetry(end.wallet(), id)).exitCode();
   }
 
-  private WritableChain open(ChainFile file, BridgeKey key) throws IOException {
+  private WritableChain open(ChainFile file, AccountKey key) throws IOException {
     return EvmDeployment.in(openChains(), file).as(key).chain();
   }
 }

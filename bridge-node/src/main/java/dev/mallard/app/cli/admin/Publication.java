@@ -18,6 +18,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Copies a deployment's chain file to a web server, and explains how to share it. The fingerprint
@@ -44,7 +45,7 @@ final class Publication {
   }
 
   /** Refuses a web root that is not writable, would serve a secret, or would lose another file. */
-  void requireSafeWebRoot(Path keystore) throws IOException {
+  void requireSafeWebRoot(Optional<Path> keystore) throws IOException {
     if (copy.isEmpty()) {
       return;
     }
@@ -52,7 +53,7 @@ final class Publication {
     if (!Files.isDirectory(root) || !Files.isWritable(root)) {
       throw new IOException("--publish " + root + " is not a writable folder");
     }
-    for (Path kept : List.of(file, keystore)) {
+    for (Path kept : Stream.concat(Stream.of(file), keystore.stream()).toList()) {
       if (folderOf(kept).startsWith(root)) {
         throw new IOException(
             "--publish " + root + " holds " + kept + ": keep --out and --key in a private folder");

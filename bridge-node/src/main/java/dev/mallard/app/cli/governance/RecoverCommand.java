@@ -18,7 +18,7 @@ import dev.mallard.evm.recovery.FalseCertificates;
 import dev.mallard.evm.recovery.Rewind;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.Plan;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -127,7 +127,7 @@ public final class RecoverCommand extends CommandGroup {
       },
       mixinStandardHelpOptions = true)
   int report(@Mixin Streams streams, @Mixin TransactionOptions options) throws IOException {
-    BridgeKey key = options.open();
+    AccountKey key = options.open();
     return streams.forEach((source, destination) -> {
       Wallet wallet = source.as(key).chain().wallet();
       Plan plan =
@@ -145,7 +145,7 @@ public final class RecoverCommand extends CommandGroup {
       },
       mixinStandardHelpOptions = true)
   int unwind(@Mixin Streams streams, @Mixin TransactionOptions options) throws IOException {
-    BridgeKey key = options.open();
+    AccountKey key = options.open();
     return streams.forEach((source, destination) -> {
       Wallet wallet = destination.as(key).chain().wallet();
       Plan plan =

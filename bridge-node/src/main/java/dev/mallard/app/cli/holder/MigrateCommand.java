@@ -16,7 +16,7 @@ import dev.mallard.evm.transfer.BridgeSuccession;
 import dev.mallard.evm.transfer.Migration;
 import dev.mallard.evm.transfer.MigratorContract;
 import dev.mallard.family.model.guide.Quote;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -115,7 +115,7 @@ public final class MigrateCommand extends BaseCommand {
         !withdraw || (migrator != null && from != null), "--withdraw needs --migrator and --from");
     List<ChainFile> next = successorFiles();
     List<ChainFile> old = oldFiles(next);
-    BridgeKey key = options.open(bridge.testUserKeystore());
+    AccountKey key = options.open(bridge.testUserKeystore());
 
     BridgeSuccession bridges =
         new BridgeSuccession(
@@ -145,13 +145,13 @@ public final class MigrateCommand extends BaseCommand {
         from == null ? List.of(bridges, bridges.reversed()) : List.of(bridges)) {
       Optional<BridgeAddress> wrapped = direction.wrapped(named);
       if (wrapped.isPresent() && direction.balance(wrapped.get()).signum() > 0) {
-        BridgeAddress to = recipient == null ? key.address() : recipient;
+        BridgeAddress to = recipient == null ? key.evmAddress() : recipient;
         return migrate(direction, wrapped.get(), to);
       }
     }
     throw new IOException(
         "account "
-            + key.address().toHex()
+            + key.evmAddress().toHex()
             + " holds none of the old bridge's wrapped tokens for --token "
             + token
             + (from == null ? "" : " on chain " + from));

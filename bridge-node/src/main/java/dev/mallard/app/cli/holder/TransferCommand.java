@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -53,7 +54,9 @@ import picocli.CommandLine.Option;
 public final class TransferCommand extends BaseCommand {
   private static final String NATIVE = TokenChoice.NATIVE;
   private static final List<String> KEY_OPTIONS =
-      List.of("--key", "--password-file", "--account", TransactionOptions.Payment.KEY);
+      Stream.concat(
+              TransactionOptions.ACCOUNT_NAMES.stream(), Stream.of(TransactionOptions.Payment.KEY))
+          .toList();
   private static final List<String> NEW_TRANSFER_OPTIONS =
       List.of("--amount", "--token", "--recipient", "--deadline", "--data", "--gas", "--to");
 

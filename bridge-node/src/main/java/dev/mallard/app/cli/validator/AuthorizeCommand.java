@@ -5,6 +5,7 @@ import dev.mallard.app.cli.ChainSource;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.Terminal;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.app.cli.signing.SignerOptions;
 import dev.mallard.chain.AtomicFile;
 import dev.mallard.chain.TextFile;
 import dev.mallard.config.input.PrivateKeys;
@@ -12,18 +13,22 @@ import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.traits.FamilyTexts.Feature;
 import dev.mallard.family.model.validator.Authorization;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.ExternalAccount;
 import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.keys.WalletAccount;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -32,7 +37,7 @@ import picocli.CommandLine.Parameters;
     name = "authorize",
     description = {
       "Let an owner account manage a chain validator's bridge membership, on Sonic or QBFT chains.",
-      "Run it where the validator's key is. With a local chain file it uses no network, and the file it writes holds no"
+      "Run it where the validator's key is. With a local chain file and --key it uses no network, and the file it writes holds no"
           + " secret."
     },
     footer = {
@@ -69,12 +74,14 @@ final class AuthorizeCommand extends BaseCommand {
       description = "A one-line file with the keystore's password.")
   private @Nullable Path passwordFile;
 
+  @Mixin private SignerOptions signerOptions = new SignerOptions();
+
   @Option(
       names = "--validator",
       paramLabel = "ADDRESS",
       description =
           "In place of --key: write unsigned EIP-712 typed data for this validator, to sign with"
-              + " another tool.")
+              + " another tool. With --wallet: the account that signs.")
   private @Nullable String validator;
 
   @Option(
@@ -86,7 +93,11 @@ final class AuthorizeCommand extends BaseCommand {
 
   @Override
   public Integer call() throws IOException {
-    require((keyFile == null) != (validator == null), "give either --key or --validator");
+    require(
+        Stream.of("--key", "--validator", "--signer").filter(this::isGiven).count() == 1,
+        "give either --key or --validator, or --signer");
+    Optional<ExternalAccount> external =
+        signerOptions.open(this::validatorAddress, this::usageError);
     ChainDescriptor chain = Families.read(chainFile);
     // This comes first, because the addresses of such a family may not parse.
     Optional<String> unsupported =
@@ -99,10 +110,8 @@ final class AuthorizeCommand extends BaseCommand {
       throw new IOException(file + " exists already: name another file");
     }
 
-    Optional<BridgeKey> key = keyFile == null ? Optional.empty() : Optional.of(open(keyFile));
-    BridgeAddress signer =
-        key.map(BridgeKey::address)
-            .orElseGet(() -> address("--validator", Objects.requireNonNull(validator)));
+    Optional<? extends AccountKey> key = keyFile == null ? external : Optional.of(open(keyFile));
+    BridgeAddress signer = key.isPresent() ? key.get().evmAddress() : validatorAddress();
     Authorization unsigned =
         new Authorization(
             chain.id(),
@@ -111,7 +120,7 @@ final class AuthorizeCommand extends BaseCommand {
             owner,
             Instant.now().getEpochSecond(),
             Optional.empty());
-    AtomicFile.write(file, key.map(unsigned::signedBy).orElse(unsigned).toJson());
+    AtomicFile.write(file, (key.isPresent() ? sign(unsigned, key.get()) : unsigned).toJson());
     return done(
         file
             + " lets "
@@ -127,6 +136,25 @@ final class AuthorizeCommand extends BaseCommand {
             + file
             + (key.isPresent() ? "" : " --signature HEX")
             + " --key OWNER.json");
+  }
+
+  private BridgeAddress validatorAddress() {
+    if (validator == null) {
+      throw usageError("--wallet needs --validator");
+    }
+    return address("--validator", validator);
+  }
+
+  private static Authorization sign(Authorization unsigned, AccountKey key) throws IOException {
+    if (key instanceof WalletAccount account) {
+      long chain = unsigned.chain().value();
+      return unsigned.withSignature(
+          account
+              .on(chain)
+              .signTypedData(chain, account.evmAddress(), unsigned.toJson())
+              .toHexString());
+    }
+    return unsigned.signedBy(key.bridgeSigner());
   }
 
   private BridgeKey open(Path key) throws IOException {

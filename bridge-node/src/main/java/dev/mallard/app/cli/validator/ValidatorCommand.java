@@ -9,6 +9,9 @@ import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.app.cli.check.NodeDependencies;
 import dev.mallard.bridge.node.NodeChain;
 import dev.mallard.bridge.send.Runner;
+import dev.mallard.config.ConfigFile;
+import dev.mallard.config.ConfigResult;
+import dev.mallard.config.KeyLocation;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.family.ConfiguredChains;
 import dev.mallard.family.Deployment;
@@ -16,14 +19,16 @@ import dev.mallard.family.Families;
 import dev.mallard.family.RegistryPlanner;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.validator.EpochOutlook;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeSigner;
+import dev.mallard.keys.RemoteKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -142,7 +147,7 @@ public final class ValidatorCommand extends CommandGroup {
               required = true,
               description =
                   "The new key's keystore. Its password is read from FILE with the extension"
-                      + " .password, or prompted for.")
+                      + " .password, or prompted for. For a key at a remote signer, give the new node's node.toml.")
           Path keystore,
       @Option(
               names = "--old-key",
@@ -165,8 +170,8 @@ public final class ValidatorCommand extends CommandGroup {
       @Mixin AuthorizationOptions authorization,
       @Mixin TransactionOptions options)
       throws IOException {
-    BridgeKey next = TransactionOptions.open(Terminal.ofProcess(), keystore, null);
-    String account = next.address().toHex();
+    AccountKey next = openNewKey(keystore);
+    String account = next.evmAddress().toHex();
     return change(
         config,
         options,
@@ -175,13 +180,13 @@ public final class ValidatorCommand extends CommandGroup {
         context -> {
           Plan replacement = context.planner().planKeyRotation(next);
           if (fund.signum() == 0
-              && context.chain().registry().balance(next.address()).lacksFunds()) {
+              && context.chain().registry().balance(next.evmAddress()).lacksFunds()) {
             throw new IOException(
                 "account " + account + " of the new key has no funds for gas: add --fund 1");
           }
-          context.requireUnused(next.address(), isUnused);
+          context.requireUnused(next.evmAddress(), isUnused);
           Plan funding =
-              context.planner().planFunding(next.address(), context.toUnits("--fund", fund));
+              context.planner().planFunding(next.evmAddress(), context.toUnits("--fund", fund));
           // The heartbeat spends some of the funds, which a repeat must not top up.
           return List.of(Runner.once(funding, List.of("fund " + account)), replacement);
         },
@@ -274,5 +279,22 @@ public final class ValidatorCommand extends CommandGroup {
       println(extraLines);
     }
     return result.exitCode();
+  }
+
+  /** The environment is ignored, because it configures the old node. */
+  private static AccountKey openNewKey(Path file) throws IOException {
+    if (!file.toString().endsWith(".toml")) {
+      return TransactionOptions.open(Terminal.ofProcess(), file, null);
+    }
+    if (!(ConfigFile.read(file, Map.of(), Map.of()) instanceof ConfigResult.Valid valid)) {
+      throw new IOException(
+          "--new-key is not a valid configuration: see `mallard check --config " + file + "`");
+    }
+    return switch (valid.config().identity().key()) {
+      case KeyLocation.Keystore stored ->
+          TransactionOptions.open(Terminal.ofProcess(), stored.file(), stored.passwordFile());
+      case KeyLocation.Signer remote ->
+          remote.open(SignatureSchemes.fastest(), RemoteKey.DEFAULT_TIMEOUT);
+    };
   }
 }

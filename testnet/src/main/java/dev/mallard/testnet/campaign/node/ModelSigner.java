@@ -23,6 +23,11 @@ record ModelSigner(CampaignNode node, CampaignWorld world)
   }
 
   @Override
+  public void requireListed(String keyId) {
+    throw new UnsupportedOperationException("a node never lists its signer's keys");
+  }
+
+  @Override
   public String post(String path, String json) throws IOException {
     world.fibers().sleep(LATENCY_MILLIS);
     long now = world.time().now();

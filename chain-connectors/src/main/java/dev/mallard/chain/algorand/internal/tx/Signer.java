@@ -4,7 +4,7 @@ import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
 
 /** Authorizes the transactions of one account. */
-public sealed interface Signer permits Ed25519Signer, LogicSignature, RekeyedSigner {
+public sealed interface Signer permits Ed25519Signer, KeylessSigner, LogicSignature, RekeyedSigner {
   Address address();
 
   /** Returns the signed form of the transaction that has these fields. */

@@ -1,0 +1,15 @@
+package dev.mallard.keys;
+
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+
+/** An account whose key is outside this process. */
+public sealed interface ExternalAccount extends AccountKey permits RemoteKey, WalletAccount {
+  @Override
+  default BridgeKey secp256k1() throws IOException {
+    throw new IOException("this needs a keystore: give one with --key");
+  }
+
+  @Override
+  BridgeAddress evmAddress() throws IOException;
+}

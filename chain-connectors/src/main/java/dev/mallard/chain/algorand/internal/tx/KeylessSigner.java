@@ -1,0 +1,12 @@
+package dev.mallard.chain.algorand.internal.tx;
+
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
+
+/** An account whose transactions can be built and simulated, but not signed, in this process. */
+public record KeylessSigner(Address address) implements Signer {
+  @Override
+  public MsgpackMap sign(MsgpackMap transaction) {
+    throw new IllegalStateException("there is no key for " + address);
+  }
+}

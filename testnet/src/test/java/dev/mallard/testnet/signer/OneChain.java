@@ -1,0 +1,55 @@
+package dev.mallard.testnet.signer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.localnet.chain.AnvilChain;
+import dev.mallard.testnet.repeat.Interrupter;
+import dev.mallard.testnet.repeat.Interrupter.Result;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The fixture of tests that pay from an account on one anvil. */
+abstract class OneChain {
+  static final long CHAIN = 71;
+  static final String RECIPIENT = "0x00000000000000000000000000000000000000ee";
+
+  @TempDir Path folder;
+  AnvilChain anvil;
+  ChainClient chain;
+  Interrupter cli;
+  String pay;
+
+  @BeforeEach
+  void start() throws IOException {
+    anvil = AnvilChain.start(new RsmId(CHAIN), 0, 0, 6, folder);
+    chain = anvil.client();
+    cli = new Interrupter(folder);
+    pay = "key send " + RECIPIENT + " --amount 1 --yes --rpc " + anvil.rpcUrl();
+  }
+
+  @AfterEach
+  void stop() {
+    cli.close();
+    chain.close();
+    anvil.close();
+  }
+
+  String expect(int code, String line, String part) throws Exception {
+    Result result = cli.run(line).expect(code);
+    String text = result.out() + result.err();
+    assertTrue(text.contains(part), text);
+    return text;
+  }
+
+  void assertPaid(int times) throws IOException {
+    assertEquals(
+        BigInteger.TEN.pow(18).multiply(BigInteger.valueOf(times)), chain.balance(RECIPIENT));
+  }
+}
