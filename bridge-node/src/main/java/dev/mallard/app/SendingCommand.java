@@ -1,9 +1,13 @@
 package dev.mallard.app;
 
+import dev.mallard.app.cli.ExitCode;
+import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.app.cli.UserPath;
 import dev.mallard.app.cli.governance.PauseCommand;
+import dev.mallard.app.cli.signing.ExportOptions;
 import dev.mallard.app.cli.signing.SignerOptions;
+import dev.mallard.bridge.send.Exported;
 import dev.mallard.bridge.send.Invocation;
 import dev.mallard.bridge.send.Runner;
 import dev.mallard.family.chain.ChainDescriptor;
@@ -34,6 +38,9 @@ public final class SendingCommand {
           TransactionOptions.Payment.KEY,
           "--key",
           "--password-file",
+          "--first-round",
+          "--valid-rounds",
+          "--discard",
           "--yes",
           "--dry-run",
           "--json",
@@ -82,6 +89,13 @@ public final class SendingCommand {
           command,
           TransactionOptions.Payment.KEY + " must have 1 to 255 ASCII characters, and no space");
     }
+    if (payment.isPresent() && key.isEmpty() && options.get().isExporting()) {
+      throw new CommandLine.ParameterException(
+          command,
+          "--export needs "
+              + TransactionOptions.Payment.KEY
+              + " for a payment, so that a repeat cannot pay again");
+    }
     Invocation invocation =
         new Invocation(
             request(command),
@@ -89,19 +103,38 @@ public final class SendingCommand {
             command.getCommand() instanceof PauseCommand,
             key,
             options.get().isDryRun(),
-            new User(options.get()));
+            new User(options.get()),
+            options.get().exportRequest());
     Runner runner =
         new Runner(stateFolder().resolve("transactions"), invocation, InstantSource.system());
     Thread report = new Thread(() -> runner.interrupt().forEach(command.getErr()::println));
     Runtime.getRuntime().addShutdownHook(report);
     try {
-      return runner.run(body::getAsInt);
+      return runner.run(() -> untilExported(command, body));
     } finally {
       try {
         Runtime.getRuntime().removeShutdownHook(report);
       } catch (IllegalStateException exiting) {
         // The hook is already running.
       }
+    }
+  }
+
+  private static int untilExported(CommandLine command, IntSupplier body) {
+    try {
+      return body.getAsInt();
+    } catch (CommandLine.ExecutionException ended) {
+      if (ended.getCause() instanceof Exported.Complete) {
+        return ExitCode.OK;
+      }
+      if (!(ended.getCause() instanceof Exported exported)) {
+        throw ended;
+      }
+      Optional<JsonOption> json = mixin(command.getCommandSpec(), JsonOption.class);
+      if (json.isPresent()) {
+        json.get().print(exported.report());
+      }
+      return ExitCode.EXPORTED;
     }
   }
 
@@ -144,6 +177,9 @@ public final class SendingCommand {
   private static String normalize(ArgSpec argument, String name, String value) {
     if (name.equals("--rpc")) {
       return "URL"; // A repeat may ask another node. The runner compares the network itself.
+    }
+    if (name.equals(ExportOptions.EXPORT)) {
+      return "FOLDER";
     }
     boolean isFile =
         List.of(argument.auxiliaryTypes()).contains(Path.class) && !value.contains("://");

@@ -4,7 +4,8 @@ import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 
 /** An account whose key is outside this process. */
-public sealed interface ExternalAccount extends AccountKey permits RemoteKey, WalletAccount {
+public sealed interface ExternalAccount extends AccountKey
+    permits RemoteKey, WalletAccount, ExportAccount {
   @Override
   default BridgeKey secp256k1() throws IOException {
     throw new IOException("this needs a keystore: give one with --key");

@@ -1,6 +1,7 @@
 package dev.mallard.chain;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -14,7 +15,12 @@ public final class AtomicFile {
    * file}.
    */
   public static void write(Path file, String text) throws IOException {
+    write(file, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Like {@link #write(Path, String)}, for binary content. */
+  public static void write(Path file, byte[] content) throws IOException {
     Path draft = file.resolveSibling(file.getFileName() + ".new");
-    Files.move(Files.writeString(draft, text), file, StandardCopyOption.ATOMIC_MOVE);
+    Files.move(Files.write(draft, content), file, StandardCopyOption.ATOMIC_MOVE);
   }
 }

@@ -94,8 +94,8 @@ public record AlgodEndpoint(
     }
   }
 
-  public AlgorandWallet wallet(AccountKey key) {
-    return AlgorandWallet.of(algod, genesisHash, key);
+  public AlgorandWallet wallet(AccountKey key) throws IOException {
+    return AlgorandWallet.of(algod, genesisHash, key).withAuthorizer();
   }
 
   /** Returns the current transaction parameters, and fails if they are for another network. */

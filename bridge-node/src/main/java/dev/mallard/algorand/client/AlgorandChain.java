@@ -54,15 +54,16 @@ public record AlgorandChain(AlgorandChainFile file, Algod algod) {
   }
 
   /**
-   * Fails unless the account is the administrator. The error gives the call, because no keystore
-   * controls a multisignature account.
+   * Fails unless the account is the administrator. The error gives the call, for an administrator
+   * that is an application.
    */
   public void requireAdmin(Address account, long application, String call) throws IOException {
     Address admin = reader().globals().admin();
     if (!admin.equals(account)) {
       throw new IOException(
           ("the administrator of " + file.label() + " is " + admin)
-              + (": give its keystore with --key, or have it call application " + application)
+              + (": give its keystore with --key, use --export, or have it call application "
+                  + application)
               + (" with " + call));
     }
   }

@@ -1,5 +1,6 @@
 package dev.mallard.algorand.client;
 
+import dev.mallard.bridge.send.ExportPort;
 import dev.mallard.bridge.send.SignedTransaction;
 import dev.mallard.bridge.send.TransactionPort;
 import dev.mallard.bridge.send.TransactionRecord;
@@ -53,6 +54,11 @@ final class AlgorandTransactions implements TransactionPort<AlgorandTransactions
         "algorand:" + wallet.genesisHash().toBase64String(),
         wallet.address().toString(),
         /* hasNonces= */ false);
+  }
+
+  @Override
+  public Optional<ExportPort<Unsigned>> exporter() {
+    return wallet.isExported() ? Optional.of(new GoalExport(this, wallet)) : Optional.empty();
   }
 
   @Override
@@ -147,7 +153,10 @@ final class AlgorandTransactions implements TransactionPort<AlgorandTransactions
     if (round < firstValid(transaction.signed())) {
       return transaction.with(Status.UNKNOWN);
     }
-    if (transaction.label().isEmpty() && round >= transaction.signed().slot()) {
+    // An export is searched for all the same, because its execution can complete the command.
+    if (transaction.label().isEmpty()
+        && !wallet.isExported()
+        && round >= transaction.signed().slot()) {
       return transaction.with(Status.LAPSED);
     }
     // Blocks are final, so an execution that was seen needs no history.
@@ -196,7 +205,7 @@ final class AlgorandTransactions implements TransactionPort<AlgorandTransactions
     }
   }
 
-  private static long firstValid(SignedTransaction signed) {
+  static long firstValid(SignedTransaction signed) {
     return Long.parseLong(signed.get("firstValid"));
   }
 }

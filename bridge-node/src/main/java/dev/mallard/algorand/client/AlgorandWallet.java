@@ -21,6 +21,7 @@ import dev.mallard.family.model.Step;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.Ed25519Key;
+import dev.mallard.keys.ExportAccount;
 import dev.mallard.keys.RekeyedAccount;
 import dev.mallard.keys.RemoteKey;
 import dev.mallard.keys.WalletAccount;
@@ -63,7 +64,8 @@ public record AlgorandWallet(Algod algod, Bytes32 genesisHash, Signer signer) {
           signerOf(authorizer).signingFor(Address.parse(address));
       case RemoteKey remote ->
           BridgeKeyAccount.signer(remote.address(), text -> remote.sign(text).compact());
-      case WalletAccount _ -> NO_ACCOUNT;
+      case ExportAccount.Algorand(String address) -> new KeylessSigner(Address.parse(address));
+      case WalletAccount _, ExportAccount.Safe _ -> NO_ACCOUNT;
     };
   }
 
@@ -74,6 +76,21 @@ public record AlgorandWallet(Algod algod, Bytes32 genesisHash, Signer signer) {
   public AlgorandWallet resumed() throws IOException {
     Runner.resume(new AlgorandTransactions(this));
     return this;
+  }
+
+  /** Returns whether this account's transactions are exported unsigned. */
+  public boolean isExported() {
+    return !isReadOnly() && signer.authorizer() instanceof KeylessSigner;
+  }
+
+  /** Returns this wallet, with the authorizer that the chain names if no key was given. */
+  public AlgorandWallet withAuthorizer() throws IOException {
+    if (!isExported()) {
+      return this;
+    }
+    Address authorizer = algod.account(address()).rekeyedTo().orElse(address());
+    return new AlgorandWallet(
+        algod, genesisHash, new KeylessSigner(authorizer).signingFor(address()));
   }
 
   /** Returns whether the wallet has no account, so that its address must not be shown. */

@@ -57,7 +57,8 @@ public final class AppDeployment {
   private final Deployer.Settings settings;
   private final Path path;
 
-  AppDeployment(AlgodEndpoint node, AccountKey key, Deployer.Settings settings, Path path) {
+  AppDeployment(AlgodEndpoint node, AccountKey key, Deployer.Settings settings, Path path)
+      throws IOException {
     this.node = node;
     this.wallet = node.wallet(key);
     this.admin = wallet.signer();

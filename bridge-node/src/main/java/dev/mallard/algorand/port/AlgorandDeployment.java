@@ -147,7 +147,7 @@ public final class AlgorandDeployment implements Deployment {
 
   @Override
   public Planner as(AccountKey key) throws IOException {
-    return new AlgorandPlanner(this, chain().wallet(key).resumed());
+    return new AlgorandPlanner(this, chain().wallet(key).withAuthorizer().resumed());
   }
 
   @Override

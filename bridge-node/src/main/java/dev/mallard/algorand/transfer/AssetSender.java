@@ -67,7 +67,8 @@ public record AssetSender(AlgorandChain chain, TokenReader tokens, AlgorandWalle
         new Step(
                 transfer.description(),
                 NETWORK_FEES,
-                () -> onSent.accept(send(transfer, nonce, progress)))
+                () ->
+                    onSent.accept(send(transfer, nonce, wallet.isExported() ? _ -> {} : progress)))
             .paying(transfer.identity())
             .sending(AlgorandAccounts.withinSupply(transfer.value()));
     return wallet.plan(chain.id().toString(), List.of(step));

@@ -2,7 +2,9 @@ package dev.mallard.app.cli;
 
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.app.cli.signing.ExportOptions;
 import dev.mallard.app.cli.signing.SignerOptions;
+import dev.mallard.bridge.send.ExportRequest;
 import dev.mallard.bridge.send.Runner;
 import dev.mallard.chain.Printable;
 import dev.mallard.family.Families;
@@ -13,6 +15,7 @@ import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
+import dev.mallard.keys.ExportAccount;
 import dev.mallard.keys.ExternalAccount;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.keys.StoredKey;
@@ -40,6 +43,7 @@ public final class TransactionOptions extends CommandSupport {
   private final Terminal terminal = Terminal.ofProcess();
 
   @Mixin private AccountOptions account = new AccountOptions();
+  @Mixin private ExportOptions export = new ExportOptions();
 
   @Option(names = "--yes", description = "Do not ask for confirmation.")
   private boolean yes;
@@ -49,7 +53,10 @@ public final class TransactionOptions extends CommandSupport {
 
   /** The options that select the account and its signer. */
   public static final List<String> ACCOUNT_NAMES =
-      Stream.of(List.of("--key", "--password-file", "--account"), SignerOptions.NAMES)
+      Stream.of(
+              List.of("--key", "--password-file", "--account"),
+              SignerOptions.NAMES,
+              ExportOptions.NAMES)
           .flatMap(List::stream)
           .toList();
 
@@ -62,8 +69,9 @@ public final class TransactionOptions extends CommandSupport {
 
   /** The options that select the account and its key. */
   public static final class AccountOptions extends CommandSupport {
-    /** The options that each say how the account signs. */
-    private static final List<String> SOURCES = List.of("--key", "--signer", "--wallet");
+    /** The options that each say how the account signs. Only a sending command has the last. */
+    private static final List<String> SOURCES =
+        List.of("--key", "--signer", "--wallet", ExportOptions.EXPORT);
 
     private final Terminal terminal = Terminal.ofProcess();
 
@@ -107,6 +115,9 @@ public final class TransactionOptions extends CommandSupport {
           passwordFile == null || keystore != null || sources.isEmpty(),
           "--password-file needs --key");
       Optional<ExternalAccount> external = signer.open(this::walletAddress, this::usageError);
+      if (isGiven(ExportOptions.EXPORT)) {
+        return exportAccount();
+      }
       AccountKey key = external.isPresent() ? external.get() : openStored(defaultKeystore);
       return account == null || key instanceof WalletAccount
           ? key
@@ -119,8 +130,20 @@ public final class TransactionOptions extends CommandSupport {
               .or(() -> defaultKeystore)
               .orElseThrow(() ->
                   new IOException(
-                      "give the keystore of the paying account with --key, or use --signer or --wallet"));
+                      "give the keystore of the paying account with --key, or use --signer, --wallet or --export"));
       return openKeystore(terminal, key, passwordFile);
+    }
+
+    private ExportAccount exportAccount() {
+      if (account == null) {
+        throw usageError("--export needs --account: a Safe, or an Algorand account");
+      }
+      if (!account.family().equals(ChainDescriptor.DEFAULT_FAMILY)) {
+        return new ExportAccount.Algorand(account.text());
+      }
+      ExportOptions.WINDOW_NAMES.forEach(name ->
+          require(!isGiven(name), name + " is for Algorand: a Safe's transactions do not expire"));
+      return new ExportAccount.Safe(account.address());
     }
 
     private BridgeAddress walletAddress() {
@@ -160,6 +183,15 @@ public final class TransactionOptions extends CommandSupport {
     public int exitCode() {
       return this == REFUSED ? ExitCode.FAILED : ExitCode.OK;
     }
+  }
+
+  /** Returns whether {@link #execute} writes a file and ends the command, instead of sending. */
+  public boolean isExporting() {
+    return isGiven(ExportOptions.EXPORT);
+  }
+
+  public Optional<ExportRequest> exportRequest() {
+    return export.request(this::usageError);
   }
 
   public boolean isDryRun() {
@@ -244,6 +276,16 @@ public final class TransactionOptions extends CommandSupport {
    */
   public PrintWriter progressWriter() {
     return command().getParseResult().matchedOptionValue("--json", false) ? err() : out();
+  }
+
+  /**
+   * Executes the whole work of a command that would refuse or redo it when repeated. With {@code
+   * --export}, the repeat that finds it executed ends as soon as it opens the account on that
+   * chain. Its last step must send one transaction.
+   */
+  public Result executeLast(Plan plan) throws IOException {
+    Runner.current().orElseThrow().markLastPlan();
+    return execute(plan);
   }
 
   public Result execute(Plan plan) throws IOException {

@@ -152,4 +152,26 @@ final class Blockers {
     }
     announced.add(pooled.id());
   }
+
+  /** Refuses a transaction that could execute in addition to the one whose place it should take. */
+  static void requireExclusive(TransactionRecord earlier, SignedTransaction next, Kind kind)
+      throws IOException {
+    String text = "the plan has changed, but the earlier " + earlier.describe();
+    long slot = earlier.signed().slot();
+    if (earlier.sender().hasNonces() && earlier.status() == Status.POOLED && next.slot() != slot) {
+      throw new IOException(
+          text + ", and cannot be outbid: wait for it, or raise fee-wei-max unless gas is free");
+    }
+    if (earlier.sender().hasNonces() && next.slot() > slot) {
+      throw new IOException(
+          "the earlier "
+              + earlier.describe()
+              + ", and a copy of it may be pending: repeat this command once nonce "
+              + slot
+              + " is mined");
+    }
+    if (!earlier.sender().hasNonces() && kind == Kind.GUARDED && !next.equals(earlier.signed())) {
+      throw new IOException(text + ": repeat this command after round " + slot);
+    }
+  }
 }

@@ -17,7 +17,19 @@ public record Invocation(
     boolean isUrgent,
     Optional<String> key,
     boolean isDryRun,
-    User user) {
+    User user,
+    Optional<ExportRequest> export) {
+  /** Describes a command that signs its transactions. */
+  public Invocation(
+      String request,
+      boolean isPayment,
+      boolean isUrgent,
+      Optional<String> key,
+      boolean isDryRun,
+      User user) {
+    this(request, isPayment, isUrgent, key, isDryRun, user, Optional.empty());
+  }
+
   /** The person or script that runs the command. */
   public interface User {
     /** Prints a line of progress. */

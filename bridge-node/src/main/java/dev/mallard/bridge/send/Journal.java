@@ -199,7 +199,10 @@ final class Journal {
       return true;
     }
     boolean isPayment = transaction.kind() == TransactionRecord.Kind.PAYMENT;
-    String id = transaction.signed().ids().getLast();
+    return claim(run, transaction.signed().ids().getLast(), isPayment);
+  }
+
+  synchronized boolean claim(RunRecord run, String id, boolean isPayment) throws IOException {
     try {
       String owner =
           invocation.isDryRun() || !holds(run.key())
@@ -214,11 +217,14 @@ final class Journal {
     }
   }
 
-  /** Records a new transaction of this run. It must not be sent if this fails. */
-  synchronized Place append(TransactionRecord transaction) throws IOException {
+  /**
+   * Records new transactions of this run, all or none, and returns the last one's place. They must
+   * not be sent if this fails.
+   */
+  synchronized Place append(List<TransactionRecord> transactions) throws IOException {
     List<TransactionRecord> kept = new ArrayList<>(own().transactions());
     kept.removeIf(old -> !old.counts() && !old.status().isOpen());
-    kept.add(transaction);
+    kept.addAll(transactions);
     save(own().with(kept));
     return new Place(ownKey, kept.size() - 1);
   }
@@ -271,6 +277,7 @@ final class Journal {
       // A payment's record that lacks a transaction would say that it was never sent.
       if (!isOwn
           || invocation.key().isPresent()
+          || invocation.export().isPresent()
           || (invocation.isPayment() && state == State.WRITTEN)) {
         throw new IOException(unwritable(failure), failure);
       }

@@ -178,9 +178,22 @@ final class RecordFolder implements AutoCloseable {
         continue;
       }
       String name = String.valueOf(file.getKey().getFileName());
-      if (tryLockFile(name).isPresent()) {
+      if ((excess >= 0 || !hasOpenExport(file.getKey())) && tryLockFile(name).isPresent()) {
         moveToDone(name);
       }
+    }
+  }
+
+  /** A Safe's batch does not expire, so its record must outlast any age. */
+  private static boolean hasOpenExport(Path file) {
+    try {
+      return read(file)
+          .filter(run ->
+              run.has(
+                  one -> one.status().isOpen() && one.signed().content().containsKey(Exports.FILE)))
+          .isPresent();
+    } catch (IOException damaged) {
+      return false;
     }
   }
 

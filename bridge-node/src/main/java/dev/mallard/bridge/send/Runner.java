@@ -56,6 +56,7 @@ public final class Runner {
   private final Tracker tracker;
   private final Blockers blockers;
   private final LabelledSteps labelled;
+  private final Exports exports;
   private final Set<Sender> resumed = new HashSet<>();
 
   /** The keys of the interrupted runs that this one repeats. */
@@ -75,6 +76,7 @@ public final class Runner {
     this.tracker = new Tracker(journal, user, clock);
     this.blockers = new Blockers(invocation, tracker);
     this.labelled = new LabelledSteps(tracker);
+    this.exports = new Exports(invocation, tracker, labelled);
   }
 
   /** Returns the runner of this thread's command. Test networks also send outside commands. */
@@ -98,6 +100,7 @@ public final class Runner {
 
   private void close(boolean isComplete) {
     if (isComplete && !invocation.isPayment()) {
+      exports.warnOfOutstanding();
       journal.close(_ -> true); // The chain is in the wanted state.
       return;
     }
@@ -119,7 +122,11 @@ public final class Runner {
 
   // --- For wallets ---
 
-  /** Builds, signs, records and sends a transaction, and returns the id that a block includes. */
+  /**
+   * Builds, signs, records and sends a transaction, and returns the id that a block includes.
+   *
+   * @throws Exported if the account has no signer, so that the result is not known in this run
+   */
   public static <U> String send(TransactionPort<U> port, TransactionPort.Builder<U> builder)
       throws IOException {
     if (CURRENT.isBound()) {
@@ -144,6 +151,16 @@ public final class Runner {
     } catch (TransactionPort.Dropped dropped) {
       throw dropped.reason();
     }
+  }
+
+  /** Adds a transaction whose result the step does not need to the exported file. */
+  public static <U> void export(TransactionPort<U> port, U unsigned) throws IOException {
+    Runner runner = CURRENT.get();
+    runner.exports.add(
+        port.exporter().orElseThrow(),
+        unsigned,
+        LABEL.orElse(""),
+        prepared -> runner.toRecord(port, prepared));
   }
 
   /** Prints a line of progress, if this thread runs a command. */
@@ -182,6 +199,10 @@ public final class Runner {
     if (invocation.isDryRun()) {
       throw new IllegalStateException("a dry run must not send");
     }
+    if (port.exporter().isPresent()) {
+      export(port, builder.build());
+    }
+    exports.finishIfAny();
     // Concurrent payments would otherwise compete for one nonce.
     Optional<String> turn =
         invocation.isPayment() && port.sender().hasNonces()
@@ -191,7 +212,7 @@ public final class Runner {
         blockers.superseded(port.sender()).filter(one -> one.sender().hasNonces());
     try {
       blockers.finish(port);
-      return tracker.broadcast(port, journal.append(sign(port, builder.build())));
+      return tracker.broadcast(port, journal.append(List.of(sign(port, builder.build()))));
     } catch (TransactionPort.Dropped dropped) {
       if (rival.isPresent() && !invocation.isUrgent()) {
         // Given the reason itself, a wallet would try the next nonce without the step's checks.
@@ -207,27 +228,16 @@ public final class Runner {
   }
 
   private <U> TransactionRecord sign(TransactionPort<U> port, U unsigned) throws IOException {
-    CurrentStep step = STEP.orElse(CurrentStep.NONE);
-    Kind kind = invocation.isPayment() && isLabelled() ? Kind.PAYMENT : step.kind();
+
     labelled.requireKnown(port.sender(), LABEL.orElse(""));
     Optional<TransactionRecord> earlier = superseded(port);
     for (int attempt = 0; attempt < VARIATIONS_MAX; attempt++) {
       SignedTransaction signed = port.sign(unsigned, earlier, attempt);
+      TransactionRecord next = toRecord(port, signed);
       if (earlier.isPresent() && !invocation.isUrgent()) {
-        requireExclusive(earlier.get(), signed, kind);
+        Blockers.requireExclusive(earlier.get(), signed, next.kind());
       }
-      TransactionRecord next =
-          new TransactionRecord(
-              port.sender(),
-              step.description(),
-              step.payment(),
-              LABEL.orElse(""),
-              kind,
-              clock.millis(),
-              port.checkpoints(signed),
-              signed,
-              Status.SIGNED,
-              signed.ids().getLast());
+
       if (journal.claim(journal.own(), next)) {
         if (port.sender().hasNonces()
             || earlier.filter(one -> one.signed().equals(signed)).isPresent()) {
@@ -239,26 +249,20 @@ public final class Runner {
     throw new IOException("too many recorded payments equal this one, and have its nonce");
   }
 
-  /** Refuses a transaction that could execute in addition to the one whose place it should take. */
-  private static void requireExclusive(TransactionRecord earlier, SignedTransaction next, Kind kind)
-      throws IOException {
-    String text = "the plan has changed, but the earlier " + earlier.describe();
-    long slot = earlier.signed().slot();
-    if (earlier.sender().hasNonces() && earlier.status() == Status.POOLED && next.slot() != slot) {
-      throw new IOException(
-          text + ", and cannot be outbid: wait for it, or raise fee-wei-max unless gas is free");
-    }
-    if (earlier.sender().hasNonces() && next.slot() > slot) {
-      throw new IOException(
-          "the earlier "
-              + earlier.describe()
-              + ", and a copy of it may be pending: repeat this command once nonce "
-              + slot
-              + " is mined");
-    }
-    if (!earlier.sender().hasNonces() && kind == Kind.GUARDED && !next.equals(earlier.signed())) {
-      throw new IOException(text + ": repeat this command after round " + slot);
-    }
+  private TransactionRecord toRecord(TransactionPort<?> port, SignedTransaction signed) {
+    CurrentStep step = STEP.orElse(CurrentStep.NONE);
+    Kind kind = invocation.isPayment() && isLabelled() ? Kind.PAYMENT : step.kind();
+    return new TransactionRecord(
+        port.sender(),
+        step.description(),
+        step.payment(),
+        LABEL.orElse(""),
+        kind,
+        clock.millis(),
+        port.checkpoints(signed),
+        signed,
+        Status.SIGNED,
+        signed.ids().getLast());
   }
 
   /** Returns the transaction to supersede, whose state may have changed since the planning. */
@@ -315,11 +319,18 @@ public final class Runner {
         warnOfDuplicate(port, run);
       } else if (journal.adopt(run.key())) {
         continueRun(port, run);
+      } else if (port.exporter().isPresent()) {
+        throw new IOException(
+            "another command holds the record of this export: repeat this one when it has ended");
       }
     }
   }
 
   private void continueRun(TransactionPort<?> port, RunRecord run) throws IOException {
+    if (port.exporter().isPresent()) {
+      exports.resume(port, run);
+      return;
+    }
     for (Place place :
         journal.places(
             run.key(),
@@ -330,7 +341,7 @@ public final class Runner {
       TransactionRecord found = skipsSearch ? journal.get(place) : tracker.lookUp(port, place);
       if (found.status().isUndecided()) {
         labelled.note(run, found);
-        onUndecided(found);
+        tracker.onUndecided(found);
         continue;
       }
       user.tell("An earlier run's " + found.describe() + ".");
@@ -340,7 +351,7 @@ public final class Runner {
       TransactionRecord result = journal.get(place);
       labelled.note(run, result);
       if (result.status() == Status.REVERTING) {
-        onUndecided(result);
+        tracker.onUndecided(result);
       } else if (result.status() == Status.EXECUTED && wasOpen && result.kind() == Kind.GUARDED) {
         user.warn(
             "the earlier " + result.describe() + " after its command ended: check its result");
@@ -373,27 +384,6 @@ public final class Runner {
       tracker.finish(port, place);
     } else {
       throw new IOException("this command stops; the earlier " + open.describe());
-    }
-  }
-
-  /** Refuses to continue a payment. Any other step is planned from the chain's state. */
-  private void onUndecided(TransactionRecord found) throws IOException {
-    if (found.kind() == Kind.PAYMENT) {
-      String remedy =
-          switch (found.status()) {
-            case REVERTING -> "repeat this once that block is final";
-            case BEHIND_GAP ->
-                "repeat this with the same key once the node shows all nonces below "
-                    + found.signed().slot();
-            case UNKNOWN ->
-                "repeat this later or with an archive node, or check the account and choose a new key";
-            default -> "choose a new key";
-          };
-      throw new IOException(
-          "the idempotency key's " + found.describe() + ". No new payment was sent: " + remedy);
-    }
-    if (found.status() == Status.UNKNOWN || found.status() == Status.BEHIND_GAP) {
-      user.warn("an earlier run's " + found.describe());
     }
   }
 
@@ -534,8 +524,29 @@ public final class Runner {
     return invocation.isPayment() && (!duplicated.isEmpty() || journal.hasSeenDamage());
   }
 
+  /** Returns whether this run has found an earlier run's exported transaction on chain. */
+  public boolean hasExecutedExport() {
+    return exports.hasFoundExecution();
+  }
+
+  /** Notes that the next plan completes the command, so an export ends once that has executed. */
+  public void markLastPlan() {
+    exports.markLastPlan();
+  }
+
   /** Executes plans that were prepared and confirmed. */
   public void execute(List<Plan> plans, Consumer<String> progress) throws IOException {
+    if (invocation.export().isPresent()) {
+      exports.collect(plans, own -> runSteps(own, _ -> {}));
+    } else {
+      runSteps(plans, progress);
+    }
+    isPaid = invocation.isPayment();
+    // The user has chosen to pay again, so these runs need no further warning.
+    repeated.forEach(journal::archive);
+  }
+
+  private static void runSteps(List<Plan> plans, Consumer<String> progress) throws IOException {
     for (Plan plan : plans) {
       plan.with(
               plan.steps().stream()
@@ -546,9 +557,6 @@ public final class Runner {
                   .toList())
           .run(progress);
     }
-    isPaid = invocation.isPayment();
-    // The user has chosen to pay again, so these runs need no further warning.
-    repeated.forEach(journal::archive);
   }
 
   /** Returns the ids of all recorded versions of a transaction, beginning with the given one. */

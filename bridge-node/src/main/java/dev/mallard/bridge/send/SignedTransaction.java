@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A signed transaction or group, as it is stored.
+ * A signed transaction or group, as it is stored. An exported one has no signature.
  *
  * @param slot the nonce, or on a chain without nonces the last round in which it is valid
  * @param ids the ids of all its versions, oldest first; at most one of them executes

@@ -1,6 +1,7 @@
 package dev.mallard.bridge.send;
 
 import dev.mallard.bridge.send.Journal.Place;
+import dev.mallard.bridge.send.TransactionRecord.Kind;
 import dev.mallard.bridge.send.TransactionRecord.Status;
 import dev.mallard.chain.TimedWait;
 import java.io.IOException;
@@ -84,5 +85,26 @@ record Tracker(Journal journal, Invocation.User user, InstantSource clock) {
 
   boolean isYounger(TransactionRecord transaction, Duration age) {
     return clock.millis() - transaction.sentMillis() < age.toMillis();
+  }
+
+  /** Refuses to continue a payment. Any other step is planned from the chain's state. */
+  void onUndecided(TransactionRecord found) throws IOException {
+    if (found.kind() == Kind.PAYMENT) {
+      String remedy =
+          switch (found.status()) {
+            case REVERTING -> "repeat this once that block is final";
+            case BEHIND_GAP ->
+                "repeat this with the same key once the node shows all nonces below "
+                    + found.signed().slot();
+            case UNKNOWN ->
+                "repeat this later or with an archive node, or check the account and choose a new key";
+            default -> "choose a new key";
+          };
+      throw new IOException(
+          "the idempotency key's " + found.describe() + ". No new payment was sent: " + remedy);
+    }
+    if (found.status() == Status.UNKNOWN || found.status() == Status.BEHIND_GAP) {
+      user.warn("an earlier run's " + found.describe());
+    }
   }
 }

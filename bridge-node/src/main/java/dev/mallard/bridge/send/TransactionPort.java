@@ -14,6 +14,11 @@ public interface TransactionPort<U> {
   /** Identifies the account and its network. */
   Sender sender();
 
+  /** Returns what takes the place of signing and sending, if the account has no signer. */
+  default Optional<ExportPort<U>> exporter() {
+    return Optional.empty();
+  }
+
   /**
    * Signs a transaction, and sends nothing.
    *

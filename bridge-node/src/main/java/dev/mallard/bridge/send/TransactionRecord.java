@@ -81,6 +81,10 @@ public record TransactionRecord(
       return this == UNKNOWN || this == BEHIND_GAP || this == OTHER_CHAIN;
     }
 
+    String text() {
+      return text;
+    }
+
     boolean isVoid() {
       return this == REVERTED || this == DROPPED;
     }

@@ -85,7 +85,10 @@ public final class AdminChange implements Change {
    * vote on both at once, and executes them in order.
    */
   AdminChange after(Change earlier) {
-    return new AdminChange(this, step, Optional.of(earlier));
+    return new AdminChange(
+        this,
+        deployment.wallet().following(() -> earlier.call().isDone(), step, target, data),
+        Optional.of(earlier));
   }
 
   /** Returns this change with an effect that its plans show as permanent. */

@@ -115,6 +115,7 @@ public final class EvmPauseSwitch {
                     + guarded.getContractAddress()
                     + " with data "
                     + setPausedCall(pauses).encodeFunctionCall()
+                    + "; for a Safe, use --export"
                 : ": give its keystore with --key"));
   }
 
@@ -131,7 +132,7 @@ public final class EvmPauseSwitch {
             PAUSE_GAS,
             () -> {
               if (!isPaused()) {
-                wallet.send(guarded, BigInteger.ZERO, setPausedCall(true));
+                wallet.transaction(guarded, setPausedCall(true)).execute();
               }
             });
     Optional<String> refusal = wallet.revertReason(guarded, setPausedCall(true));

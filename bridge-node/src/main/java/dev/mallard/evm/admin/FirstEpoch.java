@@ -107,6 +107,10 @@ public final class FirstEpoch {
    * administrator reviewed.
    */
   public Plan plan() throws IOException {
+    deployment
+        .wallet()
+        .requireSigner(
+            "the first epoch's candidates must be checked just before `activate` is sent, and a Safe can execute it at any later time: begin the epoch while an externally owned account is the administrator");
     List<Step> steps = new ArrayList<>();
     steps.add(planClosing());
     for (Candidate candidate : candidates.all()) {

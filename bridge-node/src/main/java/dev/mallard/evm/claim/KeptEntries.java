@@ -175,7 +175,7 @@ public record KeptEntries(WritableChain deployment) {
     }
     if (deployment.chain().hasCode(wallet.address())) {
       return Optional.of(
-          "the Inbox accepts no retry from an account with code (EIP-7702): use another --key");
+          "the Inbox accepts no retry from an account with code (a Safe, or EIP-7702): use another --key");
     }
     return wallet.revertReason(deployment.inbox(), call);
   }

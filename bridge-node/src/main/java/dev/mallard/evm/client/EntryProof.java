@@ -83,7 +83,7 @@ public final class EntryProof {
     if (isRecorded(before)) {
       return before;
     }
-    deployment.transaction(registry, registry.noteAcc(destination)).execute();
+    deployment.wallet().send(registry, BigInteger.ZERO, registry.noteAcc(destination));
     long after = count();
     for (long at = before; at <= after; at++) {
       if (isRecorded(at)) {

@@ -1,5 +1,6 @@
 package dev.mallard.evm.client;
 
+import dev.mallard.bridge.send.ExportPort;
 import dev.mallard.bridge.send.Runner;
 import dev.mallard.bridge.send.SignedTransaction;
 import dev.mallard.bridge.send.TransactionPort;
@@ -49,7 +50,12 @@ record EvmTransactions(Wallet wallet, ChainClient chain, AccountSigner signer)
   @Override
   public TransactionPort.Sender sender() {
     return new TransactionPort.Sender(
-        "eip155:" + chain.chainId(), wallet.address(), /* hasNonces= */ true);
+        "eip155:" + chain.chainId(), wallet.address(), /* hasNonces= */ !wallet.isSafe());
+  }
+
+  @Override
+  public Optional<ExportPort<TransactionTemplate>> exporter() {
+    return wallet.isSafe() ? Optional.of(new SafeExport(this)) : Optional.empty();
   }
 
   EthEstimateGas estimate(Transaction call) throws IOException {
@@ -243,12 +249,11 @@ record EvmTransactions(Wallet wallet, ChainClient chain, AccountSigner signer)
 
   @Override
   public TransactionRecord lookUp(TransactionRecord transaction) throws IOException {
-    for (Map.Entry<Long, String> checkpoint : transaction.checkpoints().entrySet()) {
-      if (header(number(checkpoint.getKey()))
-          .filter(block -> !block.getHash().equals(checkpoint.getValue()))
-          .isPresent()) {
-        return transaction.with(Status.OTHER_CHAIN);
-      }
+    if (wallet.isSafe()) {
+      return new SafeExport(this).lookUp(transaction, _ -> true);
+    }
+    if (isOfOtherChain(transaction)) {
+      return transaction.with(Status.OTHER_CHAIN);
     }
     if (WalletSending.mayHavePaid(transaction)) {
       return transaction.with(Status.MISSING); // Finishing it verifies it, and sends nothing.
@@ -276,6 +281,17 @@ record EvmTransactions(Wallet wallet, ChainClient chain, AccountSigner signer)
     return transaction.label().isEmpty()
         ? transaction.with(Status.LAPSED)
         : followNonce(transaction);
+  }
+
+  boolean isOfOtherChain(TransactionRecord transaction) {
+    for (Map.Entry<Long, String> checkpoint : transaction.checkpoints().entrySet()) {
+      if (header(number(checkpoint.getKey()))
+          .filter(block -> !block.getHash().equals(checkpoint.getValue()))
+          .isPresent()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Decides a transaction's fate from the one that has its nonce in a final block. */
@@ -324,7 +340,7 @@ record EvmTransactions(Wallet wallet, ChainClient chain, AccountSigner signer)
     return chain.transactions().isFinal(Long.parseLong(placed.get("block"))) && isCanonical(placed);
   }
 
-  private boolean isCanonical(SignedTransaction placed) {
+  boolean isCanonical(SignedTransaction placed) {
     return header(number(Long.parseLong(placed.get("block"))))
         .filter(block -> block.getHash().equals(placed.get("blockHash")))
         .isPresent();

@@ -7,9 +7,11 @@ import dev.mallard.chain.evm.NonceTakenException;
 import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.family.model.Plan;
+import dev.mallard.family.model.Refusal;
 import dev.mallard.family.model.Step;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.ExportAccount;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -150,9 +152,68 @@ public final class Wallet implements TransactionPort.Payer {
     return chain.transact(this, to.getContractAddress(), wei, call.encodeFunctionCall());
   }
 
-  /** Returns a step's task that sends a contract call without value, and waits for its receipt. */
+  /** Returns a step's task that sends a contract call without value. See the other overload. */
   public Step.Task transaction(Contract to, RemoteFunctionCall<?> call) {
-    return () -> send(to, BigInteger.ZERO, call);
+    return transaction(to, BigInteger.ZERO, call);
+  }
+
+  /**
+   * Returns a step's task that sends a contract call, and waits for its receipt. For a Safe it only
+   * adds the call to the batch, so a step that goes on to read the call's effect must use {@link
+   * #send}.
+   */
+  public Step.Task transaction(Contract to, BigInteger wei, RemoteFunctionCall<?> call) {
+    if (!isSafe()) {
+      return () -> send(to, wei, call);
+    }
+    return () ->
+        Runner.export(
+            new EvmTransactions(this, chain),
+            template(chain, to.getContractAddress(), wei, call.encodeFunctionCall()));
+  }
+
+  private TransactionTemplate template(ChainClient via, String to, BigInteger wei, String data)
+      throws IOException {
+    if (to.isEmpty()) {
+      requireCanDeploy();
+    }
+    return new TransactionTemplate(to, wei, data, via.gasFor(this, to, wei, data));
+  }
+
+  /**
+   * Returns a step whose call a contract accepts only after an earlier one of its plan. It cannot
+   * be simulated while that one waits in a Safe's batch, and joins the batch unchecked.
+   */
+  public Step following(Step.Check isEarlierDone, Step step, Contract to, String data) {
+    return step.with(
+        step.isDone(),
+        () -> {
+          if (isSafe() && !isEarlierDone.holds()) {
+            Runner.export(
+                new EvmTransactions(this, chain),
+                new TransactionTemplate(
+                    to.getContractAddress(), BigInteger.ZERO, data, step.cost()));
+          } else {
+            step.task().execute();
+          }
+        });
+  }
+
+  boolean isSafe() {
+    return key instanceof ExportAccount.Safe;
+  }
+
+  /** Refuses, with the given reason, if this account's transactions are exported. */
+  public void requireSigner(String reason) throws Refusal {
+    if (isSafe()) {
+      throw new Refusal("--export is not possible, because " + reason);
+    }
+  }
+
+  /** Refuses if this account cannot create contracts. */
+  public void requireCanDeploy() throws Refusal {
+    requireSigner(
+        "a Safe's batch cannot create a contract: use an externally owned account, with --wallet, --signer or --key");
   }
 
   /**
@@ -178,6 +239,17 @@ public final class Wallet implements TransactionPort.Payer {
   @Override
   public Plan.Estimate estimate(BigInteger gas, BigInteger sent) throws IOException {
     BigInteger balance = chain.balance(key.evmAddress().toHex());
+    if (isSafe()) {
+      // The account that executes the batch pays its gas.
+      BigInteger _ = new SafeContract(chain, address()).nonceAt(chain.latestBlock());
+      return new Plan.Estimate(
+          Long.toString(chain.chainId()),
+          address(),
+          sent,
+          BigInteger.ZERO,
+          balance,
+          chain.currency());
+    }
     BigInteger withMinimum = chain.feePerGasWithMinimum().multiply(gas);
     BigInteger fees =
         withMinimum.add(sent).compareTo(balance) <= 0
@@ -241,7 +313,7 @@ public final class Wallet implements TransactionPort.Payer {
           if (Runner.isLabelled() && !isNonceFixed) {
             advanceTo(via.nonce(address())); // An equal payment may have used the planned nonce.
           }
-          return new TransactionTemplate(to, wei, data, via.gasFor(this, to, wei, data));
+          return template(via, to, wei, data);
         };
     for (int attempt = 1; ; attempt++) {
       try {

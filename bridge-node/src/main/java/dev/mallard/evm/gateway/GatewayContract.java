@@ -266,7 +266,7 @@ public final class GatewayContract {
 
   private Plan planCall(
       Wallet payer, String description, BigInteger wei, RemoteFunctionCall<?> call) {
-    Step.Task act = () -> payer.send(contract, wei, call);
+    Step.Task act = payer.transaction(contract, wei, call);
     return new Plan(payer, wei, List.of(new Step(description, CALL_GAS, act)));
   }
 

@@ -60,6 +60,7 @@ public record EvmTarget(
     BigInteger stakeMin = Amounts.toWei(request.rules().bondMin().orElse(DefaultRules.BOND_MIN));
     Safeguards safeguards = safeguards();
     Wallet admin = Wallet.open(chain, administrator);
+    admin.requireCanDeploy();
     ChainFile plan = plan(admin);
     chain.setCurrency(plan.currency());
     WritableChain here = new WritableChain(plan, chain, admin);

@@ -162,7 +162,8 @@ public final class EvmDelivery {
     }
     if (chain.hasCode(destination.wallet().address())) {
       throw new IOException(
-          name + " accepts no deliveries from an account with code (EIP-7702): use another --key");
+          name
+              + " accepts no deliveries from an account with code (a Safe, or EIP-7702): use another --key");
     }
   }
 

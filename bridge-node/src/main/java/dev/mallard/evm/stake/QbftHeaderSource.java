@@ -73,7 +73,11 @@ record QbftHeaderSource(ChainClient chain) implements Source {
     QbftHeaderStake adapter = chain.load(QbftHeaderStake::load, module.toHex());
     Step.Check isCurrent = () -> discrepancy(module).isEmpty();
     Step.Task submit =
-        () -> payer.send(adapter, BigInteger.ZERO, adapter.submit(proof(recorded(module).size())));
+        () -> {
+          payer.requireSigner(
+              "the proof of the validator list needs recent blocks: repeat this command once a bridge node has recorded the list");
+          payer.send(adapter, BigInteger.ZERO, adapter.submit(proof(recorded(module).size())));
+        };
     // A list that cannot be proved yet must not block the command, which may not depend on it.
     return isCurrent.holds() || chain.node().qbftProof(recorded(module).size()).isEmpty()
         ? List.of()

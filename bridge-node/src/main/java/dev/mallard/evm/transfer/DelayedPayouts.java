@@ -139,7 +139,8 @@ public final class DelayedPayouts {
   public Optional<String> obstacle(Payout payout, String payer, Optional<BridgeAddress> to)
       throws IOException {
     if (!isSame(payer, payout.owner()) && deployment.chain().hasCode(payer)) {
-      return Optional.of("an account with code (EIP-7702) can release only its own payouts");
+      return Optional.of(
+          "an account with code (a Safe, or EIP-7702) can release only its own payouts");
     }
     if (awaitsBlock(payout) && !callView(bridge.isPaused(BigInteger.valueOf(payout.remote())))) {
       return Optional.empty();

@@ -48,7 +48,7 @@ public interface Operator {
     @Override
     public Step.Task transaction(
         StakeRegistry registry, BigInteger value, RemoteFunctionCall<?> call) {
-      return () -> wallet.send(registry, value, call);
+      return wallet.transaction(registry, value, call);
     }
   }
 }

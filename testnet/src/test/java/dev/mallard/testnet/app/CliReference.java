@@ -36,6 +36,10 @@ final class CliReference {
                     ExitCode.UNAVAILABLE,
                     "`audit` could not read a chain or its file, and has no verdict. From a checkout's `./mallard`, also a missing prerequisite."))
             .append(exitCode(BUILD_FAILED, "A checkout's `./mallard` could not build the program."))
+            .append(
+                exitCode(
+                    ExitCode.EXPORTED,
+                    "`--export` has written a file. Repeat the command once that is on chain."))
             .append(exitCode(ExitCode.CONFIG, "Invalid configuration; a restart will not help."))
             .append("\n| Command | Purpose |\n|---|---|\n");
     CommandLine root = MallardTestnet.commandLine();

@@ -4,37 +4,50 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.chain.algorand.internal.codec.MsgpackValue;
+import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.evm.client.ChainClient;
+import dev.mallard.family.Families;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.testnet.app.EvmStory;
 import dev.mallard.testnet.clients.AlgorandStory;
 import dev.mallard.testnet.repeat.Interrupter;
+import dev.mallard.testnet.repeat.Interrupter.Result;
 import dev.mallard.testnet.repeat.ObservedChain;
 import dev.mallard.testnet.repeat.Story;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.msgpack.core.MessagePack;
+import org.msgpack.core.MessageUnpacker;
 import org.web3j.crypto.Credentials;
 import org.web3j.crypto.ECKeyPair;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Runs the stories of all sending commands without {@code --key}. The chains must include the same
- * transactions as with it.
+ * Runs the stories of all sending commands without {@code --key}. With a signer, the chains must
+ * include the same transactions as with a keystore. An export must reach the state that the story
+ * goes on from, or be refused with its reason.
  */
 final class EveryCommandTest {
   private static final Pattern KEY = Pattern.compile(" --key (\\S+)");
+
+  private static List<List<String>> evmBaseline = List.of();
 
   @TempDir private Path temp;
 
@@ -51,6 +64,39 @@ final class EveryCommandTest {
 
     void run(String options) throws Exception {
       cli.run(line + options).expect(0);
+    }
+
+    /**
+     * Exports until the command ends, and returns false if it was refused for the expected reason.
+     */
+    boolean export(Object account, Map<String, String> refusals, ExportLoop.Owners owners)
+        throws Exception {
+      String options =
+          ExportLoop.options(account)
+              + (line.matches("(key send|transfer|migrate|gateway deposit) .*")
+                  ? " --idempotency-key " + line.hashCode()
+                  : "")
+              + (line.startsWith("transfer ") ? " --recipient " + key().address().toHex() : "");
+      List<Path> files = new ArrayList<>();
+      Result end =
+          ExportLoop.complete(
+              cli,
+              line + options,
+              file -> {
+                files.add(file);
+                owners.execute(file);
+              });
+      String text = line + "\n" + end.out() + end.err();
+      for (Map.Entry<String, String> refusal : refusals.entrySet()) {
+        if (line.matches("(" + refusal.getKey() + ") .*")) {
+          assertTrue(text.contains(refusal.getValue()), text);
+          return false;
+        }
+      }
+      assertFalse(files.isEmpty(), text);
+      assertTrue(text.contains("has executed"), text);
+      end.expect(0);
+      return true;
     }
 
     void withKeystore() throws Exception {
@@ -94,7 +140,7 @@ final class EveryCommandTest {
   @Tag("system")
   @Tag("daily")
   void aRemoteSignerAndFrameOnEvmChains() throws Exception {
-    List<List<String>> expected = tell(EvmStory::tell, Command::withKeystore);
+    List<List<String>> expected = evmBaseline();
     assertEquals(expected, tell(EvmStory::tell, Command::withSigner));
     assertEquals(expected, tell(EvmStory::tell, Command::withFrame));
   }
@@ -125,10 +171,139 @@ final class EveryCommandTest {
           command.run(options.toString());
         };
     try {
-      assertEquals(tell(EvmStory::tell, Command::withKeystore), tell(EvmStory::tell, withClef));
+      assertEquals(evmBaseline(), tell(EvmStory::tell, withClef));
     } finally {
       clefs.values().forEach(Clef::close);
     }
+  }
+
+  @Test
+  @Tag("system")
+  @Tag("daily")
+  void aSafe() throws Exception {
+    Map<String, String> refusals =
+        Map.of(
+            "deploy|gateway deploy|migrate",
+            "cannot create a contract",
+            "connect",
+            "just before `activate`",
+            "deliver|retry",
+            "an account with code",
+            "claim|gateway retry",
+            "externally owned account");
+    tell(
+        EvmStory::tell,
+        command -> {
+          String account = command.key().address().toHex();
+          Map<Long, TestSafe> safes = new HashMap<>();
+          for (ChainClient chain : command.evmChains()) {
+            safes.put(chain.chainId(), new TestSafe(chain, account));
+          }
+          if (command.line().startsWith("pause ")) {
+            String everywhere =
+                command.line().replace("--at 72", "--contract Outbox")
+                    + ExportLoop.options(account);
+            assertEquals(
+                2,
+                command
+                    .cli()
+                    .run(everywhere)
+                    .expect(75)
+                    .out()
+                    .lines()
+                    .filter(line -> line.startsWith("Wrote "))
+                    .count());
+          }
+          boolean isDone =
+              command.export(
+                  account,
+                  refusals,
+                  file -> {
+                    TestSafe safe =
+                        safes.get(JsonMapper.shared().readTree(file).get("chainId").asLong());
+                    if (command.line().startsWith("token add ")) {
+                      assertEquals(
+                          2, safe.read(file).size(), "a token and its limit share a batch");
+                    }
+                    safe.execute(file);
+                  });
+          for (TestSafe safe : safes.values()) {
+            safe.remove();
+          }
+          if (!isDone) {
+            command.withKeystore();
+          }
+        });
+  }
+
+  /** The story's own keys sign the files. {@link MultisignatureTest} signs with goal. */
+  @Test
+  @Tag("clients")
+  void unsignedFilesOnAlgorand() throws Exception {
+    tell(
+        AlgorandStory::tell,
+        command -> {
+          Signer signer = AlgorandWallet.signerOf(command.key());
+          ExportLoop.Owners owner =
+              file ->
+                  command.cli().chains().getFirst().request("/v2/transactions", sign(file, signer));
+          if (command.line().matches("(connect|token add) .*")) {
+            // The two chains' administrators take turns.
+            String evm =
+                " --wallet "
+                    + Families.read(command.folder().resolve("evm.toml")).rpc()
+                    + " --account "
+                    + command.key().address().toHex();
+            if (command.line().startsWith("connect ")) {
+              String error = command.cli().run(command.line() + evm).expect(1).err();
+              assertTrue(error.contains("has no epoch yet"), error);
+            }
+            for (int turn = 0; turn < 2; turn++) {
+              ExportLoop.complete(
+                      command.cli(), command.line() + ExportLoop.options(signer.address()), owner)
+                  .expect(0);
+              command.run(evm);
+            }
+            command.run(ExportLoop.options(signer.address()));
+          } else if (command.line().startsWith("validator fees ")) {
+            // The account cannot claim on the EVM chain.
+            String line = command.line().replace(" --chain ./evm.toml", "");
+            assertTrue(
+                new Command(command.cli(), command.folder(), line, command.keystore())
+                    .export(signer.address(), Map.of(), owner));
+          } else if (!command.export(
+              signer.address(), Map.of("deliver", "logic signatures"), owner)) {
+            command.withKeystore();
+          }
+        });
+  }
+
+  private static byte[] sign(Path file, Signer signer) throws IOException {
+    byte[] content = Files.readAllBytes(file);
+    List<Bytes> signed = new ArrayList<>();
+    try (MessageUnpacker in = MessagePack.newDefaultUnpacker(content)) {
+      while (in.hasNext()) {
+        int start = (int) in.getTotalReadBytes();
+        in.skipValue();
+        signed.add(
+            signer
+                .sign(
+                    MsgpackValue.parse(
+                            Arrays.copyOfRange(content, start, (int) in.getTotalReadBytes()))
+                        .map()
+                        .get("txn")
+                        .map())
+                .encoded());
+      }
+    }
+    return Bytes.concatenate(signed).toArray();
+  }
+
+  private List<List<String>> evmBaseline() throws Exception {
+    if (evmBaseline.isEmpty()) {
+      evmBaseline = tell(EvmStory::tell, Command::withKeystore);
+    }
+    return evmBaseline;
   }
 
   /** Returns the transactions of each command. */

@@ -139,6 +139,9 @@ public final class ConnectCommand extends BaseCommand {
     require(
         timeoutSeconds > 0 && timeoutSeconds <= TIMEOUT_SECONDS_MAX,
         "--timeout " + timeoutSeconds + " is not between 1 and " + TIMEOUT_SECONDS_MAX);
+    require(
+        !wait || !options.isExporting(),
+        "--wait checks both chains just before each transaction, which --export cannot: omit --wait, and repeat the command after each file");
     if (!wait) {
       warnOfUnused("without --wait", "--timeout");
     }

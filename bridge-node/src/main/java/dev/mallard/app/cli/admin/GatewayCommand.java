@@ -254,7 +254,7 @@ public final class GatewayCommand extends CommandGroup {
     AccountKey key = options.open(credit.bridge.testUserKeystore());
     WritableChain end = open(file, key);
     GatewayContract gateway = GatewayContract.open(end);
-    TransactionOptions.Result result = options.execute(change.plan(gateway, end));
+    TransactionOptions.Result result = options.executeLast(change.plan(gateway, end));
     if (result.isDone()) {
       BigInteger left = gateway.credit(BridgeAddress.fromHex(end.wallet().address()), credit.app);
       println("The credit is now " + end.currency().balance(left) + ".");
@@ -288,7 +288,7 @@ public final class GatewayCommand extends CommandGroup {
           new GatewayMessages(GatewayContract.open(end))
               .planPayment(end.wallet(), id, sent -> println("sent " + sent));
       if (!plan.steps().isEmpty()) {
-        return options.execute(plan).exitCode();
+        return options.executeLast(plan).exitCode();
       }
     }
     throw new IOException(

@@ -241,6 +241,10 @@ public final class CouncilCommand extends CommandGroup {
       @Mixin TransactionOptions options)
       throws IOException {
     List<String> what = withChainId(words, at);
+    if (options.isExporting()) {
+      // This ends the command if its call has executed, which the checks of a new call may refuse.
+      var _ = openChains().open(at.descriptor()).as(options.openAccount());
+    }
     if (what.getFirst().equalsIgnoreCase(CouncilCall.CANCEL)) {
       return cancelPayout(what, at, options);
     }
@@ -281,7 +285,7 @@ public final class CouncilCommand extends CommandGroup {
 
   private int execute(Plan plan, Deployment chain, List<String> what, TransactionOptions options)
       throws IOException {
-    TransactionOptions.Result end = options.execute(plan);
+    TransactionOptions.Result end = options.executeLast(plan);
     if (end.isDone()) {
       printPauseEnd(chain, named(what), arguments(what));
     }
@@ -334,7 +338,7 @@ public final class CouncilCommand extends CommandGroup {
     AccountKey key = options.openAccount();
     var _ = Families.of(file).requireAccountOf(key);
     TokenPlanner bridge = openChains().open(file).as(key).tokenBridge();
-    return options.execute(bridge.cancelPayout(what.getLast())).exitCode();
+    return options.executeLast(bridge.cancelPayout(what.getLast())).exitCode();
   }
 
   private static RsmId remoteId(String remote, ChainDescriptor file) throws IOException {
@@ -364,7 +368,7 @@ public final class CouncilCommand extends CommandGroup {
               caller.outbox().setAnnounced(id, /* announces= */ false);
           default -> caller.inbox().replaceSet(openChains(), at.other(id.toString()), this::warn);
         };
-    return options.execute(plan).exitCode();
+    return options.executeLast(plan).exitCode();
   }
 
   private CouncilCall named(List<String> what) {
@@ -460,7 +464,7 @@ public final class CouncilCommand extends CommandGroup {
     CouncilClient council = CouncilClient.open(chain);
     Wallet wallet = deployment.as(options.open()).chain().wallet();
     Plan plan = action.plan(chain, council, wallet);
-    TransactionOptions.Result end = options.execute(plan);
+    TransactionOptions.Result end = options.executeLast(plan);
     if (end.isDone()) {
       proposal.ifPresent(id -> printExecuted(deployment, council, id));
       println("Follow the proposal with `mallard council show`.");

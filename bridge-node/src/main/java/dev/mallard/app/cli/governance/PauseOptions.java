@@ -7,6 +7,8 @@ import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.bridge.send.Exported;
+import dev.mallard.bridge.send.Runner;
 import dev.mallard.config.input.PastedText;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
@@ -97,15 +99,21 @@ final class PauseOptions extends CommandSupport {
     }
     List<ChainDescriptor> selected = withChosenSwitches(files);
     AccountKey key = options.openAccount();
+    int success = ExitCode.OK;
     for (ChainDescriptor file : selected) {
       try {
         apply(pauses, openChains().open(file).as(key));
+      } catch (Exported waiting) {
+        isAnyGuarded = true;
+        success = ExitCode.EXPORTED;
       } catch (IOException failure) {
         fail(file.label() + ": " + failure.getMessage());
       }
     }
+    // A file has ended this account's pauses, so only those of other guardians are left.
+    isAnyGuarded |= !pauses && Runner.current().orElseThrow().hasExecutedExport();
     boolean lacksRole = hasOtherGuardian && (at != null || !isAnyGuarded);
-    return hasFailed || lacksRole ? ExitCode.FAILED : ExitCode.OK;
+    return hasFailed || lacksRole ? ExitCode.FAILED : success;
   }
 
   /** Leaves out the chains on which a change would affect more contracts than the user named. */

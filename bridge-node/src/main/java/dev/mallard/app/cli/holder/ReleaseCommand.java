@@ -15,6 +15,7 @@ import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
 import dev.mallard.family.Planner;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.family.model.claim.Payout;
 import dev.mallard.keys.AccountKey;
@@ -210,9 +211,10 @@ public final class ReleaseCommand extends BaseCommand {
       }
     }
     if (!ready.isEmpty()) {
-      isRefused |=
-          options.execute(payer.tokenBridge().release(ready, alternateRecipient))
-              == TransactionOptions.Result.REFUSED;
+      Plan plan = payer.tokenBridge().release(ready, alternateRecipient);
+      TransactionOptions.Result end =
+          text == null || isRefused ? options.execute(plan) : options.executeLast(plan);
+      isRefused |= end == TransactionOptions.Result.REFUSED;
     }
   }
 

@@ -51,6 +51,6 @@ public final class RetryCommand extends BaseCommand {
       println(retry.describeNoRetry());
       return ExitCode.OK;
     }
-    return options.execute(plan.get()).exitCode();
+    return options.executeLast(plan.get()).exitCode();
   }
 }

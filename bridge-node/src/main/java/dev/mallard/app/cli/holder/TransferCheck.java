@@ -14,6 +14,7 @@ import dev.mallard.family.model.guide.Quote;
 import dev.mallard.family.model.guide.TransferRequest;
 import dev.mallard.family.model.transfer.TransferPlan;
 import dev.mallard.keys.AccountKey;
+import dev.mallard.keys.ExportAccount;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -108,6 +109,9 @@ record TransferCheck(
    */
   static Optional<AccountAddress> controlledAccount(
       Chains chains, ChainDescriptor chain, AccountKey key) throws IOException {
+    if (key instanceof ExportAccount) {
+      return Optional.empty(); // On another chain, its address may have other owners or none.
+    }
     Family family = Families.of(chain);
     return family.traits().capabilities().hasRekeying()
             && chains.open(chain).as(key).isRekeyedAway()

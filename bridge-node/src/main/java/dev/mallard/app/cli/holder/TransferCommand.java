@@ -48,7 +48,7 @@ import picocli.CommandLine.Option;
           + " recipient has them.",
       "Refuses if the chains show a reorg or a forgery, or a node (--node, --config) reports a halt"
           + " for a reorg.",
-      "For a Safe or another smart account, --sender prints the calls, and --follow finds the"
+      "A Safe can use --export. For any smart account, --sender prints the calls, and --follow finds the"
           + " transfer."
     })
 public final class TransferCommand extends BaseCommand {
@@ -277,7 +277,11 @@ public final class TransferCommand extends BaseCommand {
     return TransferCheck.controlledAccount(openChains(), destination, key)
         .orElseThrow(() ->
             usageError(
-                "this key controls no account on " + destination.label() + ": give --recipient"));
+                (options.isExporting()
+                        ? "the account may have no owner on "
+                        : "this key controls no account on ")
+                    + destination.label()
+                    + ": give --recipient"));
   }
 
   private AccountAddress parseRecipient(String text, List<ChainDescriptor> chains) {

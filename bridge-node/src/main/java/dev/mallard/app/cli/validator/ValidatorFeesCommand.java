@@ -230,6 +230,10 @@ final class ValidatorFeesCommand extends BaseCommand {
       report("");
       try {
         Deployment paying = open(chain);
+        if (payer.isPresent() && options.isExporting()) {
+          // This finds an executed file, also if nothing is due any more.
+          var _ = paying.as(payer.get());
+        }
         for (RsmId validatorChain :
             own.isPresent() ? List.of(own.get()) : earners(paying, chains)) {
           isComplete &= showAndClaim(paying, validatorChain, key);

@@ -69,7 +69,9 @@ public final class KnownErrors {
     add(Inbox.WRONGSEQUENCE_ERROR);
     add(Inbox.NOTENOUGHSTAKE_ERROR);
     add(Inbox.INSUFFICIENTGAS_ERROR);
-    add(Inbox.ONLYPLAINACCOUNT_ERROR);
+    add(
+        Inbox.ONLYPLAINACCOUNT_ERROR,
+        "only an externally owned account without code may make this call (OnlyPlainAccount)");
     add(Inbox.NOENTRIES_ERROR);
     add(Inbox.UNKNOWNSOURCE_ERROR);
     add(Inbox.SIGNERSBEYONDTABLE_ERROR);

@@ -1,0 +1,237 @@
+package dev.mallard.testnet.signer;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.config.SecretFile;
+import dev.mallard.contracts.TestToken;
+import dev.mallard.evm.admin.FirstEpoch;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.client.WritableChain;
+import dev.mallard.testnet.repeat.ObservedChain;
+import dev.mallard.testnet.repeat.Story;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.web3j.abi.datatypes.Utf8String;
+
+/** Commands for a 2-of-3 account whose files goal signs and sends. */
+@Tag("clients")
+final class MultisignatureTest extends OneChain {
+  private static final long ALGO = 1_000_000;
+  private static final String FILES = " --chain ./evm.toml --chain ./algorand.toml";
+
+  private DevAlgod algod;
+  private GoalMultisig multisig;
+  private String account;
+  private String rpc;
+
+  @BeforeEach
+  void startAlgorand() throws IOException {
+    Path home = Files.createDirectory(folder.resolve("algod"));
+    algod = DevAlgod.start(home);
+    multisig = new GoalMultisig(home);
+    account = multisig.create();
+    algod.fund(Address.parse(account), 1_000 * ALGO);
+    SecretFile.write(folder.resolve("token"), algod.token());
+    rpc = " --rpc " + algod.url() + " --rpc-token-file ./token";
+  }
+
+  @AfterEach
+  void stopAlgorand() {
+    algod.close();
+    if (multisig != null) {
+      multisig.close();
+    }
+  }
+
+  @Test
+  void aSafeAndAMultisignatureAccountAdministerABridge() throws Exception {
+    TestSafe safe = TestSafe.create(chain);
+    String deployer =
+        " --yes --wallet "
+            + anvil.rpcUrl()
+            + " --account "
+            + Wallet.testCredentials(0).getAddress();
+    String connect = "connect ./evm.toml ./algorand.toml --coin-value 10000";
+    cli.run(
+            "deploy --out ./evm.toml --rpc "
+                + anvil.rpcUrl()
+                + " --guardian "
+                + safe.address
+                + deployer)
+        .expect(0);
+    byMultisig("deploy --chain-id 4160 --out ./algorand.toml" + rpc);
+    bySafe(safe, Story.setup(folder.resolve("a"), 10, "./evm.toml", "./algorand.toml"));
+    byMultisig(Story.setup(folder.resolve("b"), 11, "./algorand.toml", "./evm.toml"));
+    WritableChain evm =
+        new WritableChain(ChainFile.read(folder.resolve("evm.toml")), chain, Wallet.open(chain, 0));
+    FirstEpoch.read(evm, Set.of()).plan().execute();
+    for (var contract : evm.guarded().values()) {
+      evm.transaction(contract, contract.setAdmin(safe.address)).execute();
+    }
+
+    // Admitting the candidates is harmless, but the first epoch is permanent.
+    String exporting = connect + " --yes" + ExportLoop.options(account);
+    multisig.execute(
+        ExportLoop.file(cli.run(exporting + " --discard " + ExportLoop.file(cli.run(exporting)))));
+    expect(
+        1, exporting + " --discard " + ExportLoop.file(cli.run(exporting)), "cannot be discarded");
+    for (int turn = 0; turn < 2; turn++) {
+      byMultisig(connect);
+      bySafe(safe, connect);
+    }
+    expect(0, connect + ExportLoop.options(account), "The chains are connected");
+    String token =
+        chain.deploy(
+            evm.wallet(), TestToken.BINARY, List.of(new Utf8String("Test"), new Utf8String("T")));
+    for (String line :
+        List.of("token add " + token + " --from 71 --limit 100", "pause", "resume")) {
+
+      byMultisig(line + FILES);
+      bySafe(safe, line + FILES);
+    }
+    String limit = "token limit " + token + " --capacity 7 --per-day 7" + FILES;
+    byMultisig(limit + " --to 4160");
+    bySafe(safe, limit + " --to 71");
+    for (String call : List.of("announceReplacement", "withdrawReplacement")) {
+      // The repeat comes after the file's last round.
+      String line = "council call Outbox." + call + " 71 --at 4160 --valid-rounds 1" + FILES;
+      complete(
+          line,
+          account,
+          file -> {
+            multisig.execute(file);
+            algod.makeBlock();
+          });
+      bySafe(safe, "council call Outbox." + call + " 4160 --at 71" + FILES);
+    }
+
+    String slots = "token slots 90 --yes" + FILES + ExportLoop.options(account);
+    expect(1, slots + " --discard " + ExportLoop.file(cli.run(slots)), "cannot be discarded");
+    String pause =
+        "pause --yes --at 71 --contract Inbox,Outbox" + FILES + ExportLoop.options(safe.address);
+    Path pauses = ExportLoop.file(cli.run(pause));
+    assertEquals(2, safe.read(pauses).size());
+    safe.send(safe.signed(List.of(), 0));
+    assertEquals(pauses, ExportLoop.file(cli.run(pause)));
+    expect(
+        1,
+        connect + " --hand-over --yes" + ExportLoop.options(safe.address),
+        "cannot create a contract");
+    expect(
+        2,
+        "transfer --from 71 --amount 1 --idempotency-key a"
+            + FILES
+            + ExportLoop.options(safe.address),
+        "give --recipient");
+  }
+
+  @Test
+  void aPaymentHasOneFileUntilItsWindowEnds() throws Exception {
+    String line = payment(account);
+    Path expired = ExportLoop.file(cli.run(line + " --valid-rounds 2"));
+    multisig.sign(expired, 1);
+    assertThrows(IOException.class, () -> multisig.send(expired));
+    byte[] partlySigned = Files.readAllBytes(expired);
+    algod.makeBlock();
+    assertEquals(expired, ExportLoop.file(cli.run(line)));
+    assertArrayEquals(partlySigned, Files.readAllBytes(expired));
+    algod.makeBlock();
+    expect(1, line + " --first-round 1 --valid-rounds 1", "give a later --first-round");
+
+    expect(1, line + " --first-round 2000000", "rounds after the current");
+    long first = algod.client().status().lastRound() + 3;
+    Path later = ExportLoop.file(cli.run(line + " --valid-rounds 1 --first-round " + first));
+    assertRejected(expired, "txn dead");
+    assertRejected(later, "txn dead");
+    assertEquals(later, ExportLoop.file(cli.run(line)));
+    algod.makeBlock();
+    algod.makeBlock();
+    multisig.send(later);
+    algod.makeBlock();
+
+    ObservedChain.Algorand observed = new ObservedChain.Algorand(algod);
+    cli.observe(observed);
+    observed.hide("/v2/(blocks|transactions/pending)/.*");
+    expect(1, line, "could pay twice");
+    observed.hide("/v2/transactions/pending/.*");
+    expect(0, line, "has executed");
+    expect(0, line, "has executed");
+    assertPaidOnce();
+  }
+
+  @Test
+  void aValidPaymentCannotBeDiscardedAndExcludesAnotherMachines() throws Exception {
+    Path first = ExportLoop.file(cli.run(payment(account)));
+    expect(1, payment(account) + " --discard " + first, "cannot be discarded");
+    Files.move(folder.resolve("state"), folder.resolve("first-machine"));
+    multisig.execute(ExportLoop.file(cli.run(payment(account))));
+    assertRejected(first, "overlapping lease");
+    assertPaidOnce();
+  }
+
+  @Test
+  void aRekeyedAccountIsSignedForByItsAuthorizer() throws Exception {
+    var rekeyed = algod.newAccount(10 * ALGO);
+    String authorizer = multisig.members.getLast();
+    algod.send(
+        Transaction.pay(rekeyed, rekeyed.address(), 0)
+            .withFee(1_000)
+            .withRekeyTo(Address.parse(authorizer)));
+    ExportLoop.complete(
+            cli,
+            payment(rekeyed.address().toString()),
+            file -> {
+              multisig.goal("clerk sign -i " + file + " -o " + file + " -S " + authorizer);
+              multisig.send(file);
+            })
+        .expect(0);
+    assertPaidOnce();
+  }
+
+  private String payment(String payer) {
+    return "key send "
+        + multisig.members.getFirst()
+        + " --amount 1 --yes --idempotency-key a"
+        + rpc
+        + ExportLoop.options(payer);
+  }
+
+  private void assertPaidOnce() throws IOException {
+    assertEquals(ALGO, algod.client().account(Address.parse(multisig.members.getFirst())).amount());
+  }
+
+  private void assertRejected(Path file, String reason) {
+    String output = assertThrows(IOException.class, () -> multisig.execute(file)).getMessage();
+    assertTrue(output.contains(reason), output);
+  }
+
+  private void byMultisig(String line) throws Exception {
+    complete(line, account, multisig::execute);
+  }
+
+  private void bySafe(TestSafe safe, String line) throws Exception {
+    complete(line, safe.address, safe::execute);
+  }
+
+  private void complete(String line, String payer, ExportLoop.Owners owners) throws Exception {
+    String out =
+        ExportLoop.complete(cli, line + " --yes" + ExportLoop.options(payer), owners)
+            .expect(0)
+            .out();
+    assertTrue(out.contains("has executed"), line + "\n" + out);
+  }
+}
