@@ -9,6 +9,9 @@ import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.pause.Part;
 import dev.mallard.keys.AccountKey;
+import dev.mallard.keys.RekeyedAccount;
+import dev.mallard.keys.RemoteKey;
+import dev.mallard.keys.WalletAccount;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -75,6 +78,7 @@ record KeyGuardian(AccountKey key, List<ChainDescriptor> endpoints, RsmId source
 
   @Override
   public void requireReady() throws IOException {
+    requireSigner(key);
     Set<String> problems = new LinkedHashSet<>();
     for (ChainDescriptor file : endpoints) {
       try (Chains chains = new Chains(Access.COMMAND)) {
@@ -94,6 +98,17 @@ record KeyGuardian(AccountKey key, List<ChainDescriptor> endpoints, RsmId source
       }
     }
     throw new IOException(String.join("; ", problems));
+  }
+
+  /** Asks for no signature, which would prompt a wallet's user at every check. */
+  private void requireSigner(AccountKey account) throws IOException {
+    switch (account) {
+      case RemoteKey remote -> remote.requireListed();
+      case WalletAccount wallets ->
+          wallets.on(endpoints.getFirst().id().value()).requireReachable();
+      case RekeyedAccount rekeyed -> requireSigner(rekeyed.authorizer());
+      default -> {}
+    }
   }
 
   private Plan plan(Deployment chain) throws IOException {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.InboxCalls;
+import dev.mallard.config.KeyLocation;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.family.Access;
@@ -18,6 +19,7 @@ import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.testnet.demo.forgery.WatcherProcess;
 import dev.mallard.testnet.localnet.process.ChildProcess;
+import dev.mallard.testnet.signer.FakeSigner;
 import dev.mallard.watch.SteppedWatcher;
 import dev.mallard.watch.WatchedEndpoints;
 import java.io.IOException;
@@ -95,12 +97,20 @@ final class WatchCommandTest {
   }
 
   private void openWatcher() throws IOException {
-    watcher = guard(bridge, chains, folder);
+    openWatcher(guardianKey());
   }
 
-  /** Returns a watcher with the key of chain B's guardian. */
-  static SteppedWatcher guard(AuditedBridge bridge, Chains chains, Path folder) throws IOException {
-    AccountKey guardian = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(1));
+  private void openWatcher(AccountKey guardian) throws IOException {
+    watcher = guard(bridge, chains, folder, guardian);
+  }
+
+  static AccountKey guardianKey() {
+    return BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(1));
+  }
+
+  /** Returns a watcher that can pause chain B. */
+  static SteppedWatcher guard(AuditedBridge bridge, Chains chains, Path folder, AccountKey guardian)
+      throws IOException {
     return new SteppedWatcher(
         folder,
         chains,
@@ -254,6 +264,27 @@ final class WatchCommandTest {
   }
 
   @Test
+  void aRemoteSignerIsCheckedWithoutASignature() throws Exception {
+    watcher.close();
+    int port;
+    try (FakeSigner signer = new FakeSigner(Wallet.testKey(1), 0)) {
+      port = signer.url().getPort();
+      openWatcher(
+          new KeyLocation.Signer(
+                  signer.url(), Bytes.fromHexString(signer.publicKey()), Optional.empty())
+              .open(SignatureSchemes.fastest(), Duration.ofMinutes(1), "--signer"));
+      assertEquals(Map.of(), pollAfter(HOUR));
+      assertEquals(0, signer.signatures());
+    }
+    pollAfter(HOUR);
+    assertAlert("guardian", "the signer at 127.0.0.1");
+    try (FakeSigner _ = new FakeSigner(Wallet.testKey(2), port)) {
+      pollAfter(HOUR);
+      assertAlert("guardian", "set --signer-key");
+    }
+  }
+
+  @Test
   void theProcessAlertsAndPausesAfterAKill() throws Exception {
     List<String> posted = new CopyOnWriteArrayList<>();
     try (StubHttpServer hook =
@@ -275,12 +306,14 @@ final class WatchCommandTest {
         first.process().killNow();
       }
       assertFalse(isPaused());
-      try (WatcherProcess second =
-          launch(
-              "--webhook=" + hook.url(),
-              "--key=" + b.key,
-              "--at=" + b.id,
-              "--pause-unchecked=never")) {
+      try (FakeSigner signer = new FakeSigner(Wallet.testKey(1), 0);
+          WatcherProcess second =
+              launch(
+                  "--webhook=" + hook.url(),
+                  "--signer=" + signer.url(),
+                  "--signer-key=" + signer.publicKey(),
+                  "--at=" + b.id,
+                  "--pause-unchecked=never")) {
         await(second, () -> isPaused() && posted.toString().contains("resolved"));
         TestCli.assertContains(posted.toString(), "mallard recover report --from " + a.id);
         try (Stream<Path> files = Files.list(folder.resolve("data"))) {
@@ -313,7 +346,9 @@ final class WatchCommandTest {
           --key=k.json | add --pause-unchecked
           --key=k.json --pause-unchecked=1h | a number of seconds
           --key=k.json --pause-unchecked=5 | shorter than --grace
-          --pause-unchecked=600 | add --key
+          --pause-unchecked=600 | add --key, --signer or --wallet
+          --wallet=http://127.0.0.1 | add --pause-unchecked
+          --export=out | Unknown option
           --rpc-quorum=2 | which has 1
           --rpc=http://127.0.0.1/?key=secret | needs its chain
           --rpc=7=http://127.0.0.1/secret | not watched

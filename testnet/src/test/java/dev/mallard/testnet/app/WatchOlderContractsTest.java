@@ -24,7 +24,9 @@ final class WatchOlderContractsTest {
   @Test
   void genuineEntriesPassAndAForgeryPauses(@TempDir Path temp) throws Exception {
     try (AuditedBridge bridge = new AuditedBridge(temp, 1);
-        SteppedWatcher watcher = WatchCommandTest.guard(bridge, chains, temp.resolve("watcher"))) {
+        SteppedWatcher watcher =
+            WatchCommandTest.guard(
+                bridge, chains, temp.resolve("watcher"), WatchCommandTest.guardianKey())) {
       SetupChain a = bridge.a;
       SetupChain b = bridge.b;
       bridge.transfer(a, 5_000, AuditedBridge.HOLDER);

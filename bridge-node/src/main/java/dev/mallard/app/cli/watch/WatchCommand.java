@@ -124,7 +124,10 @@ public final class WatchCommand extends BaseCommand {
       return Optional.of(guardian.open(Optional.empty()));
     }
     Stream.concat(TransactionOptions.NAMES.stream(), Stream.of("--at", "--pause-unchecked"))
-        .forEach(name -> require(!isGiven(name), name + " needs the guardian's key: add --key"));
+        .forEach(name ->
+            require(
+                !isGiven(name),
+                name + " needs the guardian's key: add --key, --signer or --wallet"));
     return Optional.empty();
   }
 
