@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.config.SecretFile;
@@ -14,6 +15,7 @@ import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.repeat.ObservedChain;
 import dev.mallard.testnet.repeat.Story;
 import java.io.IOException;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.web3j.abi.datatypes.Utf8String;
+import org.web3j.crypto.Keys;
 
 /** Commands for a 2-of-3 account whose files goal signs and sends. */
 @Tag("clients")
@@ -137,6 +140,37 @@ final class MultisignatureTest extends OneChain {
             + FILES
             + ExportLoop.options(safe.address),
         "give --recipient");
+  }
+
+  @Test
+  void rolesGoToASafeAndAMultisignatureAccountAndBack() throws Exception {
+    TestSafe safe = TestSafe.create(chain);
+    String deployer = Story.key(folder, "deployer", 0);
+    var credentials = Wallet.testCredentials(0);
+    Address onAlgorand = BridgeKeyAccount.address(BridgeAddress.fromHex(credentials.getAddress()));
+    algod.fund(onAlgorand, 1_000 * ALGO);
+    cli.run("deploy --out ./evm.toml --rpc " + anvil.rpcUrl() + deployer).expect(0);
+    cli.run("deploy --chain-id 4160 --out ./algorand.toml" + rpc + deployer).expect(0);
+    cli.run(Story.setup(folder.resolve("a"), 10, "./evm.toml", "./algorand.toml") + deployer)
+        .expect(0);
+    cli.run(Story.setup(folder.resolve("b"), 11, "./algorand.toml", "./evm.toml") + deployer)
+        .expect(0);
+    cli.run("connect ./evm.toml ./algorand.toml --coin-value 10000" + deployer).expect(0);
+
+    expect(0, "role set admin " + safe.address + FILES + deployer, "a 2-of-3 Safe");
+    bySafe(safe, "role set guardian " + safe.address + FILES);
+    expect(0, "role show" + FILES, "guardian: " + safe.address);
+    bySafe(safe, "role set admin " + credentials.getAddress() + FILES);
+    expect(
+        0,
+        "role show" + FILES,
+        "administrator: " + Keys.toChecksumAddress(credentials.getAddress()));
+
+    cli.run("role set admin --allow-unverified " + account + FILES + deployer).expect(0);
+    byMultisig("role set guardian " + account + FILES);
+    expect(0, "role show" + FILES, "guardian: " + account);
+    byMultisig("role set admin --allow-unverified " + onAlgorand + FILES);
+    expect(0, "role show" + FILES, "administrator: " + onAlgorand);
   }
 
   @Test
