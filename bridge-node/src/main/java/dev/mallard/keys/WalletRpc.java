@@ -3,7 +3,7 @@ package dev.mallard.keys;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
-import java.util.HashMap;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.apache.tuweni.bytes.Bytes;
@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.web3j.crypto.Keys;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A client of a wallet's JSON-RPC. Callers must verify what it returns. Thread-safe. */
 public final class WalletRpc {
@@ -134,11 +135,17 @@ public final class WalletRpc {
 
   private JsonNode call(String method, List<?> params, Map<String, String> members)
       throws IOException {
-    Map<String, Object> request = new HashMap<>(members);
-    request.putAll(Map.of("jsonrpc", "2.0", "id", 1, "method", method, "params", params));
+    ObjectNode request =
+        JsonMapper.shared()
+            .createObjectNode()
+            .put("jsonrpc", "2.0")
+            .put("id", 1)
+            .put("method", method)
+            .putPOJO("params", params);
+    members.forEach(request::put);
     JsonNode response;
     try {
-      response = transport.exchange(JsonMapper.shared().writeValueAsBytes(request));
+      response = transport.exchange(request.toString().getBytes(StandardCharsets.UTF_8));
     } catch (IOException failure) {
       throw new IOException(this + ": " + failure.getMessage(), failure);
     }

@@ -54,6 +54,8 @@ public final class AlgorandHolds {
       // A hold is an emergency step, and a second one only moves its end.
       Runner.forget(plan.payer(), label);
     }
+    Step.Task hold =
+        () -> wallet.execute(chain.apps(), List.of(bridge.holdPayouts(wallet.signer(), remote)));
     Step step =
         new Step(
             "hold payouts from "
@@ -62,11 +64,8 @@ public final class AlgorandHolds {
                 + length(chain, remote),
             HOLD_MICROALGOS,
             () -> Runner.executed(plan.payer(), label).isPresent() && isHeld(chain, remote),
-            Runner.labelled(
-                label,
-                () ->
-                    wallet.execute(
-                        chain.apps(), List.of(bridge.holdPayouts(wallet.signer(), remote)))));
+            // A labelled file cannot be discarded, so an unusable one would delay the hold.
+            wallet.isExported() ? hold : Runner.labelled(label, hold));
     return plan.with(List.of(step));
   }
 

@@ -9,7 +9,7 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.RefusedException;
+import dev.mallard.evm.client.SafeContract;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.family.RolePort;
 import dev.mallard.family.model.Change;
@@ -30,13 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.tuweni.bytes.Bytes;
-import org.apache.tuweni.bytes.Bytes32;
-import org.web3j.abi.FunctionEncoder;
-import org.web3j.abi.datatypes.Function;
-import org.web3j.utils.Numeric;
 
 /** The roles on an EVM chain, which the Outbox, the Inbox and the TokenBridge each store. */
 public record EvmRoles(DeployedChain deployment) implements RolePort {
@@ -105,49 +99,22 @@ public record EvmRoles(DeployedChain deployment) implements RolePort {
         && deployment.council(address).isPresent()) {
       return new Nominee(Evidence.IN_USE, "the validators' council");
     }
-    return describeSafe(address)
+    return new SafeContract(deployment.chain(), address)
+        .ownersAt(deployment.chain().latestBlock())
+        .map(EvmRoles::describeSafe)
         .map(safe -> new Nominee(Evidence.IN_USE, safe))
         .orElse(new Nominee(Evidence.NONE, "a contract that is not a Safe"));
   }
 
   /** Returns empty unless the contract reports owners, and a threshold that they can reach. */
-  private Optional<String> describeSafe(String address) throws IOException {
-    List<Bytes> threshold = view(address, "getThreshold");
-    // An array's offset and length precede its elements.
-    List<Bytes> array = view(address, "getOwners");
-    if (threshold.size() != 1 || array.size() <= 2) {
-      return Optional.empty();
-    }
-    BigInteger needed = threshold.getFirst().toUnsignedBigInteger();
-    BigInteger count = BigInteger.valueOf(array.size() - 2L);
-    if (!array.get(1).toUnsignedBigInteger().equals(count)
-        || needed.signum() == 0
-        || needed.compareTo(count) > 0) {
-      return Optional.empty();
-    }
-    String owners =
-        array.stream()
-            .skip(2)
+  private static String describeSafe(SafeContract.Owners owners) {
+    int count = owners.accounts().size();
+    String shown =
+        owners.accounts().stream()
             .limit(OWNERS_SHOWN)
-            .map(word -> word.slice(Bytes32.SIZE - BridgeAddress.ADDRESS_BYTES).toHexString())
-            .map(owner -> AccountAddress.of(BridgeAddress.fromHex(owner)).text())
-            .collect(
-                Collectors.joining(", ", "", count.intValue() > OWNERS_SHOWN ? " and others" : ""));
-    return Optional.of("a " + needed + "-of-" + count + " Safe owned by " + owners);
-  }
-
-  /** Returns the words that a view without parameters returns; none if it reverts. */
-  private List<Bytes> view(String contract, String name) throws IOException {
-    String call = FunctionEncoder.encode(new Function(name, List.of(), List.of()));
-    try {
-      Bytes result =
-          Bytes.wrap(Numeric.hexStringToByteArray(deployment.chain().call(contract, call)));
-      return IntStream.range(0, result.size() / Bytes32.SIZE)
-          .mapToObj(i -> result.slice(i * Bytes32.SIZE, Bytes32.SIZE))
-          .toList();
-    } catch (RefusedException reverted) {
-      return List.of();
-    }
+            .map(owner -> AccountAddress.of(owner).text())
+            .collect(Collectors.joining(", ", "", count > OWNERS_SHOWN ? " and others" : ""));
+    return "a " + owners.threshold() + "-of-" + count + " Safe owned by " + shown;
   }
 
   /** Returns one call for each of the given contracts. */

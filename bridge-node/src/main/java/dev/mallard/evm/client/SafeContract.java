@@ -9,6 +9,8 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
@@ -17,7 +19,7 @@ import org.web3j.protocol.core.DefaultBlockParameter;
 import org.web3j.protocol.core.methods.response.Log;
 
 /** Reads a Safe, and the calls that it has executed. */
-record SafeContract(ChainClient chain, String address) {
+public record SafeContract(ChainClient chain, String address) {
   private static final int WORD = 32;
   private static final String PARAMETERS =
       "(address,uint256,bytes,uint8,uint256,uint256,uint256,address,address,";
@@ -35,15 +37,41 @@ record SafeContract(ChainClient chain, String address) {
   /** A Safe transaction that has succeeded, by its own hash and its event. */
   record Execution(String safeHash, Log log) {}
 
+  /** A Safe's owners, and how many of them must sign. */
+  public record Owners(int threshold, List<BridgeAddress> accounts) {}
+
+  /** Returns the owners that the contract reports, or empty if it is no Safe. */
+  public Optional<Owners> ownersAt(long block) throws IOException {
+    Bytes threshold;
+    Bytes array;
+    try {
+      threshold = view(selector("getThreshold()"), block);
+      array = view(selector("getOwners()"), block);
+    } catch (RefusedException otherContract) {
+      return Optional.empty();
+    }
+    // An array's offset and length precede its elements.
+    int count = array.size() / WORD - 2;
+    BigInteger needed = threshold.toUnsignedBigInteger();
+    if (threshold.size() != WORD
+        || needed.signum() == 0
+        || needed.compareTo(BigInteger.valueOf(count)) > 0
+        || !array.slice(WORD, WORD).toUnsignedBigInteger().equals(BigInteger.valueOf(count))) {
+      return Optional.empty();
+    }
+    List<BridgeAddress> accounts =
+        IntStream.range(0, count)
+            .mapToObj(
+                i -> array.slice((i + 2) * WORD, WORD).slice(WORD - BridgeAddress.ADDRESS_BYTES))
+            .map(bytes -> BridgeAddress.fromHex(bytes.toHexString()))
+            .toList();
+    return Optional.of(new Owners(needed.intValueExact(), accounts));
+  }
+
   /** Returns the number of transactions that the Safe has executed, and fails if it is no Safe. */
   BigInteger nonceAt(long block) throws IOException {
-    try {
-      Bytes threshold = view(selector("getThreshold()"), block);
-      if (threshold.size() == WORD && !threshold.isZero()) {
-        return view(selector("nonce()"), block).toUnsignedBigInteger();
-      }
-    } catch (RefusedException otherContract) {
-      // It gets the same error as an account without code.
+    if (ownersAt(block).isPresent()) {
+      return view(selector("nonce()"), block).toUnsignedBigInteger();
     }
     throw new Refusal(
         address

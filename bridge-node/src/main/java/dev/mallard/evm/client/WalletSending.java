@@ -123,7 +123,14 @@ record WalletSending(EvmTransactions port, WalletRpc wallet, TransactionPort.Rec
         return found;
       }
     } while (wait.pause("waiting for a block to include it"));
-    throw new IOException("no block includes it yet; the wallet can raise its fees");
+    throw new IOException(
+        unverified(known)
+            .map(hash ->
+                "the node has not seen the wallet's transaction "
+                    + hash.toHex()
+                    + ". If the wallet shows it as dropped or cancelled, pay again with a new --idempotency-key")
+            .filter(_ -> recorded.kind() == TransactionRecord.Kind.PAYMENT)
+            .orElse("no block includes it yet; the wallet can raise its fees"));
   }
 
   /** Records the wallet's transaction once the node shows it, and fails if it is another one. */

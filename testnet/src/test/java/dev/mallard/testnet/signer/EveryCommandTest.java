@@ -76,7 +76,9 @@ final class EveryCommandTest {
               + (line.matches("(key send|transfer|migrate|gateway deposit) .*")
                   ? " --idempotency-key " + line.hashCode()
                   : "")
-              + (line.startsWith("transfer ") ? " --recipient " + key().address().toHex() : "");
+              + (line.matches("(transfer|migrate) .*")
+                  ? " --recipient " + key().address().toHex()
+                  : "");
       List<Path> files = new ArrayList<>();
       Result end =
           ExportLoop.complete(

@@ -27,6 +27,7 @@ import org.web3j.crypto.Credentials;
 import org.web3j.protocol.core.methods.response.Transaction;
 
 /** What commands accept from a remote signer or a wallet. */
+@Tag("system")
 final class ExternalSignersTest extends OneChain {
   private static final Credentials PAYER = Wallet.testCredentials(1);
   private static final BridgeKey KEY = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(1));

@@ -167,6 +167,10 @@ final class MultisignatureTest extends OneChain {
         "administrator: " + Keys.toChecksumAddress(credentials.getAddress()));
 
     cli.run("role set admin --allow-unverified " + account + FILES + deployer).expect(0);
+    String hold = "council call TokenBridge.prolongPause 71 --at 4160" + FILES;
+    Path tooLate =
+        ExportLoop.file(cli.run(hold + " --yes --first-round 9000" + ExportLoop.options(account)));
+    byMultisig(hold + " --discard " + tooLate);
     byMultisig("role set guardian " + account + FILES);
     expect(0, "role show" + FILES, "guardian: " + account);
     byMultisig("role set admin --allow-unverified " + onAlgorand + FILES);

@@ -11,12 +11,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A Safe's payment is exported once, and counts only when the Safe has made it. */
+@Tag("system")
 final class SafeExportTest extends OneChain {
   private TestSafe safe;
   private String keyed;
@@ -25,6 +27,15 @@ final class SafeExportTest extends OneChain {
   void createSafe() throws IOException {
     safe = TestSafe.create(chain);
     keyed = pay + ExportLoop.options(safe.address) + " --idempotency-key ";
+  }
+
+  @Test
+  void aMigrationNeedsARecipientForItsRefund() throws Exception {
+    expect(
+        2,
+        "migrate --successor ./a.toml --successor ./b.toml --idempotency-key a"
+            + ExportLoop.options(Wallet.testCredentials(0).getAddress()),
+        "--recipient that you control on both chains");
   }
 
   @Test

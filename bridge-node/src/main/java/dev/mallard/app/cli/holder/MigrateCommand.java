@@ -113,6 +113,9 @@ public final class MigrateCommand extends BaseCommand {
     require(timeoutSeconds > 0, "--timeout " + timeoutSeconds + " must be greater than 0");
     require(
         !withdraw || (migrator != null && from != null), "--withdraw needs --migrator and --from");
+    require(
+        withdraw || recipient != null || !options.isExporting(),
+        "--export needs a --recipient that you control on both chains: a refund is paid on the origin chain, where the Safe may not exist");
     List<ChainFile> next = successorFiles();
     List<ChainFile> old = oldFiles(next);
     AccountKey key = options.open(bridge.testUserKeystore());
