@@ -28,7 +28,7 @@ public interface ChainHistory {
    */
   record Sent(BlockHead block, Hash32 transaction, OutboxEntry entry, Hash32 acc) {}
 
-  /** Returns the block of the bridge's deployment, or 0 if it is unknown. Never blocks. */
+  /** Returns the block of the bridge's deployment, or an earlier one if unknown. Never blocks. */
   long firstBlock();
 
   /**

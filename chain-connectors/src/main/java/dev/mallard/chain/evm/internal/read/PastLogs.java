@@ -37,6 +37,11 @@ public record PastLogs(
     RpcPool relaying, RpcPool own, InboxReader inbox, BridgeAddress outbox, long firstBlock)
     implements ChainHistory {
 
+  /** Skips block 0, which has no logs, and does not exist on a Cosmos chain. */
+  public PastLogs {
+    firstBlock = Math.max(1, firstBlock);
+  }
+
   @Override
   public Page<InboxEvent> events(StreamId incoming, long from, long to)
       throws ChainUnavailableException {
