@@ -102,7 +102,7 @@ class AlgorandWatchTest extends AlgorandAuditTestBase {
     await(() -> !evidence().path("deliveries").isEmpty());
     String payout = "31337-4160-" + forged.index();
     assertTrue(watcher.alert("forged_payouts").orElseThrow().endsWith(payout));
-    if (generation() == Generation.CURRENT) {
+    if (generation().equals(Generation.CURRENT)) {
       cli.expect(0, "council call TokenBridge.prolongPause 31337 --at 4160" + bridge.asAdmin);
     }
     cli.expect(0, "council call TokenBridge.cancel " + payout + " --at 4160" + bridge.asAdmin);
