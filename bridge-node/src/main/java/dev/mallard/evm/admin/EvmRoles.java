@@ -106,7 +106,6 @@ public record EvmRoles(DeployedChain deployment) implements RolePort {
         .orElse(new Nominee(Evidence.NONE, "a contract that is not a Safe"));
   }
 
-  /** Returns empty unless the contract reports owners, and a threshold that they can reach. */
   private static String describeSafe(SafeContract.Owners owners) {
     int count = owners.accounts().size();
     String shown =
