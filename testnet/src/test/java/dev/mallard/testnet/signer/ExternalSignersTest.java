@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.web3j.crypto.Credentials;
 import org.web3j.protocol.core.methods.response.Transaction;
 
-/** What commands accept from a remote signer or a wallet. */
+/** Tests how commands check the responses of remote signers and wallets. */
 @Tag("system")
 final class ExternalSignersTest extends OneChain {
   private static final Credentials PAYER = Wallet.testCredentials(1);

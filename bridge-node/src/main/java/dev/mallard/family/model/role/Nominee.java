@@ -1,7 +1,7 @@
 package dev.mallard.family.model.role;
 
 /**
- * What a chain shows about an account that has a role or is to get one.
+ * The on-chain facts about the current or proposed holder of a role.
  *
  * @param description a noun phrase, such as "the validators' council"
  * @param lacksFunds whether it cannot pay for a call
