@@ -4,16 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.chain.algorand.AlgorandProvider;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.spi.NodeContext;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,8 +81,20 @@ final class AlgorandConfigTest {
   @Test
   void theQuorumReachesTheConnector() throws IOException {
     NodeConfig config = ConfigFolder.validConfig(withQuorum("http://two.test", "2"));
-    assertEquals(
-        2, AlgorandProvider.optionsOf(config.chain().familyConfig()).orElseThrow().quorum());
+    NodeContext node =
+        new NodeContext(
+            new RsmId(4160),
+            BridgeAddress.ZERO,
+            _ -> Bytes.EMPTY,
+            Path.of("unused"),
+            Optional.empty(),
+            Duration.ofSeconds(1),
+            Duration.ofMinutes(1),
+            0,
+            /* isSigned= */ true);
+    try (var connector = config.chain().familyConfig().open(node)) {
+      assertEquals(2, connector.endpointQuorum());
+    }
   }
 
   @ParameterizedTest

@@ -78,6 +78,7 @@ public final class AlgorandConnector implements ChainConnector {
   private static final BigInteger UNITS_PER_MICROALGO = BigInteger.TEN.pow(12);
 
   private final AlgorandOptions options;
+  private final int quorum;
   private final InstantSource clock;
   private final AlgodPool pool;
   private final BridgeState state;
@@ -96,7 +97,7 @@ public final class AlgorandConnector implements ChainConnector {
   private volatile StoredEntries stored = (_, _) -> List.of();
 
   /**
-   * Creates a connector without sending any request.
+   * Creates a connector that trusts each algod, without sending any request.
    *
    * @param key the bridge key, whose account pays for this node's transactions
    * @param poll the interval between requests while algod sends no new-head notification
@@ -108,10 +109,29 @@ public final class AlgorandConnector implements ChainConnector {
       NodeContext.Signer signer,
       Duration poll,
       InstantSource clock) {
+    this(chain, options, 1, key, signer, poll, clock);
+  }
+
+  /**
+   * Creates a connector that needs {@code quorum} algods to agree on a block or on state ([OUT-5]).
+   */
+  public AlgorandConnector(
+      RsmId chain,
+      AlgorandOptions options,
+      int quorum,
+      BridgeAddress key,
+      NodeContext.Signer signer,
+      Duration poll,
+      InstantSource clock) {
+    int algods = options.algodUrls().size();
+    if (quorum < 1 || quorum > algods) {
+      throw new IllegalArgumentException(
+          "a quorum of " + quorum + " is not between 1 and the " + algods + " algods");
+    }
+    this.quorum = quorum;
     this.options = options;
     this.clock = clock;
-    this.pool =
-        new AlgodPool(chain, options.genesisHash(), options.algods(), options.quorum(), clock);
+    this.pool = new AlgodPool(chain, options.genesisHash(), options.algods(), quorum, clock);
     this.state = new BridgeState(pool, options.apps());
     this.blocks = new BlockReader(pool, state.apps());
     this.rounds = new RoundStates(state, blocks);
@@ -381,7 +401,7 @@ public final class AlgorandConnector implements ChainConnector {
 
   @Override
   public int endpointQuorum() {
-    return options.quorum();
+    return quorum;
   }
 
   @Override

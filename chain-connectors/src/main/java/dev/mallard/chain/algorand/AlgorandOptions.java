@@ -9,11 +9,10 @@ import org.apache.tuweni.bytes.Bytes32;
 /**
  * Where a connector finds an Algorand network and the bridge's applications on it.
  *
- * @param algodUrls the algods, in order of preference
+ * @param algodUrls the algods, in order of preference; each is trusted to follow the consensus
  * @param token the API token of every algod; empty if they need none
  * @param genesisHash the hash that identifies the network
  * @param deploymentRound a round before the Outbox's first entry
- * @param quorum how many of the algods must agree on a block or on state ([OUT-5])
  */
 public record AlgorandOptions(
     List<URI> algodUrls,
@@ -22,29 +21,12 @@ public record AlgorandOptions(
     long outbox,
     long inbox,
     long registry,
-    long deploymentRound,
-    int quorum) {
+    long deploymentRound) {
   public AlgorandOptions {
     algodUrls = List.copyOf(algodUrls);
     if (algodUrls.isEmpty()) {
       throw new IllegalArgumentException("a connector needs at least one algod");
     }
-    if (quorum < 1 || quorum > algodUrls.size()) {
-      throw new IllegalArgumentException(
-          "a quorum of " + quorum + " is not between 1 and the " + algodUrls.size() + " algods");
-    }
-  }
-
-  /** Creates options with a quorum of one, which trusts each algod to follow the consensus. */
-  public AlgorandOptions(
-      List<URI> algodUrls,
-      String token,
-      Bytes32 genesisHash,
-      long outbox,
-      long inbox,
-      long registry,
-      long deploymentRound) {
-    this(algodUrls, token, genesisHash, outbox, inbox, registry, deploymentRound, 1);
   }
 
   /** Omits the token and the URLs, which may hold credentials. */

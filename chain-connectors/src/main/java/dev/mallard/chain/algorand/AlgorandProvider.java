@@ -91,8 +91,8 @@ public final class AlgorandProvider implements ConnectorProvider {
                 outbox.orElseThrow(),
                 inbox.orElseThrow(),
                 registry.orElseThrow(),
-                deployment.orElseThrow(),
-                quorum)));
+                deployment.orElseThrow()),
+            quorum));
   }
 
   private static Optional<String> token(ChainSettings settings) {
@@ -125,11 +125,17 @@ public final class AlgorandProvider implements ConnectorProvider {
     }
   }
 
-  private record Network(AlgorandOptions options) implements ConfiguredChain {
+  private record Network(AlgorandOptions options, int quorum) implements ConfiguredChain {
     @Override
     public AlgorandConnector open(NodeContext node) {
       return new AlgorandConnector(
-          node.chain(), options, node.key(), node.signer(), node.poll(), InstantSource.system());
+          node.chain(),
+          options,
+          quorum,
+          node.key(),
+          node.signer(),
+          node.poll(),
+          InstantSource.system());
     }
 
     @Override
@@ -149,7 +155,7 @@ public final class AlgorandProvider implements ConnectorProvider {
 
     @Override
     public List<HealthCheck> liveChecks() {
-      return new DeploymentCheck(options).liveChecks();
+      return new DeploymentCheck(options).liveChecks(quorum);
     }
   }
 }

@@ -55,7 +55,7 @@ record DeploymentCheck(AlgorandOptions options) {
   }
 
   /** Returns one check for each algod, and then one of the blocks that the working ones keep. */
-  List<HealthCheck> liveChecks() {
+  List<HealthCheck> liveChecks(int quorum) {
     List<HealthCheck> checks = new ArrayList<>();
     List<BlockHistory> histories = new ArrayList<>();
     for (URI url : options.algodUrls()) {
@@ -75,7 +75,7 @@ record DeploymentCheck(AlgorandOptions options) {
     // The connector asks every algod for an old block, and needs it from a quorum of them.
     histories.stream()
         .sorted(Comparator.comparingLong(BlockHistory::kept).reversed())
-        .skip(options.quorum() - 1L)
+        .skip(quorum - 1L)
         .findFirst()
         .map(DeploymentCheck::describe)
         .ifPresent(checks::add);

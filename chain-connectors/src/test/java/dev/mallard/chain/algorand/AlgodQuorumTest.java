@@ -144,7 +144,7 @@ final class AlgodQuorumTest {
 
   @Test
   void anUnconfirmedBlockIsNotCached() throws IOException {
-    BlockReader blocks = new BlockReader(pool(), options(2).apps());
+    BlockReader blocks = new BlockReader(pool(), options().apps());
     assertEquals(genuine(20), blocks.latest().ref());
     first.firstForgedBlock = 21;
     third.isDown = true;
@@ -212,7 +212,7 @@ final class AlgodQuorumTest {
   @Test
   void anAnnouncedRoundWaitsForASecondAlgod() throws IOException {
     AlgodPool pool = pool();
-    BlockReader blocks = new BlockReader(pool, options(2).apps());
+    BlockReader blocks = new BlockReader(pool, options().apps());
     try (HeadWatcher watcher = new HeadWatcher(pool, blocks, Duration.ofSeconds(1), () -> {})) {
       first.round = 21;
       assertEquals(20, watcher.roundAfter(20));
@@ -246,7 +246,7 @@ final class AlgodQuorumTest {
   void oneMissingBlockDuringAnOutageIsNoAbsence() throws IOException {
     first.oldestBlock = 10;
     second.isDown = true;
-    assertUnconfirmed(() -> new BlockReader(pool(), options(2).apps()).get(5), "confirm a block");
+    assertUnconfirmed(() -> new BlockReader(pool(), options().apps()).get(5), "confirm a block");
     assertEquals(Hash32.ZERO, connector.start(OUTGOING).block().hash());
   }
 
@@ -316,11 +316,11 @@ final class AlgodQuorumTest {
   @Test
   void theQuorumIsBoundedAndReported() {
     assertEquals(2, connector.endpointQuorum());
-    assertThrows(IllegalArgumentException.class, () -> options(0));
-    assertThrows(IllegalArgumentException.class, () -> options(4));
+    assertThrows(IllegalArgumentException.class, () -> open(0));
+    assertThrows(IllegalArgumentException.class, () -> open(4));
   }
 
-  private AlgorandOptions options(int quorum) {
+  private AlgorandOptions options() {
     return new AlgorandOptions(
         List.of(first.url(), second.url(), third.url()),
         "",
@@ -328,16 +328,15 @@ final class AlgodQuorumTest {
         StubAlgod.OUTBOX,
         StubAlgod.INBOX,
         StubAlgod.REGISTRY,
-        DEPLOYMENT,
-        quorum);
+        DEPLOYMENT);
   }
 
   private AlgorandConnector open(int quorum) {
-    return Deployment.open(options(quorum), () -> now);
+    return Deployment.open(options(), quorum, () -> now);
   }
 
   private AlgodPool pool() {
-    return new AlgodPool(TestBridge.CHAIN, StubAlgod.GENESIS, options(2).algods(), 2, () -> now);
+    return new AlgodPool(TestBridge.CHAIN, StubAlgod.GENESIS, options().algods(), 2, () -> now);
   }
 
   private BlockRef genuine(long round) {

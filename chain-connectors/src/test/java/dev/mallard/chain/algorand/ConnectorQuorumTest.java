@@ -83,8 +83,8 @@ final class ConnectorQuorumTest {
                 apps.outbox(),
                 apps.inbox(),
                 apps.registry(),
-                apps.round(),
-                2),
+                apps.round()),
+            2,
             InstantSource.system());
     views = new Views(connector);
     remote = new RemoteStream(apps.inbox());

@@ -504,7 +504,7 @@ abstract class ConnectorScenario extends TransferScenario {
   final void wrongApplicationsAreNamed() throws IOException {
     assertEquals(List.of(), connector.mistakes(OUTGOING));
     assertTrue(
-        new DeploymentCheck(deployment.options("", server.url())).liveChecks().getFirst().ok());
+        new DeploymentCheck(deployment.options("", server.url())).liveChecks(1).getFirst().ok());
     List<URI> urls = List.of(server.url());
     AlgorandOptions swapped =
         new AlgorandOptions(
@@ -523,7 +523,7 @@ abstract class ConnectorScenario extends TransferScenario {
     assertEquals(
         List.of("outbox-app"),
         open(noOutbox).mistakes(OUTGOING).stream().map(Mistake::key).toList());
-    assertFalse(new DeploymentCheck(noOutbox).liveChecks().getFirst().ok());
+    assertFalse(new DeploymentCheck(noOutbox).liveChecks(1).getFirst().ok());
   }
 
   @Test
@@ -542,7 +542,7 @@ abstract class ConnectorScenario extends TransferScenario {
         String.valueOf(assertThrows(ChainUnavailableException.class, lost::heads).getMessage());
     assertTrue(problem.contains(deployment.genesisHash().toBase64String()), problem);
     assertEquals(EndpointStatus.State.WRONG_CHAIN, lost.endpoints().getFirst().state());
-    assertFalse(new DeploymentCheck(options).liveChecks().getFirst().ok());
+    assertFalse(new DeploymentCheck(options).liveChecks(1).getFirst().ok());
   }
 
   @Test
@@ -572,7 +572,7 @@ abstract class ConnectorScenario extends TransferScenario {
                   both.endpoints(),
                   both.health(),
                   options,
-                  new DeploymentCheck(options).liveChecks())
+                  new DeploymentCheck(options).liveChecks(1))
               .toString();
       assertTrue(shown.contains("HTTP status 500: no") && !shown.contains(token), shown);
     }

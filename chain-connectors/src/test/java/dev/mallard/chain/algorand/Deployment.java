@@ -133,4 +133,15 @@ record Deployment(
     return new AlgorandConnector(
         TestBridge.CHAIN, options, NODE.address(), NODE::sign, Duration.ofSeconds(1), clock);
   }
+
+  static AlgorandConnector open(AlgorandOptions options, int quorum, InstantSource clock) {
+    return new AlgorandConnector(
+        TestBridge.CHAIN,
+        options,
+        quorum,
+        NODE.address(),
+        NODE::sign,
+        Duration.ofSeconds(1),
+        clock);
+  }
 }

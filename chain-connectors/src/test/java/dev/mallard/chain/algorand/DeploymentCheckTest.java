@@ -21,7 +21,7 @@ final class DeploymentCheckTest {
             request -> request.respond(status, "no", "Retry-After: " + retryAfter))) {
       List<URI> urls = List.of(URI.create("http://127.0.0.1:" + server.port()));
       AlgorandOptions options = new AlgorandOptions(urls, "", Bytes32.ZERO.not(), 1, 2, 3, 1);
-      HealthCheck check = new DeploymentCheck(options).liveChecks().getFirst();
+      HealthCheck check = new DeploymentCheck(options).liveChecks(1).getFirst();
       assertFalse(check.ok());
       assertTrue(check.remedy().contains(remedy), check::toString);
     }

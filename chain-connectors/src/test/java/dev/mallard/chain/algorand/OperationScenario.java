@@ -214,7 +214,7 @@ abstract class OperationScenario extends RecordedScenario {
   }
 
   private List<HealthCheck> liveChecks(URI... urls) {
-    return new DeploymentCheck(deployment.options("", urls)).liveChecks();
+    return new DeploymentCheck(deployment.options("", urls)).liveChecks(1);
   }
 
   private AlgodProxy proxy() throws IOException {
