@@ -2,6 +2,7 @@ package dev.mallard.evm.admin;
 
 import static dev.mallard.evm.client.ContractViews.callAddressView;
 import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.evm.client.ContractViews.callViewIfImplemented;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.bridge.send.Runner;
@@ -150,7 +151,9 @@ public final class CouncilClient {
     BridgeAddress council = deployment.wallet().contractAt(nonce);
     for (TokenBridge contract : administered.values()) {
       BridgeAddress currentAdmin = callAddressView(contract.admin());
-      if (deployment.council(currentAdmin.toHex()).isPresent()) {
+      Optional<Council> earlier = deployment.council(currentAdmin.toHex());
+      if (earlier.isPresent()) {
+        requireVoting(deployment, earlier.get());
         council = currentAdmin;
       }
     }
@@ -180,6 +183,17 @@ public final class CouncilClient {
                     deployment.transaction(contract, contract.setAdmin(councilAddress)))
                 .permanent(effect)));
     return deployment.plan(steps);
+  }
+
+  private static void requireVoting(DeployedChain deployment, Council council) throws IOException {
+    if (!deployment.version().has(ContractsFeature.STAKE_LIMITS)
+        && callViewIfImplemented(council.support(BigInteger.ONE)).isEmpty()) {
+      throw new IOException(
+          "the Council at "
+              + council.getContractAddress()
+              + " cannot count votes on these version 1 contracts, so no further role is handed to it:"
+              + " move to new contracts, as docs/UPGRADING.md describes");
+    }
   }
 
   /** Later Councils ask the registry for slashed keys, so they could never vote on version 1. */

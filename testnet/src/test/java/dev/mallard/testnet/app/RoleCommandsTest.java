@@ -4,8 +4,10 @@ import static dev.mallard.testnet.app.JsonReport.assertHas;
 import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.mallard.config.input.Eip55;
+import dev.mallard.contracts.Council;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.client.Wallet;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.web3j.abi.datatypes.Address;
 
 /** Tests {@code mallard role} on anvil. */
 @Tag("system")
@@ -115,6 +118,25 @@ final class RoleCommandsTest {
     chain.send(chain.inbox(), chain.inbox().setAdmin(BridgeAddress.ZERO.toHex()));
     assertContains(TestCli.run(show()), "administrator (Inbox): none");
     assertContains(TestCli.runFailing(set("guardian " + FUNDED)), "has no administrator");
+  }
+
+  @Test
+  void aHandOverToACouncilThatCannotVoteIsNotFinished() throws Exception {
+    deploy("1");
+    activate();
+    var deployed = chain.deployed();
+    String council =
+        deployed
+            .chain()
+            .deploy(
+                chain.admin(),
+                Council.BINARY,
+                List.of(new Address(deployed.file().registry().toHex())));
+    chain.send(chain.inbox(), chain.inbox().setAdmin(council));
+    assertContains(
+        assertThrows(IOException.class, () -> CouncilClient.handOver(chain.chainEnd()))
+            .getMessage(),
+        "cannot count votes");
   }
 
   @ParameterizedTest
