@@ -58,7 +58,12 @@ final class AlgorandTransactions implements TransactionPort<AlgorandTransactions
 
   @Override
   public Optional<ExportPort<Unsigned>> exporter() {
-    return wallet.isExported() ? Optional.of(new GoalExport(this, wallet)) : Optional.empty();
+    return wallet.isExported() ? exportedFiles() : Optional.empty();
+  }
+
+  @Override
+  public Optional<ExportPort<Unsigned>> exportedFiles() {
+    return Optional.of(new GoalExport(this, wallet));
   }
 
   @Override

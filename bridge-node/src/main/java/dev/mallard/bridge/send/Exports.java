@@ -168,7 +168,7 @@ final class Exports {
    * expire must do so first, unless its execution would be harmless.
    */
   private boolean discards(ExportPort<?> port, TransactionRecord found) throws Refusal {
-    if (!request().discarded().equals(Optional.of(name(found)))) {
+    if (!invocation.export().flatMap(ExportRequest::discarded).equals(Optional.of(name(found)))) {
       return false;
     }
     if (mustExpire(port, found)) {
@@ -189,10 +189,21 @@ final class Exports {
   }
 
   /** Says how to get a new plan in the place of a file. */
-  private static String remedy(ExportPort<?> port, TransactionRecord found) {
+  private String remedy(ExportPort<?> port, TransactionRecord found) {
     return mustExpire(port, found)
         ? "repeat this command after round " + found.signed().slot()
-        : "make sure that it has not executed and never will, and add --discard " + name(found);
+        : "make sure that it has not executed and never will, and "
+            + (invocation.export().isPresent() ? "add" : "repeat its export with")
+            + " --discard "
+            + name(found);
+  }
+
+  /** Refuses to send a signed bond or funding in addition to its file. */
+  void requireNoFilePays(TransactionPort<?> port, TransactionRecord signed) throws IOException {
+    // A payment is compared with all unfinished ones before its plan is confirmed.
+    if (!invocation.isPayment() && signed.counts() && port.exportedFiles().isPresent()) {
+      requireNoRival(port.exportedFiles().orElseThrow(), signed);
+    }
   }
 
   /** Refuses a bond or funding that an undecided file may pay too, also one of other arguments. */
@@ -230,9 +241,10 @@ final class Exports {
     }
   }
 
-  private static Refusal mayPayTwice(ExportPort<?> port, TransactionRecord found) {
+  private Refusal mayPayTwice(ExportPort<?> port, TransactionRecord found) {
     return new Refusal(
-        "nothing was exported, because that could pay twice. "
+        (invocation.export().isPresent() ? "nothing was exported" : "this step was not sent")
+            + ", because that could pay twice. "
             + describe(found)
             + " "
             + (found.status() == Status.UNKNOWN ? port.describeUnknown() : found.status().text())

@@ -234,6 +234,7 @@ public final class Runner {
     for (int attempt = 0; attempt < VARIATIONS_MAX; attempt++) {
       SignedTransaction signed = port.sign(unsigned, earlier, attempt);
       TransactionRecord next = toRecord(port, signed);
+      exports.requireNoFilePays(port, next);
       if (earlier.isPresent() && !invocation.isUrgent()) {
         Blockers.requireExclusive(earlier.get(), signed, next.kind());
       }

@@ -19,6 +19,11 @@ public interface TransactionPort<U> {
     return Optional.empty();
   }
 
+  /** Returns what finds the account's exported files on chain, even if this run has its signer. */
+  default Optional<ExportPort<U>> exportedFiles() {
+    return exporter();
+  }
+
   /**
    * Signs a transaction, and sends nothing.
    *

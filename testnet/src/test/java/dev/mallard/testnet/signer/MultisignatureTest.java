@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.app.cli.ExitCode;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.codec.Address;
@@ -175,6 +176,36 @@ final class MultisignatureTest extends OneChain {
     expect(0, "role show" + FILES, "guardian: " + account);
     byMultisig("role set admin --allow-unverified " + onAlgorand + FILES);
     expect(0, "role show" + FILES, "administrator: " + onAlgorand);
+  }
+
+  @Test
+  void aKeyDoesNotSilentlyPayWhatAnOutstandingFilePays() throws Exception {
+    String key = Story.key(folder, "deployer", 0);
+    Address payer =
+        BridgeKeyAccount.address(BridgeAddress.fromHex(Wallet.testCredentials(0).getAddress()));
+    algod.fund(payer, 1_000 * ALGO);
+    cli.run("deploy --out ./evm.toml --rpc " + anvil.rpcUrl() + key).expect(0);
+    cli.run("deploy --chain-id 4160 --out ./algorand.toml" + rpc + key).expect(0);
+    cli.run(Story.setup(folder.resolve("b"), 11, "./algorand.toml", "./evm.toml") + key).expect(0);
+    cli.run(Story.setup(folder.resolve("a"), 10, "./evm.toml", "./algorand.toml") + key).expect(0);
+    cli.run("connect ./evm.toml ./algorand.toml --coin-value 10000" + key).expect(0);
+
+    cli.run(payment(payer.toString())).expect(ExitCode.EXPORTED);
+    String send = "key send " + multisig.members.getFirst() + " --amount 1" + rpc;
+    expect(1, send + key + " --idempotency-key a", "other arguments");
+    expect(0, send + key + " --dry-run", "would pay again");
+
+    for (String topUp : List.of("--fund 30", "--bond 20")) {
+      String join = "validator join --config ./b/node.toml " + topUp;
+      cli.run(join + " --yes --valid-rounds 1" + ExportLoop.options(payer))
+          .expect(ExitCode.EXPORTED);
+      long balance = algod.client().account(payer).amount();
+      expect(1, join + key, "could pay twice");
+      assertEquals(balance, algod.client().account(payer).amount());
+      algod.makeBlock();
+      cli.run(join + key).expect(0);
+      assertEquals(10, (balance - algod.client().account(payer).amount()) / ALGO);
+    }
   }
 
   @Test
