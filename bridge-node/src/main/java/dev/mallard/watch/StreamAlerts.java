@@ -50,6 +50,13 @@ record StreamAlerts(WatchedStream stream) {
   }
 
   private Alert cancel(String detail) {
+    if (!stream.hasRecovery()) {
+      return alert(
+          AlertKind.FORGED_PAYOUTS,
+          detail,
+          "the administrator holds and cancels them as \"After a forgery\" in docs/ALGORAND.md describes."
+              + " On Algorand, cancel a refund only if its transfer was paid on the other chain");
+    }
     String at = " --at " + stream.id().destination();
     return alert(
         AlertKind.FORGED_PAYOUTS,

@@ -2,6 +2,7 @@ package dev.mallard.algorand.claim;
 
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.bridge.send.Runner;
 import dev.mallard.bridge.token.TokenText;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
@@ -84,14 +85,25 @@ public record AlgorandPayouts(Claimant claimant) {
     String signature = "cancel(" + boxName(payout).toHex() + ")";
     claimant.chain().requireAdmin(claimant.wallet().address(), bridge.id(), signature);
     Transaction call = bridge.cancel(claimant.signer(), boxName(payout));
-    return claimant.plan(
-        List.of(
-            step(
-                    "cancel",
-                    payout,
-                    receiver(payout, Optional.empty()),
-                    () -> claimant.execute(List.of(call)))
-                .permanent("a cancelled payout cannot be released")));
+    Step step =
+        step(
+            "cancel",
+            payout,
+            receiver(payout, Optional.empty()),
+            () -> claimant.execute(List.of(call)));
+    boolean isRefund = payout.transfer().orElseThrow().stream().source().equals(chain);
+    String effect =
+        "a cancelled payout cannot be released"
+            + (isRefund
+                ? "; this is a refund, so its sender can lose the tokens unless the transfer was paid on the other chain"
+                : "");
+    if (claimant.wallet().isExported()) {
+      // The file of a permanent step cannot be discarded, so an unusable one could outlast the
+      // hold.
+      Runner.tell("Permanent: " + effect + ".");
+      return claimant.plan(List.of(step));
+    }
+    return claimant.plan(List.of(step.permanent(effect)));
   }
 
   /** The step is never skipped: a payout that is gone may have been paid as well as cancelled. */

@@ -3,6 +3,7 @@ package dev.mallard.testnet.clients;
 import static dev.mallard.stake.BridgeAddress.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.mallard.app.cli.ExitCode;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.evm.client.ChainClient;
@@ -13,6 +14,7 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -91,6 +93,20 @@ final class AlgorandClaimTest extends ManualHolderTestBase {
     deliverNext(deliver(0, refund, "failed"));
     String cancel = "council call TokenBridge.cancel " + arrival + " --at 4160";
     cli.expect(1, cancel + asPayer, "the administrator of chain 4160 is " + bridge.admin.address());
+
+    String export = cancel + " --yes --export ./out --account " + bridge.admin.address();
+    String tooLate =
+        Pattern.compile("/\\S+[.]txn")
+            .matcher(cli.expect(ExitCode.EXPORTED, export + " --first-round 900000", "Permanent: "))
+            .results()
+            .findFirst()
+            .orElseThrow()
+            .group();
+    cli.expect(ExitCode.EXPORTED, export + " --discard " + tooLate, "Wrote ");
+    cli.expect(
+        0,
+        "council call TokenBridge.cancel " + refund + " --at 4160 --dry-run" + bridge.asAdmin,
+        "its sender can lose the tokens");
 
     cancelOnAlgorand(arrival);
     cancelOnAlgorand(refund);

@@ -105,6 +105,7 @@ class AlgorandWatchTest extends AlgorandAuditTestBase {
     if (generation().equals(Generation.CURRENT)) {
       cli.expect(0, "council call TokenBridge.prolongPause 31337 --at 4160" + bridge.asAdmin);
     }
+    assertTrue(watcher.status().toString().contains("cancel a refund only if"));
     cli.expect(0, "council call TokenBridge.cancel " + payout + " --at 4160" + bridge.asAdmin);
     await(() -> watcher.lacksAlert("forged_payouts"));
     assertEquals(amount(ALGO, 300), row(audit(), ALGO).origin().escrow());
