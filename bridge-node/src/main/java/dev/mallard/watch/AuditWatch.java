@@ -21,13 +21,15 @@ final class AuditWatch {
   private static final int NOTICES_MAX = 32;
 
   private final WatchContext context;
-  private final Poller<RepeatedAudit, RepeatedAudit.Result> audits;
+  private final AuditPairs pairs;
+  private final Poller<Integer, AuditPairs.Result> audits;
   private final ChangeWatch changes;
   private Instant lastComplete;
 
-  AuditWatch(WatchContext context, List<RepeatedAudit> audits) throws IOException {
+  AuditWatch(WatchContext context, AuditPairs pairs) throws IOException {
     this.context = context;
-    this.audits = new Poller<>(context, audits, TIMEOUT);
+    this.pairs = pairs;
+    this.audits = new Poller<>(context, pairs.audits(), TIMEOUT);
     this.changes = new ChangeWatch(context);
     this.lastComplete = context.now();
   }
@@ -43,9 +45,9 @@ final class AuditWatch {
   }
 
   void poll() {
-    audits.start(context.settings().auditInterval(), RepeatedAudit::run);
-    List<RepeatedAudit.Result> results = audits.values();
-    List<AuditReport> reports = results.stream().map(RepeatedAudit.Result::report).toList();
+    audits.start(context.settings().auditInterval(), pairs::run);
+    List<AuditPairs.Result> results = AuditPairs.independent(audits.values());
+    List<AuditReport> reports = results.stream().map(AuditPairs.Result::report).toList();
     // Without a quorum, the earlier findings stand.
     if (results.size() >= context.quorum()) {
       context.alerts().update("audit", agreed(results.stream().map(AuditWatch::alerts).toList()));
@@ -103,7 +105,7 @@ final class AuditWatch {
         .toList();
   }
 
-  private static List<Alert> alerts(RepeatedAudit.Result result) {
+  private static List<Alert> alerts(AuditPairs.Result result) {
     AuditReport report = result.report();
     List<Alert> alerts = new ArrayList<>(result.falseBundles());
     for (AuditReport.Chain chain : report.chains()) {

@@ -3,7 +3,6 @@ package dev.mallard.watch;
 import dev.mallard.family.Chains;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The checks of one connection, which a caller polls. */
@@ -12,12 +11,8 @@ record BridgeWatch(List<StreamWatch> streams, AuditWatch audit) {
   static BridgeWatch open(
       WatchContext context, Chains chains, WatchedEndpoints first, WatchedEndpoints second)
       throws IOException {
-    // No endpoint is in two audits, or it would count twice towards the quorum.
-    List<RepeatedAudit> audits = new ArrayList<>();
-    for (int i = 0; i < Math.min(first.files().size(), second.files().size()); i++) {
-      audits.add(
-          new RepeatedAudit(context, chains, first.files().get(i), second.files().get(i), i));
-    }
+    AuditPairs audits =
+        new AuditPairs(first.audited(context, chains), second.audited(context, chains));
     Path folder = context.store().folder();
     return new BridgeWatch(
         List.of(

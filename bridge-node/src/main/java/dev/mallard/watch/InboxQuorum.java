@@ -194,6 +194,14 @@ final class InboxQuorum {
         >= context.quorum();
   }
 
+  /**
+   * Returns whether a quorum shows an unexpired validator set, without counting stale endpoints.
+   */
+  boolean hasUnexpiredSet() {
+    return count(one -> !isStale(one) && one.seen().trust().trustedUntil().isAfter(context.now()))
+        >= context.quorum();
+  }
+
   /** Returns whether a quorum shows refuted positions, without counting stale endpoints. */
   boolean isRefuted() {
     return inDoubt().filter(one -> one.refuted().isPresent()).count() >= context.quorum();

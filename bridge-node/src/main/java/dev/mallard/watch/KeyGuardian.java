@@ -13,6 +13,7 @@ import dev.mallard.keys.RekeyedAccount;
 import dev.mallard.keys.RemoteKey;
 import dev.mallard.keys.WalletAccount;
 import dev.mallard.stake.RsmId;
+import dev.mallard.watch.WatchedStream.Guardian;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.Printable;
 import dev.mallard.stake.RsmId;
+import dev.mallard.watch.WatchedStream.Guardian;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,6 +3,7 @@ package dev.mallard.watch;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ final class StreamWatch {
 
   /**
    * Forgers can make their own set expire, so a recent expiry does not show that a recovery runs.
+   * They also choose its date, so what the watcher itself has seen within this time counts too.
    */
   private static final Duration RECENT_EXPIRY = Duration.ofDays(1);
 
@@ -38,6 +40,9 @@ final class StreamWatch {
 
   /** Whether payouts were paused since the stream became forged or unchecked. */
   private boolean wasPaused;
+
+  /** The last hour in which the watcher knew that no recovery had begun. */
+  private Optional<Instant> lastBeforeRecovery;
 
   private Instant lastProtected;
   private Instant lastPaused;
@@ -62,11 +67,13 @@ final class StreamWatch {
       PayoutWatch.Saved payouts,
       Optional<Proof> proof,
       Optional<Alert> unchecked,
+      Optional<Instant> lastBeforeRecovery,
       boolean wasPaused) {
     static final Saved NONE =
         new Saved(
             Map.of(),
             PayoutWatch.Saved.NONE,
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             /* wasPaused= */ false);
@@ -82,6 +89,7 @@ final class StreamWatch {
     this.payouts = new PayoutWatch(context, stream.source(), stream.destination(), saved.payouts());
     this.pauses = new PauseAttempts(context, stream);
     this.unchecked = saved.unchecked();
+    this.lastBeforeRecovery = saved.lastBeforeRecovery();
     this.wasPaused = saved.wasPaused();
     this.lastProtected = context.now();
     this.lastPaused = context.now();
@@ -140,6 +148,7 @@ final class StreamWatch {
                 payouts.save(),
                 evidence.map(EvidenceFile::proof),
                 unchecked,
+                lastBeforeRecovery,
                 wasPaused));
     context.alerts().update(name, alerts(needsPause));
   }
@@ -162,6 +171,10 @@ final class StreamWatch {
     if (inbox.isPaused()) {
       lastPaused = context.now();
     }
+    if (inbox.hasUnexpiredSet() || (isInDoubt && isBeforeRecovery())) {
+      // Whole hours keep an idle watcher from writing its state at each poll.
+      lastBeforeRecovery = Optional.of(context.now().truncatedTo(ChronoUnit.HOURS));
+    }
     payouts.poll(inbox.verified(), isInDoubt);
     if (!isExposed()) {
       lastProtected = context.now();
@@ -175,8 +188,15 @@ final class StreamWatch {
   private boolean isExposed() {
     return !inbox.isPaused()
         && (inbox.isOpen(wasPaused ? Duration.ZERO : RECENT_EXPIRY)
+            || (isBeforeRecovery() && inbox.isOpen(ChronoUnit.FOREVER.getDuration()))
             || payouts.hasSuspectsSince(lastPaused)
             || (payouts.isUnknown() && !payouts.suspects().isEmpty()));
+  }
+
+  /** A recovery begins with a pause, which a watcher without a long outage would have seen. */
+  private boolean isBeforeRecovery() {
+    return !wasPaused
+        && lastBeforeRecovery.filter(time -> !context.hasPassed(RECENT_EXPIRY, time)).isPresent();
   }
 
   /** After the watcher's own outage, the source first gets the grace period to respond. */

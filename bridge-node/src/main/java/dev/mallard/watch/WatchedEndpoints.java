@@ -5,7 +5,9 @@ import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -40,6 +42,14 @@ public record WatchedEndpoints(List<ChainDescriptor> files, Optional<AccountKey>
         destination.guardian.map(key -> new KeyGuardian(key, destination.files, id(), records)),
         Stream.of(this, destination)
             .allMatch(one -> one.files.getFirst().family().equals(ChainDescriptor.DEFAULT_FAMILY)));
+  }
+
+  List<AuditedEndpoint> audited(WatchContext context, Chains chains) throws IOException {
+    List<AuditedEndpoint> endpoints = new ArrayList<>();
+    for (ChainDescriptor file : files) {
+      endpoints.add(new AuditedEndpoint(context, chains, file, endpoints.size()));
+    }
+    return endpoints;
   }
 
   private List<ChainView> views(Chains chains, RsmId remote) {

@@ -15,6 +15,7 @@ import dev.mallard.family.model.audit.WaitingPayout;
 import dev.mallard.family.model.trust.InboxTrust;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.watch.WatchedStream.Guardian;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -295,6 +296,43 @@ final class StreamWatchTest extends WatchTestBase {
     forgeConflict();
     inbox.trust = new InboxTrust(now, 0, false);
     run(10, 1);
+  }
+
+  @Test
+  void forgersCannotAvoidThePauseByBackdatingTheirSetsExpiry() throws IOException {
+    run(10, 0);
+    restart();
+    forgeConflict();
+    inbox.trust = new InboxTrust(Instant.EPOCH, 0, false);
+    run(20, 1);
+    inbox.isPaused = false;
+    run(600, 1);
+  }
+
+  @Test
+  void anExpiredSetDoesNotOutwaitALongLimitForUncheckedEntries() throws IOException {
+    pauseUnchecked = Optional.of(Duration.ofDays(2));
+    restart();
+    run(10, 0);
+    source.isDown = true;
+    forgeConflict();
+    inbox.trust = new InboxTrust(Instant.EPOCH, 0, false);
+    for (int halfDays = 0; halfDays < 4; halfDays++) {
+      run(300, 0);
+      now = now.plus(Duration.ofHours(12));
+    }
+    run(300, 1);
+  }
+
+  @Test
+  void aWatcherThatWasStoppedForDaysDisturbsNoRecovery() throws IOException {
+    run(10, 0);
+    now = now.plus(Duration.ofDays(9));
+    restart();
+    forgeConflict();
+    inbox.trust = new InboxTrust(Instant.EPOCH, 0, false);
+    run(60, 0);
+    assertAlerts(FORGERY);
   }
 
   @Test

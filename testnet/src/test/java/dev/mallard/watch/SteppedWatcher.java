@@ -21,7 +21,12 @@ public final class SteppedWatcher implements AutoCloseable {
 
   /** Creates a watcher that pauses only on proof. */
   public SteppedWatcher(
-      Path folder, Chains chains, List<WatchedEndpoints> sides, int quorum, Instant start)
+      Path folder,
+      Chains chains,
+      List<WatchedEndpoints> sides,
+      int quorum,
+      Duration headAgeMax,
+      Instant start)
       throws IOException {
     now = start;
     WatchStore store = WatchStore.open(folder, Set.of());
@@ -33,7 +38,7 @@ public final class SteppedWatcher implements AutoCloseable {
             MARGIN,
             MARGIN,
             Optional.empty(),
-            Duration.ZERO);
+            headAgeMax);
     context =
         new WatchContext(
             settings,

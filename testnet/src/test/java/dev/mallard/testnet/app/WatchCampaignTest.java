@@ -170,11 +170,17 @@ final class WatchCampaignTest {
                 new WatchedEndpoints(side.stream().map(Served::file).toList(), Optional.empty()))
             .toList();
     Path folder = temp.resolve("seed-" + seed);
+    Duration headAgeMax = Duration.ofMinutes(random.nextBoolean() ? 5 : 0);
     int restartAt = random.nextInt(2, STEPS);
     for (List<Integer> steps : List.of(List.of(1, restartAt), List.of(restartAt + 1, STEPS))) {
       try (SteppedWatcher watcher =
           new SteppedWatcher(
-              folder, chains, endpoints, quorum, times.get(steps.getFirst()).plus(skew))) {
+              folder,
+              chains,
+              endpoints,
+              quorum,
+              headAgeMax,
+              times.get(steps.getFirst()).plus(skew))) {
         for (int step = steps.getFirst(); step <= steps.getLast(); step++) {
           injectFaults(sides, step, quorum, random);
           watcher.pollFirst(times.get(step).plus(skew));

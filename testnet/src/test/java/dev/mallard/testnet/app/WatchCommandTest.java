@@ -13,6 +13,7 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.family.Access;
 import dev.mallard.family.Chains;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
@@ -24,6 +25,7 @@ import dev.mallard.watch.SteppedWatcher;
 import dev.mallard.watch.WatchedEndpoints;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,6 +120,7 @@ final class WatchCommandTest {
             new WatchedEndpoints(List.of(bridge.a.file()), Optional.empty()),
             new WatchedEndpoints(List.of(bridge.b.file()), Optional.of(guardian))),
         1,
+        Duration.ZERO,
         chains.open(bridge.b.file()).time());
   }
 
@@ -261,6 +264,41 @@ final class WatchCommandTest {
     assertFalse(pollAfter(Duration.ofDays(27)).containsKey("change"));
     assertAlert("mismatch", "is not in the source's registry");
     assertAlert("expiry", "expires at");
+  }
+
+  /** A plus stands for a working endpoint, and a minus for one that fails. */
+  @ParameterizedTest
+  @CsvSource({"-++, +-+, 2, true", "+, --+, 1, true", "+-, ++, 2, false"})
+  void anyQuorumOfWorkingEndpointsIsAudited(String ofA, String ofB, int quorum, boolean isReported)
+      throws Exception {
+    watcher.close();
+    b.send(b.outbox(), b.outbox().announceReplacement(a.id));
+    try (StubHttpServer broken = StubHttpServer.responding(_ -> "{}")) {
+      watcher =
+          new SteppedWatcher(
+              folder,
+              chains,
+              List.of(endpoints(a, ofA, broken), endpoints(b, ofB, broken)),
+              quorum,
+              Duration.ZERO,
+              chains.open(b.file()).time());
+      for (int audits = 0; audits < 3; audits++) {
+        pollAfter(HOUR);
+      }
+    }
+    assertEquals(isReported, watcher.alerts().containsKey("replacement"));
+    assertEquals(!isReported, watcher.alerts().containsKey("audit_failed"));
+  }
+
+  private static WatchedEndpoints endpoints(SetupChain chain, String pattern, StubHttpServer broken)
+      throws IOException {
+    ChainDescriptor file = chain.file();
+    return new WatchedEndpoints(
+        pattern
+            .chars()
+            .mapToObj(sign -> sign == '+' ? file : file.withRpc(URI.create(broken.url())))
+            .toList(),
+        Optional.empty());
   }
 
   @Test

@@ -1,0 +1,126 @@
+package dev.mallard.watch;
+
+import dev.mallard.bridge.audit.Audit;
+import dev.mallard.bridge.audit.BundleCount;
+import dev.mallard.bridge.audit.SnapshotSeries;
+import dev.mallard.family.Chains;
+import dev.mallard.family.Deployment;
+import dev.mallard.family.Snapshot;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.model.audit.AuditReport;
+import dev.mallard.family.model.stream.BundleEnd;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** What audits have read through one endpoint. One audit uses it at a time. */
+final class AuditedEndpoint {
+  /** How often all logs are read again, in case the RPC had omitted one. */
+  private static final Duration RESCAN_INTERVAL = Duration.ofDays(1);
+
+  private final WatchContext context;
+  private final Chains chains;
+  private final ChainDescriptor file;
+  private final String name;
+  private Saved saved;
+  private Optional<SnapshotSeries> series = Optional.empty();
+  private Instant scannedAt = Instant.EPOCH;
+  private boolean hadMismatch;
+
+  /**
+   * The last accepted bundle whose number was right or could not be checked, and the alert for a
+   * later one.
+   */
+  record Saved(BundleEnd bundle, Optional<Alert> falseBundle) {}
+
+  AuditedEndpoint(WatchContext context, Chains chains, ChainDescriptor file, int index)
+      throws IOException {
+    this.context = context;
+    this.chains = chains;
+    this.file = file;
+    this.name = "audit-" + file.id() + "-" + (index + 1);
+    this.saved =
+        context
+            .store()
+            .read(name, Saved.class)
+            .orElse(new Saved(BundleEnd.START, Optional.empty()));
+  }
+
+  /** Audits the connection through this endpoint and one of the other chain. */
+  AuditReport auditWith(AuditedEndpoint other) throws IOException {
+    AuditReport report = Audit.run(series(other), other.series(this), Optional.empty());
+    if (!report.mismatches().isEmpty() && !(hadMismatch && other.hadMismatch)) {
+      // One faulty response can cause a mismatch, so a new one must survive a fresh start.
+      series = Optional.empty();
+      other.series = Optional.empty();
+      report = Audit.run(series(other), other.series(this), Optional.empty());
+    }
+    onReport(report, other);
+    other.onReport(report, this);
+    return report;
+  }
+
+  /** Returns an alert if the last bundle that this chain has accepted has a false number. */
+  Optional<Alert> falseBundle() {
+    return saved.falseBundle();
+  }
+
+  private SnapshotSeries series(AuditedEndpoint other) throws IOException {
+    if (series.isEmpty() || context.hasPassed(RESCAN_INTERVAL, scannedAt)) {
+      series = Optional.of(new SnapshotSeries(chains.open(file), other.file.id()));
+      scannedAt = context.now();
+    }
+    return series.orElseThrow();
+  }
+
+  private void onReport(AuditReport report, AuditedEndpoint source) throws IOException {
+    hadMismatch = !report.mismatches().isEmpty();
+    if (report.streams().stream()
+        .anyMatch(one -> one.destination().equals(file.id()) && one.isGenuine())) {
+      checkBundle(chains.open(source.file), chains.open(file));
+    }
+    context.store().write(name, saved);
+  }
+
+  private void checkBundle(Deployment source, Deployment destination) throws IOException {
+    Snapshot newest = destination.pin(source.id(), Snapshot.Scope.STREAMS);
+    BundleEnd last = newest.readAccepted();
+    if (!last.equals(newest.readAccepted())) {
+      throw new IOException(
+          "the RPC of " + destination.label() + " returned an inconsistent Inbox");
+    }
+    long count = last.position().last();
+    BundleEnd known = saved.bundle();
+    if (count < known.position().last()
+        || count > source.outbox().stream(destination.id()).last()) {
+      return; // One of the RPCs lags.
+    }
+    OptionalLong expected = BundleCount.numberOf(source, destination.id(), known, count);
+    if (expected.isEmpty() && saved.falseBundle().isPresent()) {
+      return; // Only an exact count ends the alert.
+    }
+    // Even if the entries are pruned, each bundle has at least one.
+    long highest = known.sequence() + count - known.position().last();
+    if (last.sequence() == expected.orElse(Math.min(last.sequence(), highest))) {
+      saved = new Saved(last, Optional.empty());
+      return;
+    }
+    Alert alert =
+        Alert.at(
+            AlertKind.BUNDLE_NUMBER,
+            destination.id(),
+            (destination.label()
+                    + " has accepted a certificate that puts entry "
+                    + count
+                    + " in bundle "
+                    + last.sequence())
+                + (", but "
+                    + source.label()
+                    + " has it in "
+                    + (expected.isPresent() ? "bundle " + expected.getAsLong() : "an earlier one")),
+            "no payout is forged, but the signers can forge one: see \"Recovery after a forgery\" in docs/SECURITY.md");
+    saved = new Saved(known, Optional.of(alert));
+  }
+}
