@@ -66,7 +66,7 @@ public record AlgorandPauseSwitch(AlgorandChain chain, RsmId other) {
               + chain.file().label()
               + " is "
               + guardian
-              + ": give its keystore with --key, and --account if it is rekeyed");
+              + ": give its keystore with --key, and --account if it is rekeyed, or use --export");
     }
     return wallet.plan(chain.id().toString(), pauses ? planPause(wallet) : planResume(wallet));
   }

@@ -282,7 +282,7 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
       throw new IOException(
           "account "
               + bond.get().owner()
-              + " has registered this bridge key: give its key with --key, and --account if it is rekeyed");
+              + " has registered this bridge key: give its key with --key, and --account if it is rekeyed, or use --export");
     }
     return bond;
   }

@@ -125,7 +125,7 @@ public record AuthorizedOperator(
       throw new IOException(
           "the authorization names the owner "
               + authorization.owner().toHex()
-              + ": give that account's key with --key");
+              + ": give that account's key with --key, or use --export");
     }
   }
 

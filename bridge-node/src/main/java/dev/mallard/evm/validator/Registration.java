@@ -549,7 +549,7 @@ public final class Registration implements RegistryPlanner {
       throw new IOException(
           "account "
               + registrant.toHex()
-              + " has registered this bridge key: give its key with --key");
+              + " has registered this bridge key: give its key with --key, or use --export");
     }
     return true;
   }
