@@ -2,6 +2,7 @@ package dev.mallard.config;
 
 import dev.mallard.chain.Mistake;
 import dev.mallard.chain.http.CaFile;
+import dev.mallard.chain.internal.QuorumSetting;
 import dev.mallard.chain.spi.ChainSettings;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.config.input.PastedText;
@@ -34,9 +35,6 @@ import org.apache.tuweni.toml.TomlTable;
  * errors.
  */
 public final class TomlFields implements ChainSettings {
-  /** The maximum number of RPC URLs for a chain. It is bounded because the node polls each URL. */
-  static final int RPC_URLS_MAX = 8;
-
   /**
    * The maximum number of bootstrap addresses for a chain. One reachable node suffices to discover
    * all others.
@@ -252,12 +250,13 @@ public final class TomlFields implements ChainSettings {
 
   @Override
   public Optional<List<URI>> urls(String key, Set<String> schemes) {
-    String remedy = "write 1 to " + RPC_URLS_MAX + " different URLs: " + urlRemedy(schemes);
+    String remedy =
+        "write 1 to " + QuorumSetting.URLS_MAX + " different URLs: " + urlRemedy(schemes);
     return required(
         key,
         remedy,
         raw ->
-            listOf(raw, RPC_URLS_MAX, text -> Optional.of(Urls.parse(text, schemes)))
+            listOf(raw, QuorumSetting.URLS_MAX, text -> Optional.of(Urls.parse(text, schemes)))
                 .filter(urls -> Set.copyOf(urls).size() == urls.size()));
   }
 

@@ -10,8 +10,8 @@ import java.util.Optional;
 public final class QuorumSetting {
   public static final String KEY = "rpc-quorum";
 
-  /** The most URLs that {@link ChainSettings#urls} accepts. */
-  private static final int URLS_MAX = 8;
+  /** The most endpoints of one chain. It is bounded because each is polled. */
+  public static final int URLS_MAX = 8;
 
   private QuorumSetting() {}
 

@@ -70,7 +70,7 @@ final class RoleSetCommand extends BaseCommand {
 
   @Mixin private NomineeCheck check = new NomineeCheck();
   @Mixin private BridgeOptions bridge = new BridgeOptions();
-  @Mixin private TokenChanges changes = new TokenChanges();
+  @Mixin private AdminChanges changes = new AdminChanges();
 
   @Override
   public Integer call() throws IOException {

@@ -81,7 +81,7 @@ final class TokenAddCommand extends BaseCommand {
 
   @Mixin private LimitOptions limitOptions = new LimitOptions();
   @Mixin private BridgeOptions bridge = new BridgeOptions();
-  @Mixin private TokenChanges changes = new TokenChanges();
+  @Mixin private AdminChanges changes = new AdminChanges();
 
   @Override
   public Integer call() throws IOException {

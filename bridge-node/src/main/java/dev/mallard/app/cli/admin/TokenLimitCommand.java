@@ -82,7 +82,7 @@ final class TokenLimitCommand extends BaseCommand {
   private @Nullable Long to;
 
   @Mixin private BridgeOptions bridge = new BridgeOptions();
-  @Mixin private TokenChanges changes = new TokenChanges();
+  @Mixin private AdminChanges changes = new AdminChanges();
 
   private record Direction(ChainDescriptor source, ChainDescriptor destination) {}
 

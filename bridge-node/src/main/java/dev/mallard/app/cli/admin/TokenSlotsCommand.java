@@ -52,7 +52,7 @@ final class TokenSlotsCommand extends BaseCommand {
   private @Nullable Long to;
 
   @Mixin private BridgeOptions bridge = new BridgeOptions();
-  @Mixin private TokenChanges changes = new TokenChanges();
+  @Mixin private AdminChanges changes = new AdminChanges();
 
   @Override
   public Integer call() throws IOException {

@@ -13,8 +13,6 @@ import picocli.CommandLine.Option;
 /** The options that select the watcher's RPC endpoints. */
 final class WatchRpcs extends CommandSupport {
   /** Each endpoint of one chain checks what each endpoint of the other shows. */
-  private static final int ENDPOINTS_MAX = 8;
-
   @Option(
       names = "--rpc",
       paramLabel = "NAME=URL",
@@ -56,8 +54,8 @@ final class WatchRpcs extends CommandSupport {
     require(
         !QuorumSetting.hasDuplicate(own), "--rpc lists an endpoint of " + chain.label() + " twice");
     require(
-        own.size() <= ENDPOINTS_MAX,
-        "--rpc lists more than " + ENDPOINTS_MAX + " endpoints of " + chain.label());
+        own.size() <= QuorumSetting.URLS_MAX,
+        "--rpc lists more than " + QuorumSetting.URLS_MAX + " endpoints of " + chain.label());
     List<ChainDescriptor> files =
         own.isEmpty() ? List.of(chain) : own.stream().map(chain::withRpc).toList();
     require(

@@ -23,8 +23,10 @@ record ModelSigner(CampaignNode node, CampaignWorld world)
   }
 
   @Override
-  public void requireListed(String keyId) {
-    throw new UnsupportedOperationException("a node never lists its signer's keys");
+  public void requireListed(String keyId) throws IOException {
+    if (!keyId.equals(node.name())) {
+      throw new IOException("unknown key");
+    }
   }
 
   @Override

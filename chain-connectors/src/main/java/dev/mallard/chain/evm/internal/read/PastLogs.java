@@ -5,7 +5,6 @@ import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHistory;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.InboxEvent;
-import dev.mallard.chain.algorand.internal.app.Page;
 import dev.mallard.chain.evm.internal.abi.BridgeAbi;
 import dev.mallard.chain.evm.internal.abi.SentLog;
 import dev.mallard.chain.evm.internal.rpc.BlockReader;

@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
  * proposes or approves each call as far as the signing account's role allows, and reports who must
  * act next.
  */
-final class TokenChanges {
+final class AdminChanges {
   @Mixin private JsonOption output = new JsonOption();
   @Mixin private TransactionOptions options = new TransactionOptions();
 
