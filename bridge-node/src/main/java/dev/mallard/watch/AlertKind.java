@@ -9,6 +9,7 @@ enum AlertKind {
   FORGED_PAYOUTS(true),
   NOT_PAUSED(true),
   UNCHECKED(true),
+  PAUSED(true),
   NO_QUORUM(true),
   MISMATCH(true),
   BUNDLE_NUMBER(true),

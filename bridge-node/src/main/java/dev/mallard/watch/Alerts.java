@@ -71,6 +71,8 @@ final class Alerts {
       keys.add(alert.key());
       Optional<Instant> announced =
           Optional.ofNullable(active.get(alert.key()))
+              // The guardian must hear at once that it can resume.
+              .filter(old -> alert.kind() != AlertKind.PAUSED || old.alert().equals(alert))
               .map(Active::announcedAt)
               .filter(
                   time -> !alert.kind().isCritical() || now.isBefore(time.plus(REPEAT_INTERVAL)));

@@ -18,6 +18,9 @@ import java.util.stream.Stream;
  * find each other. Thread-safe, but one audit's runs must not overlap.
  */
 final class AuditPairs {
+  /** How many turns an audit waits for an endpoint that another is trying. */
+  static final int WAITS_MAX = 3;
+
   private final int size;
 
   /** All pairs, beginning with the one that has waited longest for its turn. */
@@ -25,6 +28,7 @@ final class AuditPairs {
 
   private final Map<Integer, Pair> kept = new HashMap<>();
   private final Map<Integer, Pair> onTrial = new HashMap<>();
+  private final Map<Integer, Integer> waits = new HashMap<>();
 
   record Pair(AuditedEndpoint first, AuditedEndpoint second) {
     boolean overlaps(Pair other) {
@@ -72,26 +76,29 @@ final class AuditPairs {
     }
   }
 
-  private synchronized Pair take(int audit) throws IOException {
+  synchronized Pair take(int audit) throws IOException {
     Pair own = kept.get(audit);
     if (own != null) {
       return own;
     }
+    List<Pair> candidates =
+        queue.stream().filter(pair -> kept.values().stream().noneMatch(pair::overlaps)).toList();
     Pair next =
-        queue.stream()
-            .filter(pair -> kept.values().stream().noneMatch(pair::overlaps))
+        candidates.stream()
+            .filter(pair -> onTrial.values().stream().noneMatch(pair::overlaps))
             .findFirst()
             .orElseThrow();
-    // If it took a later pair, two slow audits could hold one working endpoint each forever.
-    if (onTrial.values().stream().anyMatch(next::overlaps)) {
+    // Without waiting, two slow audits could hold one working endpoint each forever.
+    if (!next.equals(candidates.getFirst()) && waits.merge(audit, 1, Integer::sum) <= WAITS_MAX) {
       throw new IOException("it is waiting for a slow endpoint");
     }
+    waits.remove(audit);
     queue.addLast(next);
     onTrial.put(audit, next);
     return next;
   }
 
-  private synchronized void finish(int audit, Pair pair, boolean hasVerdict) {
+  synchronized void finish(int audit, Pair pair, boolean hasVerdict) {
     onTrial.remove(audit);
     if (hasVerdict) {
       kept.put(audit, pair);

@@ -35,12 +35,12 @@ final class AuditedEndpoint {
    */
   record Saved(BundleEnd bundle, Optional<Alert> falseBundle) {}
 
-  AuditedEndpoint(WatchContext context, Chains chains, ChainDescriptor file, int index)
+  AuditedEndpoint(WatchContext context, Chains chains, ChainDescriptor file, String name)
       throws IOException {
     this.context = context;
     this.chains = chains;
     this.file = file;
-    this.name = "audit-" + file.id() + "-" + (index + 1);
+    this.name = name;
     this.saved =
         context
             .store()

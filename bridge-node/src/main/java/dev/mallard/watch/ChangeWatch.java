@@ -1,5 +1,6 @@
 package dev.mallard.watch;
 
+import dev.mallard.bridge.register.TokenSetup;
 import dev.mallard.family.model.audit.AuditReport;
 import dev.mallard.family.model.token.RateLimit;
 import java.io.IOException;
@@ -28,11 +29,16 @@ final class ChangeWatch {
    *
    * @param id unique among the settings of both chains
    * @param name says what it is, in words
+   * @param text the value for people, which also depends on what is known of a token
    */
-  record Setting(String chain, String id, String name, String value) {}
+  record Setting(String chain, String id, String name, String value, String text) {
+    Setting(String chain, String id, String name, String value) {
+      this(chain, id, name, value, value);
+    }
+  }
 
   /** A setting since the block at which it was first seen, and the change that led to it. */
-  record Known(String value, long block, Instant seenAt, Optional<Alert> change) {}
+  record Known(String value, String text, long block, Instant seenAt, Optional<Alert> change) {}
 
   record Saved(Map<String, Known> settings) {}
 
@@ -83,13 +89,17 @@ final class ChangeWatch {
             setting.id() + "@" + block,
             setting.name()
                 + " is now "
-                + setting.value()
-                + (before == null ? "; the token is new" : "; it was " + before.value()),
+                + setting.text()
+                + (before == null ? "; the token is new" : "; it was " + before.text()),
             "check that the administrator meant to do this");
     known.put(
         setting.id(),
         new Known(
-            setting.value(), block, context.now(), Optional.of(change).filter(_ -> !isFirst)));
+            setting.value(),
+            setting.text(),
+            block,
+            context.now(),
+            Optional.of(change).filter(_ -> !isFirst)));
   }
 
   private static List<Setting> settings(AuditReport report, AuditReport.Chain chain) {
@@ -127,12 +137,10 @@ final class ChangeWatch {
               id,
               id + "-limit-" + token.origin().chain() + "-" + token.origin().address().toHex(),
               "the rate limit of " + token.symbol() + " on " + chain.label(),
+              limit.map(rate -> rate.capacity() + " " + rate.perSecond()).orElse("none"),
               limit
                   .map(rate ->
-                      token.format(rate.capacity())
-                          + " at once and "
-                          + token.format(rate.perSecond())
-                          + " a second")
+                      TokenSetup.describe(token.metadata(), rate.capacity(), rate.perSecond()))
                   .orElse("none")));
     }
     return settings;

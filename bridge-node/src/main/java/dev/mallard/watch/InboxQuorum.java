@@ -14,9 +14,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Follows an Inbox through each endpoint of its chain, and reports what a quorum of them shows. */
 final class InboxQuorum {
+  private static final Logger LOG = LoggerFactory.getLogger(InboxQuorum.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration FINALITY_INTERVAL = Duration.ofSeconds(30);
 
@@ -43,6 +46,7 @@ final class InboxQuorum {
     final SourceQuorum source;
     Instant lastHealthy;
     String problem = "no response yet";
+    boolean hasResult;
 
     Member(ChainView view, String id, InboxTrack track, SourceQuorum source, Instant lastHealthy) {
       this.view = view;
@@ -104,6 +108,11 @@ final class InboxQuorum {
               member.lastHealthy = context.now();
             }
           });
+      if (!member.hasResult && !member.problem.isEmpty()) {
+        // A mistyped URL should not have to wait for the grace period.
+        LOG.warn("{} of {}: {}", member.id, chainLabel(stream.destination()), member.problem);
+      }
+      member.hasResult = true;
     }
     current = responding;
   }

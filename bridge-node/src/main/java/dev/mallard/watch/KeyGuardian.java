@@ -93,7 +93,8 @@ record KeyGuardian(AccountKey key, List<ChainDescriptor> endpoints, RsmId source
                 + " has "
                 + estimate.currency().balance(estimate.balance())
                 + ", and needs "
-                + estimate.currency().estimate(estimate.cost()));
+                + estimate.currency().estimate(estimate.cost())
+                + (estimate.mayIncludeDeposits() ? " above its minimum balance" : ""));
       } catch (IOException refused) {
         problems.add(String.valueOf(refused.getMessage()));
       }

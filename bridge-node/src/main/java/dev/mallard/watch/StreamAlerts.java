@@ -80,7 +80,7 @@ record StreamAlerts(WatchedStream stream) {
             + (stream.guardian().isEmpty()
                 ? ", and this watcher has no guardian's key there"
                 : error.map(why -> ": " + why).orElse(" yet")),
-        "the guardian runs " + pauseCommand());
+        "the guardian runs " + command("pause"));
   }
 
   Alert unchecked(long verified, Instant since, String responses) {
@@ -94,11 +94,29 @@ record StreamAlerts(WatchedStream stream) {
                 + ": "
                 + responses),
         "repair those RPCs. If the chain itself has halted, this may be a forgery: consider "
-            + pauseCommand());
+            + command("pause"));
   }
 
-  private String pauseCommand() {
-    return "`mallard pause --at "
+  Alert paused(boolean isVerified) {
+    return alert(
+        AlertKind.PAUSED,
+        "payouts from "
+            + source()
+            + " on "
+            + destination()
+            + " are paused, and the unchecked entries "
+            + (isVerified ? "have proved genuine" : "have not proved genuine"),
+        isVerified
+            ? "if `mallard audit` passes and the pause has no other reason, the guardian runs "
+                + command("resume")
+                + ". A longer pause has a longer cooldown"
+            : "see the other alerts");
+  }
+
+  private String command(String verb) {
+    return "`mallard "
+        + verb
+        + " --at "
         + stream.id().destination()
         + " --with "
         + stream.id().source()

@@ -171,7 +171,7 @@ final class StreamWatch {
     if (inbox.isPaused()) {
       lastPaused = context.now();
     }
-    if (inbox.hasUnexpiredSet() || (isInDoubt && isBeforeRecovery())) {
+    if (isInDoubt ? isBeforeRecovery() : inbox.hasUnexpiredSet()) {
       // Whole hours keep an idle watcher from writing its state at each poll.
       lastBeforeRecovery = Optional.of(context.now().truncatedTo(ChronoUnit.HOURS));
     }
@@ -214,6 +214,26 @@ final class StreamWatch {
             .anyMatch(payout -> payout.readyAt().minus(PAYOUT_LEAD).isBefore(now));
   }
 
+  /** Returns an alert until a pause for unchecked entries ends. */
+  private Optional<Alert> pauseWithoutProof() {
+    Optional<Alert> earlier =
+        context.alerts().find(AlertKind.PAUSED, stream.id().destination(), "");
+    if (!inbox.hasQuorum()) {
+      return earlier;
+    }
+    if (!inbox.isPaused()) {
+      return Optional.empty();
+    }
+    if (evidence.isPresent()) {
+      return earlier.map(_ -> texts.paused(/* isVerified= */ false));
+    }
+    if (unchecked.isPresent()) {
+      return Optional.of(texts.paused(/* isVerified= */ false));
+    }
+    return earlier.map(alert ->
+        inbox.verified() < inbox.accepted() ? alert : texts.paused(/* isVerified= */ true));
+  }
+
   private List<Alert> alerts(boolean needsPause) {
     List<Alert> alerts = new ArrayList<>();
     if (evidence.isPresent()) {
@@ -233,6 +253,7 @@ final class StreamWatch {
           .ifPresent(alerts::add);
     }
     unchecked.ifPresent(alerts::add);
+    pauseWithoutProof().ifPresent(alerts::add);
     alerts.addAll(inbox.alerts());
     pauses.checkReady().ifPresent(alerts::add);
     return alerts;

@@ -47,7 +47,9 @@ public record WatchedEndpoints(List<ChainDescriptor> files, Optional<AccountKey>
   List<AuditedEndpoint> audited(WatchContext context, Chains chains) throws IOException {
     List<AuditedEndpoint> endpoints = new ArrayList<>();
     for (ChainDescriptor file : files) {
-      endpoints.add(new AuditedEndpoint(context, chains, file, endpoints.size()));
+      endpoints.add(
+          new AuditedEndpoint(
+              context, chains, file, "audit-" + id() + "-" + (endpoints.size() + 1)));
     }
     return endpoints;
   }

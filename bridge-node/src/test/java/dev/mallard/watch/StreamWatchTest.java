@@ -9,10 +9,12 @@ import static dev.mallard.watch.AlertKind.UNCHECKED;
 import static dev.mallard.watch.FakeView.forged;
 import static dev.mallard.watch.FakeView.genuine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.family.model.audit.WaitingPayout;
 import dev.mallard.family.model.trust.InboxTrust;
+import dev.mallard.net.LogLines;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.watch.WatchedStream.Guardian;
@@ -333,6 +335,52 @@ final class StreamWatchTest extends WatchTestBase {
     inbox.trust = new InboxTrust(Instant.EPOCH, 0, false);
     run(60, 0);
     assertAlerts(FORGERY);
+  }
+
+  @Test
+  void aPauseWithoutProofIsAnAlertUntilItEnds() throws IOException {
+    pauseUncheckedAfterAnHour();
+    source.isDown = true;
+    source.sent = 5;
+    inbox.accepted = genuine(5);
+    run(3_700, 1);
+    assertAlerts(UNCHECKED, AlertKind.PAUSED);
+    assertFalse(alerts.active().toString().contains("mallard resume"));
+    restart();
+    source.isDown = false;
+    run(20, 1);
+    assertAlerts(AlertKind.PAUSED);
+    List<Alerts.Notification> posts =
+        store.read("alerts", Alerts.Saved.class).orElseThrow().queue().stream()
+            .filter(post -> post.alert().kind() == AlertKind.PAUSED)
+            .toList();
+    assertEquals(List.of(true, true), posts.stream().map(Alerts.Notification::firing).toList());
+    assertTrue(posts.getLast().alert().remedy().contains("mallard resume --at 2 --with 1"));
+    inbox.isPaused = false;
+    run(10, 1);
+    assertAlerts();
+  }
+
+  @Test
+  void anEndpointThatFailsAtTheStartIsLoggedAtOnce() {
+    inbox.isDown = true;
+    try (LogLines log = new LogLines(InboxQuorum.class)) {
+      run(30, 0);
+      assertEquals(List.of("WARN RPC 1 (fake) of chain 2: connection refused"), log.written());
+    }
+  }
+
+  @Test
+  void anEndpointThatHasNotYetSeenTheRewindCausesNoPause() throws IOException {
+    useThreeEndpoints(1);
+    forgeConflict();
+    for (FakeView view : inboxes) {
+      view.accepted = inbox.accepted;
+      view.trust = new InboxTrust(now.minus(Duration.ofDays(30)), 0, false);
+    }
+    run(30, 0);
+    inbox.trust = new InboxTrust(Instant.MAX, 1, true);
+    run(30, 0);
   }
 
   @Test

@@ -303,13 +303,38 @@ final class Journal {
     return List.copyOf(held.values());
   }
 
+  /**
+   * Returns whether this urgent run has recorded again all that an earlier one left open. A watcher
+   * retries its pause indefinitely, and must not keep a record of each attempt.
+   */
+  private boolean isReplaced(RunRecord earlier) {
+    return invocation.isUrgent()
+        && invocation.export().isEmpty()
+        && !earlier.key().equals(ownKey)
+        && earlier.request().equals(own().request())
+        && !earlier.has(old -> old.counts() || (old.status().isOpen() && !hasSuccessor(old)));
+  }
+
+  private boolean hasSuccessor(TransactionRecord old) {
+    return own()
+        .has(next ->
+            next.status().isOpen()
+                && next.sender().equals(old.sender())
+                && next.step().equals(old.step())
+                && (!old.sender().hasNonces()
+                    || next.signed().ids().containsAll(old.signed().ids())
+                    || (old.status() == TransactionRecord.Status.MISSING
+                        && next.signed().slot() == old.signed().slot())));
+  }
+
   /** Retires the held records that are finished, and releases all locks. */
   synchronized void close(Predicate<RunRecord> isFinished) {
     try (folder) {
       if (isStopped || invocation.isDryRun() || locks.isEmpty() || state == State.UNWRITABLE) {
         return;
       }
-      for (RunRecord run : held.values().stream().filter(isFinished).toList()) {
+      for (RunRecord run :
+          held.values().stream().filter(isFinished.or(this::isReplaced)).toList()) {
         if (run.transactions().isEmpty()) {
           continue; // A file with its key, if there is one, was refused and must stay.
         }

@@ -10,6 +10,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.config.KeyLocation;
 import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.TestToken;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.family.Access;
 import dev.mallard.family.Chains;
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.web3j.abi.datatypes.Utf8String;
 
 /**
  * Watches real contracts, with each kind of forgery that docs/SECURITY.md names. Chain A forges.
@@ -302,6 +304,38 @@ final class WatchCommandTest {
   }
 
   @Test
+  void failedPausesLeaveOneRecordAndSucceedOnceTheGuardianIsFunded() throws Exception {
+    bridge.transfer(a, 1, HOLDER);
+    bridge.deliver(a, List.of(forge(Forgery.PAYOUT)));
+    String guardian = guardianKey().evmAddress().toHex();
+    b.rpc.order("anvil_setBalance", guardian, "0x0");
+    for (int attempt = 0; attempt < 2; attempt++) {
+      pollAfter(Duration.ofMinutes(1));
+    }
+    assertAlert("not_paused", "funds");
+    try (Stream<Path> files = Files.walk(folder)) {
+      assertEquals(1, files.filter(file -> file.getParent().endsWith("open")).count());
+    }
+    b.rpc.order("anvil_setBalance", guardian, "0xde0b6b3a7640000");
+    pollAfter(Duration.ofMinutes(1));
+    assertTrue(isPaused());
+  }
+
+  @Test
+  void aLimitDoesNotChangeWhenItsTokensDecimalsBecomeKnown() throws Exception {
+    String token =
+        a.client.deploy(
+            a.admin(), TestToken.BINARY, List.of(new Utf8String("New"), new Utf8String("NEW")));
+    BigInteger capacity = BigInteger.TEN.pow(20);
+    a.send(a.bridge(), a.bridge().registerHome(token));
+    a.send(a.bridge(), a.bridge().setLimit(token, b.id, capacity, capacity));
+    pollAfter(HOUR);
+    b.send(
+        b.bridge(), b.bridge().registerWrapped(a.id, token, "New", "NEW", BigInteger.valueOf(18)));
+    assertEquals(Map.of(), pollAfter(HOUR));
+  }
+
+  @Test
   void aRemoteSignerIsCheckedWithoutASignature() throws Exception {
     watcher.close();
     int port;
@@ -392,6 +426,7 @@ final class WatchCommandTest {
           --rpc=7=http://127.0.0.1/secret | not watched
           --rpc=31451=http://127.0.0.1 --rpc=31451=http://127.0.0.1/ | twice
           --rpc=31451=http://127.0.0.1 --rpc=31451=http://a:secret@127.0.0.1:80 --rpc-quorum=2 | twice
+          @missing | argument file
           --clock-margin=0 | not between
           --at=7 | not a watched chain
           --api-host=0.0.0.0 | --api-token-file

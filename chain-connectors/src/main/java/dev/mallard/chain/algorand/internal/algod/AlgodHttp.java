@@ -91,7 +91,9 @@ final class AlgodHttp {
       case 400 -> new AlgodException.Rejected(printable(reason), reason);
       // Algod itself refuses a token with 401. A gateway's 403 may also mean a spent quota.
       case 401 -> new AlgodException.Unauthorized(describe("the API token is missing or wrong"));
-      case 404 -> new AlgodException.NotFound(describe(reason), reason);
+      case 404 ->
+          new AlgodException.NotFound(
+              describe(reason.isBlank() ? "HTTP status 404" : reason), reason);
       default ->
           new AlgodException.Unreachable(
               describe("HTTP status " + response.status() + ": " + reason),
