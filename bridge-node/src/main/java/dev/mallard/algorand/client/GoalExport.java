@@ -12,6 +12,7 @@ import dev.mallard.chain.algorand.internal.tx.Group;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.algorand.internal.tx.TransactionParams;
 import dev.mallard.family.model.Refusal;
+import dev.mallard.text.Plural;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,6 +53,7 @@ record GoalExport(AlgorandTransactions port, AlgorandWallet wallet)
     long now = unsigned.group().params().firstValid();
     Group group = new Group(members, window(unsigned.group().params(), request));
     long first = group.params().firstValid();
+    long leadHours = ROUND.multipliedBy(first - now).toHours();
     String id = group.ids().get(unsigned.main()).toString();
     return new SignedTransaction(
         group.params().lastValid(),
@@ -67,7 +69,8 @@ record GoalExport(AlgorandTransactions port, AlgorandWallet wallet)
                 + " to "
                 + group.params().lastValid()
                 + ", and was planned in round "
-                + now,
+                + now
+                + (leadHours > 0 ? ", about " + Plural.of(leadHours, "hour") + " earlier" : ""),
             CALLS,
             group.callsDigest().toHexString(),
             "spends",

@@ -61,7 +61,9 @@ public final class AlgorandHolds {
             "hold payouts from "
                 + chainLabel(remote)
                 + ", and refuse deposits to it, "
-                + length(chain, remote),
+                + (wallet.isExported()
+                    ? "for up to 7 days from this file's execution"
+                    : length(chain, remote)),
             HOLD_MICROALGOS,
             () -> Runner.executed(plan.payer(), label).isPresent() && isHeld(chain, remote),
             // A labelled file cannot be discarded, so an unusable one would delay the hold.

@@ -361,8 +361,8 @@ public final class TransactionOptions extends CommandSupport {
     out.println(
         "  It pays "
             + (sends ? sent + ", plus " : "")
-            + fees
-            + (" in " + costs + "; it has ")
+            + (estimate.fees().signum() == 0 ? "no network costs" : fees + " in " + costs)
+            + "; it has "
             + balance
             + ".");
     plan.permanentEffects()

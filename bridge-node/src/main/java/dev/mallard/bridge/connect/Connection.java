@@ -490,14 +490,15 @@ public final class Connection {
       dialog.println(
           "Your key still administers "
               + chains
-              + " alone: once all chains are connected, run this again with --hand-over.");
+              + " alone: once all chains are connected, run this again with --hand-over,"
+              + " or name a Safe with `mallard role set admin`.");
     }
     for (Side side : administered) {
       if (!side.hasCouncil()) {
         dialog.println(
             (side.chain().file().title()
                     + " has no council, so your key remains its administrator.")
-                + " Back it up, and keep it safe.");
+                + " Back it up, or hand the role over with `mallard role set admin`.");
       }
     }
   }

@@ -62,7 +62,8 @@ public record BridgedAsset(
         .registerWrapped(id(), form, token.describeWrapping(form.describe(metadata)));
   }
 
-  Change allowDeposits(RsmId remote) throws IOException {
+  /** Returns the origin chain's change that lets holders send the token to a remote chain. */
+  public Change allowDeposits(RsmId remote) throws IOException {
     return origin
         .tokenBridge()
         .allowDeposits(

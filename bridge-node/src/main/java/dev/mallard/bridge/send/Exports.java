@@ -63,6 +63,7 @@ final class Exports {
   private @Nullable ExportPort<?> batchPort;
   private boolean isLastPlan;
   private boolean hasFoundExecution;
+  private boolean hasDiscarded;
 
   Exports(Invocation invocation, Tracker tracker, LabelledSteps labelled) {
     this.invocation = invocation;
@@ -179,6 +180,7 @@ final class Exports {
         name(found)
             + " is discarded. If it executes all the same, this step can happen twice: "
             + found.step());
+    hasDiscarded = true;
     return true;
   }
 
@@ -360,6 +362,14 @@ final class Exports {
   private Exported write(ExportPort<?> port, List<TransactionRecord> transactions, boolean isNew)
       throws IOException {
     String name = name(transactions.getFirst());
+    request()
+        .discarded()
+        .filter(_ -> !hasDiscarded)
+        .ifPresent(unknown ->
+            user.warn(
+                "nothing was discarded: "
+                    + unknown
+                    + " is not an outstanding file of this command"));
     Path file = request().folder().resolve(name);
     // An existing file may hold signatures by now.
     if (Files.notExists(file)) {

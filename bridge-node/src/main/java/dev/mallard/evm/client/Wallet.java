@@ -213,7 +213,8 @@ public final class Wallet implements TransactionPort.Payer {
   /** Refuses if this account cannot create contracts. */
   public void requireCanDeploy() throws Refusal {
     requireSigner(
-        "a Safe's batch cannot create a contract: use an externally owned account, with --wallet, --signer or --key");
+        "a Safe's batch cannot create a contract: use an externally owned account, with --wallet, --signer or --key."
+            + " If the step needs the administrator, first give it that role with `mallard role set admin`");
   }
 
   /**

@@ -5,6 +5,7 @@ import dev.mallard.config.input.Eip55;
 import dev.mallard.evm.account.EvmDetection;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.SafeContract;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.install.ChainProbe;
 import dev.mallard.evm.install.EvmTarget;
@@ -88,7 +89,9 @@ public final class EvmNetwork implements Network {
     List<Step> steps = new ArrayList<>();
     for (String to : recipients) {
       BridgeAddress recipient = Eip55.parse(to);
-      if (chain.isContract(recipient.toHex())) {
+      boolean isContract = chain.isContract(recipient.toHex());
+      if (isContract
+          && new SafeContract(chain, recipient.toHex()).ownersAt(chain.latestBlock()).isEmpty()) {
         throw new IOException(
             to
                 + " is a contract on "
@@ -98,7 +101,7 @@ public final class EvmNetwork implements Network {
       steps.add(
           new Step(
                   "send " + chain.currency().exact(amount) + " to " + to + " on " + id().label(),
-                  TRANSFER_GAS,
+                  isContract ? 2 * TRANSFER_GAS : TRANSFER_GAS,
                   () -> onPaid.accept(to, chain.transfer(wallet, recipient.toHex(), amount)))
               .paying(amount + " " + recipient.toHex()));
     }

@@ -340,7 +340,7 @@ final class ClaimCommandTest extends HolderTestBase {
     bridge.transfer("--amount 2");
     String others = bridge.transfer("--amount 3 --recipient " + address(OTHER));
     bridge.deliver(others).expect(0);
-    bridge.run("claim").expect(0, "Payout 1 on chain 72 cannot be released yet");
+    bridge.run("claim").expect(0, "Payout 1 on chain 72 cannot be released");
 
     chains.b.advanceTime(Duration.ofDays(7));
     bridge.run("claim").expect(0, "release payout 1");

@@ -104,7 +104,7 @@ final class RemedyCommandsTest extends HolderTestBase {
     bridge.deliver(last).expect(0);
     bridge
         .run("release " + first)
-        .expect(1, "Payout 1 on chain 72 cannot be released yet: the bridge is paused");
+        .expect(1, "Payout 1 on chain 72 cannot be released: the bridge is paused");
     assertHas(
         JsonReport.of(0, arguments(bridge, "release --list")),
         "/payouts/0/amount='1500000000000000000'",

@@ -97,7 +97,12 @@ final class AlgorandClaimTest extends ManualHolderTestBase {
     String export = cancel + " --yes --export ./out --account " + bridge.admin.address();
     String tooLate =
         Pattern.compile("/\\S+[.]txn")
-            .matcher(cli.expect(ExitCode.EXPORTED, export + " --first-round 900000", "Permanent: "))
+            .matcher(
+                cli.expect(
+                    ExitCode.EXPORTED,
+                    export + " --first-round 900000",
+                    "Permanent: ",
+                    "about 749 hours earlier"))
             .results()
             .findFirst()
             .orElseThrow()

@@ -101,6 +101,10 @@ final class MultisignatureTest extends OneChain {
     String token =
         chain.deploy(
             evm.wallet(), TestToken.BINARY, List.of(new Utf8String("Test"), new Utf8String("T")));
+    expect(
+        0,
+        "token add " + token + " --from 71 --dry-run" + FILES + ExportLoop.options(safe.address),
+        "allows deposits before chain 4160 has set its rate limit");
     for (String line :
         List.of("token add " + token + " --from 71 --limit 100", "pause", "resume")) {
 
@@ -195,7 +199,7 @@ final class MultisignatureTest extends OneChain {
     expect(1, send + key + " --idempotency-key a", "other arguments");
     expect(0, send + key + " --dry-run", "would pay again");
 
-    for (String topUp : List.of("--fund 30", "--bond 20")) {
+    for (String topUp : List.of("--fund 21", "--bond 11")) {
       String join = "validator join --config ./b/node.toml " + topUp;
       cli.run(join + " --yes --valid-rounds 1" + ExportLoop.options(payer))
           .expect(ExitCode.EXPORTED);
@@ -204,7 +208,7 @@ final class MultisignatureTest extends OneChain {
       assertEquals(balance, algod.client().account(payer).amount());
       algod.makeBlock();
       cli.run(join + key).expect(0);
-      assertEquals(10, (balance - algod.client().account(payer).amount()) / ALGO);
+      assertEquals(1, (balance - algod.client().account(payer).amount()) / ALGO);
     }
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.repeat.Story;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,6 +37,22 @@ final class SafeExportTest extends OneChain {
         "migrate --successor ./a.toml --successor ./b.toml --idempotency-key a"
             + ExportLoop.options(Wallet.testCredentials(0).getAddress()),
         "--recipient that you control on both chains");
+  }
+
+  @Test
+  void aSafeCanBeFunded() throws Exception {
+    BigInteger before = chain.balance(safe.address);
+    cli.run(
+            pay.replace(RECIPIENT, safe.address)
+                + Story.key(folder, "payer", 5).replace(" --yes", ""))
+        .expect(0);
+    assertEquals(before.add(BigInteger.TEN.pow(18)), chain.balance(safe.address));
+  }
+
+  @Test
+  void aMistypedFileIsNotSilentlyKept() throws Exception {
+    expect(75, keyed + "a", "no network costs");
+    expect(75, keyed + "a --discard typo.json", "nothing was discarded");
   }
 
   @Test

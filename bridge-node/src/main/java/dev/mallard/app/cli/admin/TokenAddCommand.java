@@ -13,6 +13,7 @@ import dev.mallard.bridge.register.TokenSetup;
 import dev.mallard.family.Families;
 import dev.mallard.family.Planner;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.model.Change;
 import dev.mallard.family.model.token.TokenMetadata;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
@@ -143,8 +144,19 @@ final class TokenAddCommand extends BaseCommand {
     for (Planner destination : destinations) {
       limits.add(asset, destination, limit);
     }
-    return changes.execute(
-        addition.changes(), limits, asset.token().warnings(), "The token is registered.");
+    List<String> warnings = new ArrayList<>(asset.token().warnings());
+    for (Planner destination : destinations) {
+      Change deposits = asset.allowDeposits(destination.id());
+      for (Change arrivals : limits.changesOn(destination.id())) {
+        if (!arrivals.hasRole() && deposits.hasRole() && !deposits.call().isDone()) {
+          warnings.add(
+              "this allows deposits before "
+                  + destination.deployment().label()
+                  + " has set its rate limit: prefer that its administrator finishes this command first");
+        }
+      }
+    }
+    return changes.execute(addition.changes(), limits, warnings, "The token is registered.");
   }
 
   private Planner origin(List<Planner> candidates, BridgeAddress address) throws IOException {

@@ -156,6 +156,8 @@ final class PauseOptions extends CommandSupport {
                 + (pauses ? "paused" : "resumed")
                 + " for "
                 + chainLabel(pauseSwitch.remote())
+                + " on "
+                + file.label()
                 + ": "
                 + other.getMessage());
       } catch (IOException refused) {

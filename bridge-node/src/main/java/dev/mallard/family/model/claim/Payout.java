@@ -46,7 +46,7 @@ public record Payout(
   }
 
   public String describeObstacle(String chainLabel, String obstacle) {
-    return "Payout " + name() + " on " + chainLabel + " cannot be released yet: " + obstacle + ".";
+    return "Payout " + name() + " on " + chainLabel + " cannot be released: " + obstacle + ".";
   }
 
   /** Restricts a search to the payouts that one remote chain, or one transfer, has caused. */
