@@ -180,6 +180,7 @@ test('an ERC-20 token goes to a typed address without an Algorand wallet, and it
   assert.equal(BigInt(await call(evm.rpc, 'eth_call', erc20('balanceOf', evmAccount))), 5_000_000_000n);
   assert.equal(BigInt(await call(evm.rpc, 'eth_call', erc20('allowance', evmAccount, evm.bridge))), 0n);
   await page.getByRole('link', { name: 'Escrow' }).click();
+  await page.getByRole('heading', { name: '3 DUCK' }).waitFor({ state: 'detached' });
   await page.getByText('DUCK').waitFor();
   await checkLayout(page, 'escrow');
 });

@@ -26,7 +26,6 @@ import dev.mallard.watch.SteppedWatcher;
 import dev.mallard.watch.WatchedEndpoints;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -268,37 +267,35 @@ final class WatchCommandTest {
     assertAlert("expiry", "expires at");
   }
 
-  /** A plus stands for a working endpoint, and a minus for one that fails. */
+  /** A plus stands for a working endpoint, and a minus for one of the wrong chain. */
   @ParameterizedTest
   @CsvSource({"-++, +-+, 2, true", "+, --+, 1, true", "+-, ++, 2, false"})
   void anyQuorumOfWorkingEndpointsIsAudited(String ofA, String ofB, int quorum, boolean isReported)
       throws Exception {
     watcher.close();
     b.send(b.outbox(), b.outbox().announceReplacement(a.id));
-    try (StubHttpServer broken = StubHttpServer.responding(_ -> "{}")) {
-      watcher =
-          new SteppedWatcher(
-              folder,
-              chains,
-              List.of(endpoints(a, ofA, broken), endpoints(b, ofB, broken)),
-              quorum,
-              Duration.ZERO,
-              chains.open(b.file()).time());
-      for (int audits = 0; audits < 3; audits++) {
-        pollAfter(HOUR);
-      }
+    watcher =
+        new SteppedWatcher(
+            folder,
+            chains,
+            List.of(endpoints(a, ofA, b), endpoints(b, ofB, a)),
+            quorum,
+            Duration.ZERO,
+            chains.open(b.file()).time());
+    for (int audits = 0; audits < 3; audits++) {
+      pollAfter(HOUR);
     }
     assertEquals(isReported, watcher.alerts().containsKey("replacement"));
     assertEquals(!isReported, watcher.alerts().containsKey("audit_failed"));
   }
 
-  private static WatchedEndpoints endpoints(SetupChain chain, String pattern, StubHttpServer broken)
+  private static WatchedEndpoints endpoints(SetupChain chain, String pattern, SetupChain other)
       throws IOException {
     ChainDescriptor file = chain.file();
     return new WatchedEndpoints(
         pattern
             .chars()
-            .mapToObj(sign -> sign == '+' ? file : file.withRpc(URI.create(broken.url())))
+            .mapToObj(sign -> sign == '+' ? file : file.withRpc(other.rpcUrl()))
             .toList(),
         Optional.empty());
   }
