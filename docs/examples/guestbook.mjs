@@ -1,5 +1,5 @@
 // Two guest books on two chains: one writes into the other, hears that it arrived, asks for its pages, and is refused once.
-// docs/DAPPS.md explains it.
+// docs/integrate/DAPPS.md explains it.
 //
 //   node guestbook.mjs a.toml b.toml    the two chains of a bridge, as `mallard deploy` or `mallard testnet up` described them
 //

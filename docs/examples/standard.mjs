@@ -1,5 +1,5 @@
 // OpenZeppelin's cross-chain ERC-20, ERC-7802 bridge, ERC-721 and remote executor over the ERC-7786 gateway.
-// docs/GATEWAY.md explains it.
+// docs/integrate/GATEWAY.md explains it.
 //
 //   node standard.mjs a.toml b.toml    the two chains of a bridge with linked gateways
 import { compileAll, log, openChains } from './chains.mjs';

@@ -1,5 +1,5 @@
 // A theatre on one chain sells its seats for coins of another. Who wants a seat that is taken gets the coins back.
-// Takes the same arguments as guestbook.mjs; docs/DAPPS.md explains it.
+// Takes the same arguments as guestbook.mjs; docs/integrate/DAPPS.md explains it.
 import { AbiCoder, dataLength, formatEther, parseEther, ZeroAddress } from 'ethers';
 import { compile, log, openChains } from './chains.mjs';
 

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- A Mallard plug-in, outside Mallard's reactor: see docs/CONNECTORS.md. `mvn package` fills target/plugins. -->
+<!-- A Mallard plug-in, outside Mallard's reactor: see docs/integrate/CONNECTORS.md. `mvn package` fills target/plugins. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
 

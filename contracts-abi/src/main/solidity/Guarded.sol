@@ -2,7 +2,7 @@
 pragma solidity 0.8.37;
 
 /// @title Who sets up, and who pauses
-/// @notice docs/SECURITY.md says what each can do.
+/// @notice docs/reference/SECURITY.md says what each can do.
 abstract contract Guarded {
     /// @notice Who sets up, once each thing, and hands over the guard.
     address public admin;

@@ -11,7 +11,7 @@ import {ReenteringAccount, ReenteringToken, Reentry} from "./Reentry.sol";
 /// @title The fuzzer's actions when B's validators forge
 /// @notice The forgers sign whatever they like, hold B's roles, and own tokens on both chains. Their accounts and two of
 /// the three tokens re-enter the bridge or refuse payments. A's roles are honest. A run consists of incidents: each has new
-/// limits, lasts under 7 days from its first forgery or pause, and ends with the recovery of docs/SECURITY.md.
+/// limits, lasts under 7 days from its first forgery or pause, and ends with the recovery of docs/reference/SECURITY.md.
 abstract contract ForgerHandler is Reentry {
     /// @param capacity of its limit on both chains, unless B's administrator has changed it there
     /// @param worth what the forgers had of it after the last recovery, at home and wrapped
@@ -116,7 +116,7 @@ abstract contract ForgerHandler is Reentry {
         return 0;
     }
 
-    /// @dev `outlastForgers` stands in for A's notice. The abuse of B's notice is beyond any limit (docs/SECURITY.md).
+    /// @dev `outlastForgers` stands in for A's notice. The abuse of B's notice is beyond any limit (docs/reference/SECURITY.md).
     function noticeSeconds() internal pure override returns (uint64) {
         return 0;
     }

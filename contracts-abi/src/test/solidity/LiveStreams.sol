@@ -25,7 +25,7 @@ abstract contract LiveStreams is TokenWorld {
         bytes32 acc;
     }
 
-    /// @dev Less than docs/SECURITY.md requires, because the sets here last 30 days and not 14.
+    /// @dev Less than docs/reference/SECURITY.md requires, because the sets here last 30 days and not 14.
     uint256 private constant GAS_A_DAY = 15_000_000_000;
 
     mapping(uint64 source => mapping(uint64 index => Logged)) internal logged;

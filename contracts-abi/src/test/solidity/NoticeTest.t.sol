@@ -14,7 +14,7 @@ import {HostileWorld} from "./HostileWorld.sol";
 
 /// [EPOCH-8] [OUT-6] While a notice runs, holders can leave and nobody can deposit. Messages are free at first.
 contract NoticeTest is HostileWorld {
-    /// @dev The least that a chain must execute for the holder's guarantee (docs/SECURITY.md).
+    /// @dev The least that a chain must execute for the holder's guarantee (docs/reference/SECURITY.md).
     uint256 private constant GAS_A_DAY = 20e9;
     uint256 private constant ENTRIES_A_DAY = 8640;
 

@@ -1,4 +1,4 @@
-// A chain without contracts that Mallard can connect: CometBFT and a small application. See docs/COMETBFT.md.
+// A chain without contracts that Mallard can connect: CometBFT and a small application. See docs/integrate/COMETBFT.md.
 package main
 
 import (

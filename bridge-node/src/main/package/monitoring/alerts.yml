@@ -1,4 +1,4 @@
-# Alerts for Prometheus: name this file under rule_files. Each says what to do; docs/MONITORING.md explains the metrics.
+# Alerts for Prometheus: name this file under rule_files. Each says what to do; docs/operate/MONITORING.md explains the metrics.
 groups:
   - name: mallard
     rules:

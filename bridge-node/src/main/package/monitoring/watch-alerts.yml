@@ -1,4 +1,4 @@
-# Prometheus rules for `mallard watch`, scraped as the job "mallard-watch". docs/WATCHER.md explains each kind of alert.
+# Prometheus rules for `mallard watch`, scraped as the job "mallard-watch". docs/operate/WATCHER.md explains each kind of alert.
 groups:
   - name: mallard-watch
     rules:

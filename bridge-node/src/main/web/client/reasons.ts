@@ -1,7 +1,7 @@
 import { type Abi, decodeErrorResult, type Hex } from 'viem';
 import { MallardError } from './errors.js';
 
-/** What people can do about an error of the contracts; docs/DAPPS.md has more for developers. */
+/** What people can do about an error of the contracts; docs/integrate/DAPPS.md has more for developers. */
 const SENTENCES: Record<string, [text: string, remedy: string]> = {
   IsPaused: ['The bridge is paused on this route.', 'Try again when the pause has ended.'],
   UnknownPeer: ['The bridge does not support this route yet.', 'Choose another chain.'],
@@ -36,7 +36,7 @@ const SENTENCES: Record<string, [text: string, remedy: string]> = {
   ],
   RefundToMissing: ['A transfer from a contract needs a refund address.', 'Set refundTo.'],
   DeadlineOutside: ['The deadline has passed, or is too far ahead.', 'Choose another one.'],
-  GasLimitOutside: ['The call’s gas limit is out of range.', 'Keep to the limits in docs/LIMITS.md.'],
+  GasLimitOutside: ['The call’s gas limit is out of range.', 'Keep to the limits in docs/reference/LIMITS.md.'],
   PayloadTooLong: ['The message is too long.', 'Send less at once.'],
   NothingSent: ['The amount is zero.', 'Enter a larger amount.'],
   NotReady: ['The payout is still delayed.', 'Wait until its release time.'],

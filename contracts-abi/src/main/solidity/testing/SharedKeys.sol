@@ -4,7 +4,7 @@ pragma solidity 0.8.37;
 import {IOutbox} from "../app/IOutbox.sol";
 import {MallardApp} from "../app/MallardApp.sol";
 
-/// @title Keys that a contract shares with an etcd cluster: the example of docs/ETCD.md
+/// @title Keys that a contract shares with an etcd cluster: the example of docs/operate/ETCD.md
 contract SharedKeys is MallardApp {
     /// @dev etcd uses none, and the Outbox wants some.
     uint32 private constant GAS = 10_000;

@@ -54,7 +54,7 @@ contract QbftContractStakeTest is AdapterWorld {
     }
 }
 
-/// The longest list for which QbftContractStake answers within the registry's 200,000 gas, as docs/LIMITS.md states it.
+/// The longest list for which QbftContractStake answers within the registry's 200,000 gas, as docs/reference/LIMITS.md states it.
 contract QbftContractStakeGasTest is AdapterWorld {
     uint256 private constant VALIDATORS_MAX = 76;
     TestValidatorList private list;

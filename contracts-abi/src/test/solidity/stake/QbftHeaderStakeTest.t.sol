@@ -259,7 +259,7 @@ contract QbftHeaderStakeTest is HeaderWorld {
     }
 }
 
-/// The sizes and costs that docs/LIMITS.md states. The headers have GoQuorum's fields, and an eight-digit block number.
+/// The sizes and costs that docs/reference/LIMITS.md states. The headers have GoQuorum's fields, and an eight-digit block number.
 contract QbftHeaderStakeLimitsTest is HeaderWorld {
     /// @dev A bound on the bytes of a signed transaction other than its data.
     uint256 private constant ENVELOPE_BYTES = 120;

@@ -69,10 +69,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Maintains one connection with each peer, authenticated by bridge keys (see docs/ARCHITECTURE.md).
- * Connections use TCP and, unless the protection level is {@code PLAIN}, TLS 1.3. In each pair, the
- * replica with the smaller id dials and retries indefinitely, and the other replica listens. A pair
- * therefore reconnects after either replica was offline, and never opens two competing connections.
+ * Maintains one connection with each peer, authenticated by bridge keys (see
+ * docs/internals/ARCHITECTURE.md). Connections use TCP and, unless the protection level is {@code
+ * PLAIN}, TLS 1.3. In each pair, the replica with the smaller id dials and retries indefinitely,
+ * and the other replica listens. A pair therefore reconnects after either replica was offline, and
+ * never opens two competing connections.
  */
 public final class PeerNetwork implements PeerTransport, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PeerNetwork.class);

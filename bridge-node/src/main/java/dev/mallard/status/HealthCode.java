@@ -5,7 +5,10 @@ import dev.mallard.stake.StreamId;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The stable codes of health checks. They are released in JSON, and described in docs/CODES.md. */
+/**
+ * The stable codes of health checks. They are released in JSON, and described in
+ * docs/reference/CODES.md.
+ */
 public enum HealthCode {
   STARTING("start"),
   START_NOT_DEPLOYED("start"),

@@ -3,7 +3,7 @@ package dev.mallard.watch;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 
-/** The kinds of alerts, most urgent first. docs/WATCHER.md describes them. */
+/** The kinds of alerts, most urgent first. docs/operate/WATCHER.md describes them. */
 enum AlertKind {
   FORGERY(true),
   FORGED_PAYOUTS(true),

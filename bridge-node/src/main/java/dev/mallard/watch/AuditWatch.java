@@ -129,6 +129,6 @@ final class AuditWatch {
         chain.id().toString(),
         notice.kind().label() + "-" + Integer.toHexString(notice.text().hashCode()),
         chain.label() + ": " + notice.text(),
-        "if you did not expect this, see `mallard audit` and docs/SECURITY.md");
+        "if you did not expect this, see `mallard audit` and docs/reference/SECURITY.md");
   }
 }

@@ -25,7 +25,7 @@ record StreamAlerts(WatchedStream stream) {
                     + source()
                     + " has lost finalized blocks,")
                 + (" slash the signers with `mallard recover report" + from + "`")
-            : "follow \"After a forgery\" in docs/ALGORAND.md at once");
+            : "follow \"After a forgery\" in docs/operate/ALGORAND.md at once");
   }
 
   Alert forgedPayouts(List<WaitingPayout> payouts) {
@@ -54,7 +54,7 @@ record StreamAlerts(WatchedStream stream) {
       return alert(
           AlertKind.FORGED_PAYOUTS,
           detail,
-          "the administrator holds and cancels them as \"After a forgery\" in docs/ALGORAND.md describes."
+          "the administrator holds and cancels them as \"After a forgery\" in docs/operate/ALGORAND.md describes."
               + " On Algorand, cancel a refund only if its transfer was paid on the other chain");
     }
     String at = " --at " + stream.id().destination();

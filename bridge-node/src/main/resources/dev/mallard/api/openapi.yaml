@@ -1353,7 +1353,7 @@ components:
       type: object
       required: [component, ok, detail, remedy]
       properties:
-        code: { type: string, description: "The check's stable code, such as `stream-halted`; docs/CODES.md lists them. More codes may be added. Nodes up to 0.3.0 omit it." }
+        code: { type: string, description: "The check's stable code, such as `stream-halted`; docs/reference/CODES.md lists them. More codes may be added. Nodes up to 0.3.0 omit it." }
         chain: { type: integer, description: "The chain that the check concerns, if it is one of several." }
         stream: { type: string, description: "The stream that the check concerns, such as `1-2`." }
         component: { type: string }

@@ -111,7 +111,7 @@ final class OpenApiContractTest {
   void theManualsTablesListExactlyTheRoutesOfTheDocument() throws Exception {
     Pattern route = Pattern.compile("`(/[^`?]+)");
     Set<String> listed =
-        Files.readAllLines(Path.of("../docs/REST.md"), StandardCharsets.UTF_8).stream()
+        Files.readAllLines(Path.of("../docs/integrate/REST.md"), StandardCharsets.UTF_8).stream()
             .filter(line -> line.startsWith("| `/"))
             .flatMap(row -> route.matcher(row.substring(0, row.indexOf('|', 1))).results())
             .map(match -> match.group(1))

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests a public node behind a reverse proxy, set up as docs/SETUP.md describes. */
+/** Tests a public node behind a reverse proxy, set up as docs/operate/SETUP.md describes. */
 @Tag("G-4")
 final class ProxyTest {
   private static final String TOKEN = "0123456789abcdef0123456789abcdef";

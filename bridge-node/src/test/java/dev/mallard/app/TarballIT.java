@@ -109,7 +109,7 @@ final class TarballIT {
             .results()
             .map(MatchResult::group)
             .toList();
-    assertTrue(named.contains("docs/OPERATORS.md"), named::toString);
+    assertTrue(named.contains("docs/README.md"), named::toString);
     named.forEach(page -> assertTrue(Files.isRegularFile(home.resolve(page)), page));
   }
 

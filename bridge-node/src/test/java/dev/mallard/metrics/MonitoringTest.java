@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class MonitoringTest {
   private static final Path ALERTS = Path.of("src/main/package/monitoring/alerts.yml");
   private static final Path DASHBOARD = Path.of("src/main/package/monitoring/dashboard.json");
-  private static final Path GUIDE = Path.of("../docs/MONITORING.md");
+  private static final Path GUIDE = Path.of("../docs/operate/MONITORING.md");
   private static final Pattern METRIC = Pattern.compile("mallard_[a-z_]+");
 
   private static Set<String> metrics(String text) {

@@ -531,7 +531,7 @@ final class StreamWatchTest extends WatchTestBase {
     run(10, 0);
     Set<String> published =
         metrics(new WatchRoutes(List.of(watch), alerts, Optional::empty).metrics());
-    String manual = Files.readString(Path.of("../docs/WATCHER.md"));
+    String manual = Files.readString(Path.of("../docs/operate/WATCHER.md"));
     assertEquals(published, metrics(manual));
     assertTrue(
         published.containsAll(

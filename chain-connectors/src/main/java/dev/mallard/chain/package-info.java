@@ -1,7 +1,7 @@
 /**
  * The operations that the bridge needs from a replicated state machine, independent of any chain
  * family: follow finalized blocks, read the Outbox, read the Inbox and submit deliveries
- * (docs/ARCHITECTURE.md). Each chain family has its own sub-package.
+ * (docs/internals/ARCHITECTURE.md). Each chain family has its own sub-package.
  *
  * <p>The protocol sees a chain only through {@link dev.mallard.chain.ChainConnector}, so a new
  * chain family needs no change to it. A connector is passive: the node polls it from worker threads

@@ -3,8 +3,8 @@ package dev.mallard.stake;
 import java.math.BigInteger;
 
 /**
- * The bounds on how much of an RSM's stake may fail (the UpRight model, docs/ARCHITECTURE.md). The
- * two ends of a stream may use different models.
+ * The bounds on how much of an RSM's stake may fail (the UpRight model,
+ * docs/internals/ARCHITECTURE.md). The two ends of a stream may use different models.
  *
  * @param u the stake that may fail in any way without loss of liveness
  * @param r the stake that may be Byzantine without loss of safety; at most {@code u}, since

@@ -1,8 +1,8 @@
 package dev.mallard.stake;
 
 /**
- * Identifies a member of an RSM's validator set (docs/ARCHITECTURE.md) by its bridge key. The key
- * stays the same across epochs, whereas the member's index may change.
+ * Identifies a member of an RSM's validator set (docs/internals/ARCHITECTURE.md) by its bridge key.
+ * The key stays the same across epochs, whereas the member's index may change.
  *
  * @param rsm the RSM that the replica validates
  * @param key the address of the replica's bridge key

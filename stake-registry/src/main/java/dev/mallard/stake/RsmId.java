@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /**
  * Identifies a replicated state machine: a chain, or another cluster with its own consensus
- * (docs/ARCHITECTURE.md).
+ * (docs/internals/ARCHITECTURE.md).
  *
  * @param value a positive number; for an EVM chain its chain id, so that signatures and
  *     certificates are bound to that chain

@@ -2,7 +2,7 @@ package dev.mallard.stake;
 
 /**
  * Identifies one direction of traffic between two RSMs. Each stream numbers its entries and bundles
- * independently (docs/ARCHITECTURE.md).
+ * independently (docs/internals/ARCHITECTURE.md).
  *
  * @param source the RSM whose Outbox accepts the entries
  * @param destination the RSM whose Inbox executes them

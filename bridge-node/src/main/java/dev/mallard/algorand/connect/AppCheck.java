@@ -42,7 +42,8 @@ public final class AppCheck {
                     + " have programs that this release serves;")
                 + (" their administrator is " + globals.admin()),
             ""));
-    String remedy = "deploy a successor bridge, and move to it as docs/ALGORAND.md describes";
+    String remedy =
+        "deploy a successor bridge, and move to it as docs/operate/ALGORAND.md describes";
     AlgorandChain.oldContracts(globals)
         .ifPresent(old -> findings.addAll(Finding.weaknesses(part, old, remedy)));
     for (String shortened : ShortenedDelays.describe(globals.settings())) {

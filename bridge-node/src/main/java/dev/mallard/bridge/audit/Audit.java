@@ -102,7 +102,7 @@ public final class Audit {
           .add(
               "deployed contracts cannot be upgraded: holders avoid these weaknesses by moving to a"
                   + " successor bridge, between EVM chains with `mallard migrate`; for Algorand, see"
-                  + " \"Move to a successor\" in docs/ALGORAND.md");
+                  + " \"Move to a successor\" in docs/operate/ALGORAND.md");
     }
     if (!cut.first().isCanonical() || !cut.second().isCanonical()) {
       return Optional.empty();

@@ -81,7 +81,7 @@ public final class TrustWarnings {
             + (" contracts: " + old.weaknesses().getFirst() + "."),
         "`mallard audit` lists all weaknesses. If the bridge has a successor, move there: between"
             + " EVM chains, with `mallard migrate`; for Algorand, see \"Move to a successor\" in"
-            + " docs/ALGORAND.md.",
+            + " docs/operate/ALGORAND.md.",
         false);
   }
 

@@ -192,7 +192,7 @@ public final class CouncilClient {
           "the Council at "
               + council.getContractAddress()
               + " cannot count votes on these version 1 contracts, so no further role is handed to it:"
-              + " move to new contracts, as docs/UPGRADING.md describes");
+              + " move to new contracts, as docs/operate/UPGRADING.md describes");
     }
   }
 

@@ -36,8 +36,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Reports a stream's progress through the forgery recovery runbook in docs/SECURITY.md, and the
- * next step to take.
+ * Reports a stream's progress through the forgery recovery runbook in docs/reference/SECURITY.md,
+ * and the next step to take.
  */
 public final class RecoveryStatus {
   private static final int LISTED_MAX = 50;

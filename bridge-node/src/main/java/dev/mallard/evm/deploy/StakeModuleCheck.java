@@ -139,7 +139,7 @@ final class StakeModuleCheck {
         new Warning(
             problem,
             "if that lasts for more than a few blocks, the bridge no longer follows the"
-                + " chain's validators: see docs/STAKE.md"));
+                + " chain's validators: see docs/operate/STAKE.md"));
   }
 
   /** Warns if the set of a chain on which nothing is staked is trusted for longer than usual. */
@@ -153,7 +153,7 @@ final class StakeModuleCheck {
                     + RuleText.duration(trusting))
                 + ", longer than the default, so removed validators, who have no stake to lose, can"
                 + " forge payouts from those chains' escrows for longer",
-            "set rate limits on the other chains accordingly: see docs/STAKE.md"));
+            "set rate limits on the other chains accordingly: see docs/operate/STAKE.md"));
   }
 
   /**

@@ -23,7 +23,8 @@ public record Finding(
 
   /**
    * Identifies what was checked, whatever the result. Decisions depend on the code and the
-   * severity, never on the wording. Codes are released in JSON, and listed in docs/CODES.md.
+   * severity, never on the wording. Codes are released in JSON, and listed in
+   * docs/reference/CODES.md.
    */
   public enum Code {
     // An endpoint of the local chain.

@@ -26,7 +26,7 @@ public final class RestoreDiagnosis {
   public static final RestoreDiagnosis NONE = new RestoreDiagnosis(Optional.empty());
 
   private static final String REMEDY =
-      "`mallard mirror status PRIMARY COPY` confirms it; see docs/ETCD.md#replace-a-cluster";
+      "`mallard mirror status PRIMARY COPY` confirms it; see docs/operate/ETCD.md#replace-a-cluster";
   private static final Logger LOG = LoggerFactory.getLogger(RestoreDiagnosis.class);
 
   private final Optional<RsmId> ledger;

@@ -2,8 +2,9 @@ package dev.mallard.replica.port;
 
 /**
  * The event loop of a stream's source or destination end on one replica. It drives that end's state
- * machines one step at a time, so that none of them needs a lock (docs/ARCHITECTURE.md). Nothing
- * that blocks runs on it. A node implements it with a thread, the simulator in virtual time.
+ * machines one step at a time, so that none of them needs a lock (docs/internals/ARCHITECTURE.md).
+ * Nothing that blocks runs on it. A node implements it with a thread, the simulator in virtual
+ * time.
  *
  * <p>Work from peers ({@link #offer}) is refused beyond a limit. Completions of work that the loop
  * itself has requested ({@link #post}) are always accepted; the protocol's flow control bounds

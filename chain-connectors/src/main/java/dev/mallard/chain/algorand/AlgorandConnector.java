@@ -68,7 +68,7 @@ import java.util.stream.Stream;
 /**
  * Connects an Algorand network through algod's REST API. Every block is final. The Inbox accepts
  * entries before it executes them ([AVM-3]), so this connector also settles pending entries, from
- * the first call of {@link #onHeadHint} on. See docs/CONNECTORS.md.
+ * the first call of {@link #onHeadHint} on. See docs/integrate/CONNECTORS.md.
  */
 public final class AlgorandConnector implements ChainConnector {
   /** The cap on the end of a trusting period, which prevents an overflow in milliseconds. */

@@ -45,7 +45,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * Connects a CometBFT chain that has no contracts and runs the ABCI application in {@code
  * testnet/src/main/abci}. Every value read is proven against the app hash of a header that the
- * light client has verified. See docs/COMETBFT.md.
+ * light client has verified. See docs/integrate/COMETBFT.md.
  */
 public final class AbciConnector implements ChainConnector, ValidatorList {
   /** The maximum number of entries that one {@code readOutbox} call returns ([G-4]). */

@@ -3,7 +3,7 @@
  * called a ledger. {@link dev.mallard.chain.ledger.LedgerConnector} records in that log what the
  * Outbox and the Inbox record elsewhere: sent entries, accepted deliveries, and the state of each
  * stream. A new kind of ledger needs only an implementation of {@link
- * dev.mallard.chain.ledger.Ledger}; see {@code docs/CONNECTORS.md}.
+ * dev.mallard.chain.ledger.Ledger}; see {@code docs/integrate/CONNECTORS.md}.
  *
  * <p>A writer changes the ledger's state by appending the block with the next number, which fails
  * if that block already exists. That compare-and-set orders concurrent writers, and the loser

@@ -1,6 +1,6 @@
 /**
  * The interfaces that a plug-in implements to add a chain family or a ledger; see {@code
- * docs/CONNECTORS.md}.
+ * docs/integrate/CONNECTORS.md}.
  *
  * <p>A node finds providers with {@link java.util.ServiceLoader}. A {@link
  * dev.mallard.chain.spi.ConnectorProvider} first validates its settings without network access, and

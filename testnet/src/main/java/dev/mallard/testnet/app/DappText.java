@@ -20,8 +20,8 @@ final class DappText {
     Credentials user = Wallet.testCredentials(NetworkPlan.USER);
     List<String> lines = new ArrayList<>();
     String page = state.sides().getFirst().nodes().getFirst().restUrl();
-    lines.add("In a browser (docs/PAGE.md):  " + page);
-    lines.add("For dapps (docs/DAPPS.md):");
+    lines.add("In a browser (docs/hold/PAGE.md):  " + page);
+    lines.add("For dapps (docs/integrate/DAPPS.md):");
     for (NetworkState.Side side : state.sides()) {
       lines.add("  chain " + side.chainId() + "   " + side.rpcUrl());
       if (side.isAlgorand()) {

@@ -71,7 +71,7 @@ final class TestnetCommand extends DevCommand {
       NetworkState.Side comet = network.state().ledgers().getFirst();
       String to = "--chain=" + network.state().others(comet).getFirst().chainId();
       List<String> send = CometChain.command(comet.chainNodeOf(0), "send hello", to);
-      println("Send (docs/COMETBFT.md): " + String.join(" ", send));
+      println("Send (docs/integrate/COMETBFT.md): " + String.join(" ", send));
     } else {
       printLedgers(network.state().ledgers());
     }
@@ -79,7 +79,7 @@ final class TestnetCommand extends DevCommand {
   }
 
   private void printLedgers(List<NetworkState.Side> ledgers) {
-    println("Ledgers (docs/ETCD.md):");
+    println("Ledgers (docs/operate/ETCD.md):");
     for (NetworkState.Side side : ledgers) {
       println("  chain " + side.chainId() + "   " + side.rpcUrl());
       println("    " + String.join(" ", EtcdChain.ctl(side.chainNodeOf(0), "put KEY VALUE")));

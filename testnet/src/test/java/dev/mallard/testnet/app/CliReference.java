@@ -8,7 +8,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Renders docs/CLI.md from the help of every visible command. */
+/** Renders docs/reference/CLI.md from the help of every visible command. */
 final class CliReference {
   private static final int WIDTH = 110;
   private static final int BUILD_FAILED = 70;

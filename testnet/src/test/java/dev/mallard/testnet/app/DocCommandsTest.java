@@ -31,7 +31,7 @@ final class DocCommandsTest {
   @Test
   void everyDocumentedCommandAndOptionExists() throws IOException {
     Map<String, String> pages = MarkdownPages.all();
-    pages.remove("docs/CLI.md"); // Generated from the commands.
+    pages.remove("docs/reference/CLI.md"); // Generated from the commands.
     List<String> found = new ArrayList<>();
     pages.forEach(
         (path, page) -> problems(page).forEach(problem -> found.add(path + ": " + problem)));

@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs the examples in {@code docs/examples} as docs/DAPPS.md describes: in a separate folder, with
- * the packages that the build produces. Then runs docs/tutorials/first-application.md.
+ * Runs the examples in {@code docs/examples} as docs/integrate/DAPPS.md describes: in a separate
+ * folder, with the packages that the build produces. Then runs docs/tutorials/first-application.md.
  */
 final class DocExamples {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);

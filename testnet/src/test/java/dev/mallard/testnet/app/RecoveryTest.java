@@ -27,9 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows the recovery runbook of docs/SECURITY.md with real node processes and commands. During
- * the bridge's first epoch, an attacker uses one chain's validator keys to forge a payout from the
- * escrow on the other chain, which is the token's origin.
+ * Follows the recovery runbook of docs/reference/SECURITY.md with real node processes and commands.
+ * During the bridge's first epoch, an attacker uses one chain's validator keys to forge a payout
+ * from the escrow on the other chain, which is the token's origin.
  */
 @Tag("system")
 final class RecoveryTest {

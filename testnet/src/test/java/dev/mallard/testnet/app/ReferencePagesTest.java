@@ -13,8 +13,8 @@ final class ReferencePagesTest {
   private static void assertCurrent(String name, String generated) throws IOException {
     assertIterableEquals(
         generated.lines().toList(),
-        Files.readAllLines(Path.of("../docs", name)),
-        "docs/" + name + " is stale: run .ci/references");
+        Files.readAllLines(Path.of("../docs/reference", name)),
+        "docs/reference/" + name + " is stale: run .ci/references");
   }
 
   @Test

@@ -52,7 +52,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.web3j.abi.datatypes.Utf8String;
 
 /**
- * Watches real contracts, with each kind of forgery that docs/SECURITY.md names. Chain A forges.
+ * Watches real contracts, with each kind of forgery that docs/reference/SECURITY.md names. Chain A
+ * forges.
  */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

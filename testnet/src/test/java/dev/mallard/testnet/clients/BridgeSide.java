@@ -32,7 +32,8 @@ import java.util.stream.Stream;
 
 /**
  * One chain's half of a bridge: its contracts, and a bridge node for each of its validators. It is
- * set up only with the commands of docs/STAKE.md, whose output goes to {@code logs/commands.log}.
+ * set up only with the commands of docs/operate/STAKE.md, whose output goes to {@code
+ * logs/commands.log}.
  */
 final class BridgeSide implements AutoCloseable {
   static final int ADMIN = 0;
@@ -144,7 +145,7 @@ final class BridgeSide implements AutoCloseable {
     return firstPort + VALIDATORS.size() + validator;
   }
 
-  /** Configures the nodes for a remote test network, as {@code docs/CHAINS.md} advises. */
+  /** Configures the nodes for a remote test network, as {@code docs/operate/CHAINS.md} advises. */
   void acceptShortTrustingPeriod() throws IOException {
     for (int validator : VALIDATORS) {
       Files.writeString(

@@ -29,7 +29,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Tests the failover of a Kubernetes control plane to a three-member copy, following docs/ETCD.md.
+ * Tests the failover of a Kubernetes control plane to a three-member copy, following
+ * docs/operate/ETCD.md.
  */
 @Tag("system")
 @Tag("daily")
@@ -159,7 +160,7 @@ final class KubernetesFailoverTest {
 
   /**
    * Promotes the copy to primary and restores it from its own snapshot with a higher revision, as
-   * docs/ETCD.md prescribes while the API servers are stopped.
+   * docs/operate/ETCD.md prescribes while the API servers are stopped.
    *
    * @param lost a revision of the old primary that the copy never reached
    */

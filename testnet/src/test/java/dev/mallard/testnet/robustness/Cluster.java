@@ -180,7 +180,7 @@ final class Cluster implements AutoCloseable {
     startMembers();
   }
 
-  /** Bumps the revision by the steps in docs/ETCD.md. */
+  /** Bumps the revision by the steps in docs/operate/ETCD.md. */
   void bumpRevision(long amount) throws IOException {
     killNodes();
     awaitMembers();

@@ -26,7 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Fails over and back with the commands of docs/ETCD.md, and bumps the revision both times. */
+/**
+ * Fails over and back with the commands of docs/operate/ETCD.md, and bumps the revision both times.
+ */
 @Tag("system")
 final class FailbackTest {
 

@@ -415,7 +415,7 @@ final class ArchitectureTest {
 
   @Test
   void thePackageDiagramMatchesTheCode() throws IOException {
-    String page = Files.readString(SpecMapTest.ROOT.resolve("docs/ARCHITECTURE.md"));
+    String page = Files.readString(SpecMapTest.ROOT.resolve("docs/internals/ARCHITECTURE.md"));
     JavaClasses withoutGeneratedClient = all.that(not(resideInAnyPackage("dev.mallard.rest..")));
     assertEquals(List.of(), PackageDiagram.parse(page).errors(withoutGeneratedClient));
   }

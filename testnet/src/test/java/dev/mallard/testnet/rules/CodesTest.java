@@ -45,7 +45,7 @@ final class CodesTest {
     List<String> expected = Stream.of(pinned.strip().split("\\s+")).sorted().toList();
     assertEquals(expected, actual.sorted().toList());
     List<String> documented =
-        Files.readAllLines(SpecMapTest.ROOT.resolve("docs/CODES.md")).stream()
+        Files.readAllLines(SpecMapTest.ROOT.resolve("docs/reference/CODES.md")).stream()
             .dropWhile(line -> !line.equals("## " + heading))
             .skip(1)
             .takeWhile(line -> !line.startsWith("## "))
@@ -53,6 +53,6 @@ final class CodesTest {
             .map(line -> line.split("`", -1)[1])
             .sorted()
             .toList();
-    assertEquals(expected, documented, "docs/CODES.md");
+    assertEquals(expected, documented, "docs/reference/CODES.md");
   }
 }

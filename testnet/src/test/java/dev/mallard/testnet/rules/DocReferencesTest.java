@@ -21,7 +21,7 @@ final class DocReferencesTest {
 
   @Test
   void everyContractLimitIsASolidityConstant() throws IOException {
-    String page = Files.readString(DOCS.resolve("LIMITS.md"));
+    String page = Files.readString(DOCS.resolve("reference/LIMITS.md"));
     String section =
         page.substring(page.indexOf("## Contracts"), page.indexOf("## Demo and test networks"));
     assertEquals(Set.of(), unknownConstants(section, ".sol", "contracts-abi"));
@@ -29,7 +29,7 @@ final class DocReferencesTest {
 
   @Test
   void everyNodeLimitIsAJavaConstant() throws IOException {
-    String page = Files.readString(DOCS.resolve("LIMITS.md"));
+    String page = Files.readString(DOCS.resolve("reference/LIMITS.md"));
     String sections = page.substring(0, page.indexOf("## Contracts"));
     assertEquals(
         Set.of(),

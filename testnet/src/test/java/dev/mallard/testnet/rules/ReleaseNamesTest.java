@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that the docs name releases by version. */
 final class ReleaseNamesTest {
-  private static final String UPGRADING = "docs/UPGRADING.md";
+  private static final String UPGRADING = "docs/operate/UPGRADING.md";
   private static final Pattern TABLE = Pattern.compile("(?m)^\\| Release \\| Commit .*(\\n\\|.*)+");
 
   /** Matches a short or full commit id, but no number, address, checksum or shortened hash. */

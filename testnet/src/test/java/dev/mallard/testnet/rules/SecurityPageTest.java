@@ -13,11 +13,12 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests that every guarantee names a test, and that the test exists. A guarantee is a line of
- * docs/SECURITY.md that contains "cannot", or a row under "Invariants" in docs/CONTRACTS.md.
+ * docs/reference/SECURITY.md that contains "cannot", or a row under "Invariants" in
+ * docs/reference/CONTRACTS.md.
  */
 final class SecurityPageTest {
-  private static final Path PAGE = Path.of("../docs/SECURITY.md");
-  private static final Path AUDITORS_PAGE = Path.of("../docs/CONTRACTS.md");
+  private static final Path PAGE = Path.of("../docs/reference/SECURITY.md");
+  private static final Path AUDITORS_PAGE = Path.of("../docs/reference/CONTRACTS.md");
   private static final Pattern FORGE_TEST =
       Pattern.compile("`((?:test|testFuzz|invariant|check)_\\w+)`");
 

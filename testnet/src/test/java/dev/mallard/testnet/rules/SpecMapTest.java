@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that every clause of docs/PROTOCOL.md is cited by code that implements it and by a test
- * that exercises it, and that the docs link each clause tag to its clause.
+ * Tests that every clause of docs/internals/PROTOCOL.md is cited by code that implements it and by
+ * a test that exercises it, and that the docs link each clause tag to its clause.
  */
 final class SpecMapTest {
   private static final Pattern CLAUSE =
@@ -30,11 +30,11 @@ final class SpecMapTest {
   private static final Pattern MENTION = Pattern.compile("\\[([A-Z]+[0-9]*-[0-9]+)]");
   private static final Pattern TEST_TAG = Pattern.compile("@Tag\\(\"([A-Z]+[0-9]*-[0-9]+)\"\\)");
   static final Path ROOT = findRoot();
-  private static final Path PROTOCOL = ROOT.resolve("docs/PROTOCOL.md");
+  private static final Path PROTOCOL = ROOT.resolve("docs/internals/PROTOCOL.md");
 
   /**
-   * The number of clauses in docs/PROTOCOL.md for each tag prefix. The clauses with one prefix are
-   * numbered from 1, without gaps.
+   * The number of clauses in docs/internals/PROTOCOL.md for each tag prefix. The clauses with one
+   * prefix are numbered from 1, without gaps.
    */
   private static final Map<String, Integer> CLAUSES_BY_GROUP =
       Map.ofEntries(
@@ -116,8 +116,8 @@ final class SpecMapTest {
   void bareMisdirectedAndUnknownTagsAreFound() {
     String text =
         """
-        G-1, [G-2], [G-3](../PROTOCOL.md#g-4), [G-4](PROTOCOL.md#g-4), [UNKNOWN](../PROTOCOL.md#g-99)
-        [G-5](../PROTOCOL.md#g-5), `G-6`, ERC-20
+        G-1, [G-2], [G-3](../internals/PROTOCOL.md#g-4), [G-4](PROTOCOL.md#g-4), [UNKNOWN](../internals/PROTOCOL.md#g-99)
+        [G-5](../internals/PROTOCOL.md#g-5), `G-6`, ERC-20
         """;
     assertEquals(
         List.of("G-1", "G-2", "G-3", "G-4", "G-99"),
@@ -156,7 +156,9 @@ final class SpecMapTest {
     return new TreeSet<>(definitions());
   }
 
-  /** Returns the tags of the clauses that docs/PROTOCOL.md defines, including duplicates. */
+  /**
+   * Returns the tags of the clauses that docs/internals/PROTOCOL.md defines, including duplicates.
+   */
   private static List<String> definitions() {
     List<String> tags = new ArrayList<>();
     for (String line : read(PROTOCOL).split("\n", -1)) {
@@ -231,7 +233,7 @@ final class SpecMapTest {
 
   private static Path findRoot() {
     Path folder = Path.of("").toAbsolutePath();
-    while (folder != null && !Files.exists(folder.resolve("docs/PROTOCOL.md"))) {
+    while (folder != null && !Files.exists(folder.resolve("docs/internals/PROTOCOL.md"))) {
       folder = folder.getParent();
     }
     return java.util.Objects.requireNonNull(folder, "run this test inside the repository");

@@ -21,8 +21,8 @@ final class VersionTest {
           bridge-node/src/main/web/client/package.json  | "version": "VERSION"
           contracts-abi/src/main/npm/package.json       | "version": "VERSION"
           chain-connectors/examples/jdbc-ledger/pom.xml | <mallard.version>VERSION
-          docs/CONNECTORS.md                            | chain-connectors:VERSION
-          docs/DAPPS.md                                 | mallard-contracts-VERSION.tgz
+          docs/integrate/CONNECTORS.md                            | chain-connectors:VERSION
+          docs/integrate/DAPPS.md                                 | mallard-contracts-VERSION.tgz
           """)
   void theVersionMatchesThePom(String file, String text) throws IOException {
     Matcher version = Pattern.compile("<version>(.*)</version>").matcher(read("pom.xml"));

@@ -48,7 +48,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "`mallard deploy` installs a gateway and `mallard connect` links it. Start with",
-      "`mallard gateway status`; docs/GATEWAY.md has the guide."
+      "`mallard gateway status`; docs/integrate/GATEWAY.md has the guide."
     })
 public final class GatewayCommand extends CommandGroup {
 

@@ -27,7 +27,7 @@ final class LimitOptions extends CommandSupport implements LimitChoices {
 
   static final String QUEUE_HELP =
       "Current contracts apply the limit to small and to large payouts separately, so the total"
-          + " paid out can be twice the limit: see docs/TOKENS.md.";
+          + " paid out can be twice the limit: see docs/integrate/TOKENS.md.";
 
   private static final String NONE = "none";
   private static final int REFILL_HOURS_MAX = 24 * 365;

@@ -12,7 +12,7 @@ import java.util.List;
 /**
  * The result of one check, which is also an element of the {@code check --json} output.
  *
- * @param code identifies the check, as listed in docs/CODES.md
+ * @param code identifies the check, as listed in docs/reference/CODES.md
  * @param name the subject of the check
  * @param detail what the check observed
  * @param remedy the advice on how to fix the problem, or an empty string if the result is OK

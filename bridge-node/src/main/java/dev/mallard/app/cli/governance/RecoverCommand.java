@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
     footer = {
       "",
       "Each command needs both chain files, and up-to-date RPCs that have all logs since the",
-      "deployment. Start with `mallard recover status`; docs/SECURITY.md has the runbook."
+      "deployment. Start with `mallard recover status`; docs/reference/SECURITY.md has the runbook."
     })
 public final class RecoverCommand extends CommandGroup {
 

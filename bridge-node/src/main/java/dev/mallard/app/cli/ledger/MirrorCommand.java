@@ -211,6 +211,6 @@ public final class MirrorCommand extends CommandGroup {
         "       --data-dir NEW --name NAME --initial-advertise-peer-urls URL --initial-cluster"
             + " NAME=URL,...",
         "  4. Start the members on the new folders, then the nodes, then the clients.",
-        "`mirror status` warns until then. See docs/ETCD.md#failover.");
+        "`mirror status` warns until then. See docs/operate/ETCD.md#failover.");
   }
 }

@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
     footer = {
       "",
       "Needs no stake and no bridge node. Without the guardian's key it only alerts.",
-      "It never resumes and never slashes. docs/WATCHER.md lists the alerts.",
+      "It never resumes and never slashes. docs/operate/WATCHER.md lists the alerts.",
       "Put options with secrets into a file, and give it as @FILE."
     })
 public final class WatchCommand extends BaseCommand {

@@ -57,7 +57,7 @@ final class WatchTimes extends CommandSupport {
   WatchSettings settings(int quorum, boolean hasGuardian) {
     require(
         !hasGuardian || pauseUnchecked != null,
-        "decide whether to pause when an entry cannot be checked: add --pause-unchecked SECONDS or --pause-unchecked never (see docs/WATCHER.md)");
+        "decide whether to pause when an entry cannot be checked: add --pause-unchecked SECONDS or --pause-unchecked never (see docs/operate/WATCHER.md)");
     return new WatchSettings(
         quorum,
         seconds("--poll", poll, 1),

@@ -11,7 +11,7 @@ import dev.mallard.stake.StreamId;
  */
 public record StreamFault(StreamId stream, String text, boolean isReorg) {
   private static final String REORG_RUNBOOK =
-      "\"Recover from a reorg of finalized blocks\" in docs/TROUBLESHOOTING.md";
+      "\"Recover from a reorg of finalized blocks\" in docs/operate/TROUBLESHOOTING.md";
 
   /**
    * Returns the fault for an Inbox that has executed entries which the source's Outbox does not
@@ -25,7 +25,7 @@ public record StreamFault(StreamId stream, String text, boolean isReorg) {
             + (" executed did not match what " + source + " sent: ")
             + ("a reorg of finalized blocks on " + source + " or a forgery")
             + (stream.executed() > stream.sent() ? ", unless the source's RPC is out of sync" : "")
-            + ("; see " + REORG_RUNBOOK + ", and the runbook in docs/SECURITY.md"),
+            + ("; see " + REORG_RUNBOOK + ", and the runbook in docs/reference/SECURITY.md"),
         /* isReorg= */ false);
   }
 

@@ -85,6 +85,6 @@ public record RevisionBump(long floor, long amount, boolean isKubernetes) {
             + " former primary misses changes",
         "restore a snapshot of this cluster with "
             + options()
-            + ", see docs/ETCD.md#failover; or restart all watchers, and pass --dismiss");
+            + ", see docs/operate/ETCD.md#failover; or restart all watchers, and pass --dismiss");
   }
 }

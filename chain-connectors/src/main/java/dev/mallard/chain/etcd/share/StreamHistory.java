@@ -53,6 +53,6 @@ public final class StreamHistory {
             "give chain "
                 + restored.rsm()
                 + " a new id and ledger prefix, and start again: see"
-                + " docs/ETCD.md#replace-a-cluster"));
+                + " docs/operate/ETCD.md#replace-a-cluster"));
   }
 }

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * A local CometBFT chain that runs the application of docs/COMETBFT.md, with one chain node per
- * validator.
+ * A local CometBFT chain that runs the application of docs/integrate/COMETBFT.md, with one chain
+ * node per validator.
  */
 public final class CometChain extends LocalChain {
   /** The build recipe of the application, whose executable is also its command-line client. */

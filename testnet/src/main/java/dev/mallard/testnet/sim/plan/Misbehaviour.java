@@ -5,8 +5,9 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * A way in which a Byzantine replica deviates from the protocol (see docs/ARCHITECTURE.md). A
- * replica may combine several, alone or in collusion with other replicas.
+ * A way in which a Byzantine replica deviates from the protocol (see
+ * docs/internals/ARCHITECTURE.md). A replica may combine several, alone or in collusion with other
+ * replicas.
  */
 public enum Misbehaviour {
   /** Acknowledges bundles that it does not hold. */

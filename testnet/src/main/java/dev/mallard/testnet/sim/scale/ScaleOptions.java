@@ -60,7 +60,7 @@ public record ScaleOptions(
         percent -> check("percent of the stake silent", percent, 0, SILENT_PERCENT_MAX));
   }
 
-  /** Returns the options used for docs/SCALE.md, from 4 to 1,000 replicas per chain. */
+  /** Returns the options used for docs/reference/SCALE.md, from 4 to 1,000 replicas per chain. */
   public static ScaleOptions defaults() {
     return new ScaleOptions(
         List.of(4, 10, 19, 50, 100, 300, 1000),

@@ -9,7 +9,7 @@ import java.util.Locale;
 
 /**
  * Simulates the protocol at several validator set sizes and reports its cost ({@code
- * docs/SCALE.md}).
+ * docs/reference/SCALE.md}).
  */
 public final class ScaleRun {
   private ScaleRun() {}

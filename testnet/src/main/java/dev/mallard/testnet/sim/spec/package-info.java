@@ -1,6 +1,6 @@
 /**
- * The clauses of docs/PROTOCOL.md that the simulator checks, with their coverage counts and
- * violations.
+ * The clauses of docs/internals/PROTOCOL.md that the simulator checks, with their coverage counts
+ * and violations.
  *
  * <p>Each check names its clause. A violation thus points to the specification, and a count of zero
  * reveals a clause that no run exercised.
