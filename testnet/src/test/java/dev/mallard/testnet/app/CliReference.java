@@ -2,16 +2,28 @@ package dev.mallard.testnet.app;
 
 import dev.mallard.app.cli.ExitCode;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
+import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** Renders docs/reference/CLI.md from the help of every visible command. */
 final class CliReference {
   private static final int WIDTH = 110;
   private static final int BUILD_FAILED = 70;
+
+  /** An option is described only once if this many commands give it the same help. */
+  private static final int COMMON_USES_MIN = 4;
+
   private static final String INTRODUCTION =
       """
       # Command-line reference
@@ -59,7 +71,16 @@ final class CliReference {
                   .findFirst()
                   .orElse("")));
     }
-    appendHelp(root, page);
+    List<OptionSpec> common = commonOptions(root);
+    root.getCommandSpec().usageMessage().autoWidth(false).width(WIDTH);
+    page.append(
+        "\n## Common options\n\nA command takes the options in its usage line. Those that its section does not describe are here.\n");
+    appendText(
+        new Help(root.getCommandSpec(), Help.defaultColorScheme(Ansi.OFF))
+            .optionListExcludingGroups(common),
+        page);
+    Set<String> described = common.stream().map(CliReference::helpOf).collect(Collectors.toSet());
+    tree(root).forEach(command -> appendHelp(command, described, page));
     return page.toString();
   }
 
@@ -67,16 +88,52 @@ final class CliReference {
     return ReferencePages.row(Integer.toString(code), meaning);
   }
 
-  private static void appendHelp(CommandLine command, StringBuilder page) {
+  /** Returns the most frequent meaning of each option that many commands share. */
+  private static List<OptionSpec> commonOptions(CommandLine root) {
+    Map<String, OptionSpec> common = new TreeMap<>();
+    tree(root)
+        .flatMap(CliReference::options)
+        .collect(Collectors.groupingBy(CliReference::helpOf, TreeMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .filter(uses -> uses.size() >= COMMON_USES_MIN)
+        .sorted(Comparator.comparingInt(List::size))
+        .forEach(uses -> common.put(uses.getFirst().longestName(), uses.getFirst()));
+    return List.copyOf(common.values());
+  }
+
+  private static Stream<OptionSpec> options(CommandLine command) {
+    return command.getCommandSpec().options().stream().filter(option -> !option.hidden());
+  }
+
+  private static String helpOf(OptionSpec option) {
+    return option.longestName()
+        + " "
+        + option.paramLabel()
+        + " "
+        + String.join(" ", option.description());
+  }
+
+  private static void appendHelp(CommandLine command, Set<String> described, StringBuilder page) {
     CommandSpec spec = command.getCommandSpec();
+    List<OptionSpec> own =
+        spec.options().stream().filter(option -> !described.contains(helpOf(option))).toList();
     spec.usageMessage().autoWidth(false).width(WIDTH);
-    page.append("\n## ").append(spec.qualifiedName()).append("\n\n```text\n");
     command
-        .getUsageMessage(Ansi.OFF)
-        .lines()
-        .forEach(line -> page.append(line.stripTrailing()).append('\n'));
+        .getHelpSectionMap()
+        .put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, help -> help.optionListExcludingGroups(own));
+    page.append("\n## ").append(spec.qualifiedName()).append('\n');
+    appendText(command.getUsageMessage(Ansi.OFF), page);
+  }
+
+  private static void appendText(String text, StringBuilder page) {
+    page.append("\n```text\n");
+    text.lines().forEach(line -> page.append(line.stripTrailing()).append('\n'));
     page.append("```\n");
-    children(command).forEach(child -> appendHelp(child, page));
+  }
+
+  private static Stream<CommandLine> tree(CommandLine command) {
+    return Stream.concat(Stream.of(command), children(command).flatMap(CliReference::tree));
   }
 
   private static Stream<CommandLine> children(CommandLine command) {
