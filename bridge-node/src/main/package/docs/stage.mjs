@@ -1,4 +1,5 @@
 // Copies the manual, and the files that it links to, into bridge-node/target/package-docs in the package's layout.
+// With --site it writes to target/book/src.
 import { copyFileSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { listTree } from './files.mjs';
@@ -20,7 +21,7 @@ const LAYOUT = {
 };
 
 const root = join(import.meta.dirname, '../../../../..');
-const output = join(root, 'bridge-node/target/package-docs');
+const output = join(root, process.argv[2] === '--site' ? 'target/book/src' : 'bridge-node/target/package-docs');
 const shipped = new Map(
   Object.entries(LAYOUT).flatMap(([from, to]) => listTree(root, from).map((path) => [path, to + path.slice(from.length)])),
 );
