@@ -164,6 +164,17 @@ class StoreFolderTest {
   }
 
   @Test
+  void theRemedyForADamagedStoreForbidsAnOldCopy() throws Exception {
+    fill();
+    putMeta("identity", new byte[] {1, 0, 0});
+    assertRefused(
+        folder(),
+        StoreFixtures.identity(),
+        "set data-folder to a new, empty folder.",
+        "Never restore an old copy");
+  }
+
+  @Test
   @Tag("G-3")
   void aDamagedWriteAheadLogIsRefusedAndNotTruncated() throws Exception {
     fill();

@@ -14,8 +14,9 @@ public final class StoreFailures {
   /** The advice to the operator of a damaged store. */
   public static final String REMEDY_DAMAGED =
       "Nothing was repaired. Keep the folder: it records what this validator signed. Stop the node and check the disk; then"
-          + " set data-folder to a copy made while the node was stopped, or to a new folder. The replica then counts as failed"
-          + " (part of u) until it has caught up";
+          + " set data-folder to a new, empty folder. Never restore an old copy: it lacks recent signatures and acknowledged"
+          + " bundles. The node counts as faulty until it has caught up, so recover one node at a time; see"
+          + " docs/operate/TROUBLESHOOTING.md#back-up-and-recover-a-node";
 
   private static final String REMEDY_SPACE =
       "Free space (or raise the quota) and restart the node; nothing that was acknowledged is lost";
