@@ -106,7 +106,7 @@ export function statusOf(chains, isHalfAway, began) {
       inFlight: 0,
       waitsOn:
         waiting && !i
-          ? 'Acknowledgements of more than a third of the stake of Southchain; 2 of its 4 validators are offline.'
+          ? 'Acknowledgements of at least a third of the stake of Southchain; 2 of its 4 validators are offline.'
           : '',
       halted: '',
       ...(i

@@ -84,7 +84,7 @@ public final class StakeSelection {
     feedback.warn(
         ("with --trusting-days, other chains trust a validator set for "
                 + RuleText.duration(period))
-            + ", unless its successor reaches them first. Until then, 2/3 of its validators can forge"
+            + ", unless its successor reaches them first. Until then, over 2/3 of its validators can forge"
             + " messages, also after they were voted out, and they have no stake to lose");
   }
 

@@ -29,7 +29,7 @@ public record ContractsVersion(long major, long minor) {
   private static final List<String> WEAKNESSES_OF_1 =
       List.of(
           "the administrator can take locked tokens without notice, and destroy delayed payouts",
-          "an owner who bonds 2/3 of the stake can become the administrator within a day",
+          "an owner who bonds over 2/3 of the stake can become the administrator within a day",
           "a forgery in the first epoch cannot be slashed, and any forgery ends the stream",
           "deposits are accepted after the remote validator set has expired",
           "a bridge key that also serves another deployment can be slashed for true statements");

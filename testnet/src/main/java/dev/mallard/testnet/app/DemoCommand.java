@@ -100,7 +100,7 @@ final class DemoCommand extends DevCommand {
   @Option(
       names = "--forgery",
       description =
-          "Instead, let two thirds of one chain forge a payout, which `mallard watch` must stop.")
+          "Instead, let over 2/3 of one chain forge a payout, which `mallard watch` must stop.")
   private boolean isForgery;
 
   private enum App {

@@ -59,7 +59,7 @@ import picocli.CommandLine.Parameters;
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
-      "A validator creates a proposal. Once 2/3 of the stake has approved it, it is delayed by the",
+      "A validator creates a proposal. Once over 2/3 of the stake has approved it, it is delayed by the",
       "minimum epoch duration, and the next `approve` then executes it. Withdrawing approvals",
       "during the delay can stop it."
     })
