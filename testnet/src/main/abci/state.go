@@ -14,7 +14,7 @@ type (
 	blob    = hexutil.Bytes
 )
 
-// state is a draft: changes on top of a root, or of another draft. Values are JSON. docs/integrate/COMETBFT.md lists the keys.
+// state is a draft: changes on top of a root, or of another draft. Values are JSON. README.md lists the keys.
 type state struct {
 	below   func(key string) []byte
 	changes map[string][]byte

@@ -35,7 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A running ABCI chain with one real process per validator, driven by the commands that
- * docs/integrate/COMETBFT.md describes.
+ * testnet/src/main/abci/README.md describes.
  */
 public final class AbciChain implements AutoCloseable {
   static final Duration TIMEOUT = Duration.ofMinutes(2);

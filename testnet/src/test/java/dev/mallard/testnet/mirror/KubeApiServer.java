@@ -37,7 +37,7 @@ final class KubeApiServer implements AutoCloseable {
   KubeApiServer(NetworkFolder folder, int port) throws IOException, GeneralSecurityException {
     assertTrue(
         CommandResult.run(List.of(PROGRAM, "--version")).isSuccess(),
-        "kube-apiserver is not on the PATH: see CONTRIBUTING.md, or run .ci/run, which installs"
+        "kube-apiserver is not on the PATH: see testnet/README.md, or run .ci/run, which installs"
             + " it");
     this.folder = folder;
     this.port = port;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs seeded {@link Scenario}s, several at a time. A seed fixes the faults and the client's random
- * choices, but not the timing. CONTRIBUTING.md lists the system properties.
+ * choices, but not the timing. testnet/README.md lists the system properties.
  */
 @Tag("system")
 @Tag("daily")
