@@ -12,17 +12,20 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A real kube-apiserver on loopback, and an administrator's client for it. */
-final class KubeApiServer implements AutoCloseable {
+public final class KubeApiServer implements AutoCloseable {
   private static final String PROGRAM = "kube-apiserver";
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
@@ -30,11 +33,13 @@ final class KubeApiServer implements AutoCloseable {
   private final int port;
   private final CertificateAuthority authority;
   private final CertificateAuthority.Identity identity;
+  private final CertificateAuthority.Identity admin;
   private final HttpClient http;
   private Optional<ChildProcess> process = Optional.empty();
 
   /** Prepares the certificates and the client, without starting the server. */
-  KubeApiServer(NetworkFolder folder, int port) throws IOException, GeneralSecurityException {
+  public KubeApiServer(NetworkFolder folder, int port)
+      throws IOException, GeneralSecurityException {
     assertTrue(
         CommandResult.run(List.of(PROGRAM, "--version")).isSuccess(),
         "kube-apiserver is not on the PATH: see testnet/README.md, or run .ci/run, which installs"
@@ -43,15 +48,16 @@ final class KubeApiServer implements AutoCloseable {
     this.port = port;
     this.authority = new CertificateAuthority(folder.chains().resolve("kubernetes-ca"));
     this.identity = authority.issue("apiserver", "CN=kube-apiserver");
+    this.admin = authority.issue("admin", "O=system:masters,CN=admin");
     this.http =
         HttpClient.newBuilder()
-            .sslContext(authority.context(authority.issue("admin", "O=system:masters,CN=admin")))
+            .sslContext(authority.context(admin))
             .version(HttpClient.Version.HTTP_1_1)
             .build();
   }
 
   /** Starts the server on an etcd cluster, and waits until it is ready. */
-  void start(Site storage, String... options) throws IOException {
+  public void start(Site storage, String... options) throws IOException {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -78,24 +84,52 @@ final class KubeApiServer implements AutoCloseable {
         "kube-apiserver is ready", () -> assertEquals(200, statusOf("/readyz"), started::logTail));
   }
 
+  /** Writes a kubeconfig that names only this server and its administrator. */
+  public Path writeKubeconfig() throws IOException {
+    return Files.writeString(
+        Files.createTempFile(folder.chains(), "kubeconfig", ".yaml"),
+        String.format(
+            Locale.ROOT,
+            """
+            apiVersion: v1
+            kind: Config
+            clusters: [{name: test, cluster: {server: "%s", certificate-authority: "%s"}}]
+            users: [{name: admin, user: {client-certificate: "%s", client-key: "%s"}}]
+            contexts: [{name: test, context: {cluster: test, user: admin}}]
+            current-context: test
+            """,
+            uri(""),
+            authority.file(),
+            admin.certificateFile(),
+            admin.keyFile()));
+  }
+
   void kill() {
     process.ifPresent(ChildProcess::killNow);
   }
 
-  int statusOf(String path) throws IOException, InterruptedException {
+  public int statusOf(String path) throws IOException, InterruptedException {
     return http.send(request(path).build(), HttpResponse.BodyHandlers.discarding()).statusCode();
   }
 
-  JsonNode get(String path) throws IOException, InterruptedException {
+  public JsonNode get(String path) throws IOException, InterruptedException {
     return send(request(path), 200);
   }
 
-  JsonNode create(String collection, String json) throws IOException, InterruptedException {
+  public JsonNode create(String collection, String json) throws IOException, InterruptedException {
     return send(
         request(collection)
             .header("Content-Type", "application/json")
             .POST(HttpRequest.BodyPublishers.ofString(json)),
         201);
+  }
+
+  public void patch(String path, String json) throws IOException, InterruptedException {
+    send(
+        request(path)
+            .header("Content-Type", "application/merge-patch+json")
+            .method("PATCH", HttpRequest.BodyPublishers.ofString(json)),
+        200);
   }
 
   void delete(String path) throws IOException, InterruptedException {

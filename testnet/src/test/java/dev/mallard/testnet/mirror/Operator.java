@@ -12,13 +12,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Runs {@code mallard} commands in this process, and waits for their effects. */
-final class Operator {
+public final class Operator {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private Operator() {}
 
   /** Runs a command that must succeed, and returns its output. */
-  static String mallard(String... arguments) throws IOException {
+  public static String mallard(String... arguments) throws IOException {
     return CommandResult.mallard((Object[]) arguments).orThrow();
   }
 
@@ -35,7 +35,7 @@ final class Operator {
    * Retries assertions until they pass. On a timeout, throws an error whose cause is their last
    * failure.
    */
-  static void eventually(String description, Executable assertions) {
+  public static void eventually(String description, Executable assertions) {
     AtomicReference<Throwable> last = new AtomicReference<>();
     try {
       waitForProcess(

@@ -39,12 +39,12 @@ import java.util.stream.Stream;
  * with mutual TLS and without etcd's own authentication. Tests start and stop each process
  * themselves.
  */
-final class Site implements AutoCloseable {
+public final class Site implements AutoCloseable {
   /**
    * The number of ports per host. In order: etcd clients, etcd peers, bridge peers and the REST
    * API.
    */
-  static final int HOST_PORTS = 4;
+  public static final int HOST_PORTS = 4;
 
   private static final int PAGE_KEYS = 1_000;
 
@@ -62,7 +62,7 @@ final class Site implements AutoCloseable {
    * Prepares a site without starting its members or nodes, and builds etcd if it is not cached. The
    * site uses {@link #HOST_PORTS} consecutive ports per member, starting at {@code firstPort}.
    */
-  Site(NetworkFolder folder, int id, int members, int firstPort)
+  public Site(NetworkFolder folder, int id, int members, int firstPort)
       throws IOException, GeneralSecurityException, StartFailedException {
     this.folder = folder;
     this.id = id;
@@ -223,7 +223,7 @@ final class Site implements AutoCloseable {
         "--etcd-keyfile=" + clientIdentity.keyFile());
   }
 
-  void startMembers() throws IOException {
+  public void startMembers() throws IOException {
     for (Host host : hosts) {
       host.startMember();
     }

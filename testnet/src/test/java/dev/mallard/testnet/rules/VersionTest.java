@@ -19,6 +19,8 @@ final class VersionTest {
           CHANGELOG.md                                  | ## VERSION
           bridge-node/src/main/package/Dockerfile       | =VERSION
           bridge-node/src/main/web/client/package.json  | "version": "VERSION"
+          bridge-node/src/main/package/helm/mallard/Chart.yaml | version: VERSION
+          bridge-node/src/main/package/helm/mallard/Chart.yaml | appVersion: VERSION
           contracts-abi/src/main/npm/package.json       | "version": "VERSION"
           chain-connectors/examples/jdbc-ledger/pom.xml | <mallard.version>VERSION
           docs/integrate/CONNECTORS.md                            | chain-connectors:VERSION
