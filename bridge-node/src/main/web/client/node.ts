@@ -81,11 +81,14 @@ export class NodeApi {
     if (response.ok) return response;
     type Problem = { type?: string; title?: string; detail?: string; remedy?: string; unknown?: Unknown };
     const problem: Problem = (await response.json().catch(() => null)) ?? {};
+    // A node's own 503 has problem details; a reverse proxy's error page has none.
+    const { status } = response;
+    if (status === 502 || status === 504 || (status === 503 && !problem.detail)) throw unreachable({ status });
     throw new MallardError(
       'node-refused',
-      problem.detail ?? problem.title ?? `The bridge node answered with status ${response.status}.`,
+      problem.detail ?? problem.title ?? `The bridge node answered with status ${status}.`,
       problem.remedy ?? 'Try again in a moment.',
-      { status: response.status, problem: problem.type, unknown: problem.unknown },
+      { status, problem: problem.type, unknown: problem.unknown },
     );
   }
 }
@@ -104,9 +107,14 @@ function parse(json: string): unknown {
 
 function away(cause: unknown): never {
   if (cause instanceof SyntaxError) throw noNode();
-  throw new MallardError(
+  throw unreachable();
+}
+
+function unreachable(details: { status?: number } = {}): MallardError {
+  return new MallardError(
     'node-away',
     'The bridge node is unreachable.',
     'Messages in flight are not lost. Try again in a moment, or use another node.',
+    details,
   );
 }

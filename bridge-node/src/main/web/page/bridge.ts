@@ -4,7 +4,8 @@ import { sleep } from '../client/message.js';
 import { NodeApi } from '../client/node.js';
 import { Cell } from './cell.js';
 
-const TOKEN_KEY = 'mallard-token';
+/** Nodes under different paths of one origin share the storage, and must not be sent each other's tokens. */
+const TOKEN_KEY = `mallard-token ${location.pathname}`;
 const DEPLOYMENT_MILLIS = 15_000;
 
 /** The bridge by way of the node that serves this page. Its deployment is empty until the node has told it. */
@@ -15,7 +16,7 @@ export const deploymentError = new Cell<MallardError | undefined>(undefined);
 export const isAway = new Cell(false);
 
 function reader(deployment = EMPTY): Mallard {
-  return new Mallard(new NodeApi('', sessionStorage.getItem(TOKEN_KEY) ?? undefined), deployment);
+  return new Mallard(new NodeApi('.', sessionStorage.getItem(TOKEN_KEY) ?? undefined), deployment);
 }
 
 /** The node's token, until the tab is closed. */

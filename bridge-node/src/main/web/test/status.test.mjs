@@ -47,6 +47,14 @@ for (const [name, { message, status }] of Object.entries(suite.older)) {
   });
 }
 
+test('a proxy’s error means that the node is unreachable, but the node’s own 503 does not', async (t) => {
+  const busy = { status: 503, detail: 'Too many reads are waiting.' };
+  for (const body of [{ status: 502 }, { status: 503 }, { status: 504 }, busy]) {
+    const mallard = await connect((await serve(t, [body])).url);
+    await assert.rejects(mallard.peers(), { kind: body === busy ? 'node-refused' : 'node-away', status: body.status });
+  }
+});
+
 // The timeout is below the 40 s after which the client gives up on a silent event stream.
 describe('following', { concurrency: true, timeout: 35_000 }, () => {
   for (const [name, { nodes, end }] of Object.entries(suite.following)) {

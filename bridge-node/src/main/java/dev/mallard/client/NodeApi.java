@@ -33,6 +33,9 @@ import tools.jackson.databind.json.JsonMapper;
 public final class NodeApi implements BundleSource {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+  /** Also covers a name's look-up and a new JVM's first TLS handshake. */
+  private static final Duration REMOTE_TIMEOUT = Duration.ofSeconds(20);
+
   /**
    * How long a request waits for a busy node, which asks for a pause of one second. A node that is
    * not ready asks for five, and that response is returned at once.
@@ -41,6 +44,8 @@ public final class NodeApi implements BundleSource {
 
   private static final int UNAUTHORIZED = 401;
   private static final int NOT_FOUND = 404;
+  private static final int BAD_GATEWAY = 502;
+  private static final int GATEWAY_TIMEOUT = 504;
   private static final Duration BUNDLES_TIMEOUT = Duration.ofSeconds(30);
   private static final int BUNDLES_BYTES_MAX = 4 << 20;
 
@@ -99,6 +104,13 @@ public final class NodeApi implements BundleSource {
     return new NodeApi(
         url,
         token.isEmpty() ? node : node.withHeader(HttpEndpoint.AUTHORIZATION, "Bearer " + token));
+  }
+
+  /** Returns a client for a node that a user has named, which may be behind a reverse proxy. */
+  public static NodeApi remote(URI url) {
+    String base = url.toString().replaceAll("/+$", "");
+    return new NodeApi(
+        base, new HttpEndpoint(URI.create(base), REMOTE_TIMEOUT, RESPONSE_BYTES_MAX));
   }
 
   @Override
@@ -284,10 +296,17 @@ public final class NodeApi implements BundleSource {
   }
 
   private static IOException describe(HttpStatusException refusal) {
+    String status = "responds with status " + refusal.status();
+    if (refusal.redirectLocation().isPresent()) {
+      return new IOException(status + ", a redirect: give the final URL, with its scheme and path");
+    }
     return new IOException(
-        refusal.status() == HttpStatusException.TOO_MANY_REQUESTS
-            ? "is rate limiting requests: run this command again"
-            : "responds with status " + refusal.status());
+        switch (refusal.status()) {
+          case HttpStatusException.TOO_MANY_REQUESTS ->
+              "is rate limiting requests: run this command again";
+          case BAD_GATEWAY, GATEWAY_TIMEOUT -> "does not respond: its proxy " + status;
+          default -> status;
+        });
   }
 
   /** Each request has its own throttle, because a node's refusal concerns only one route. */

@@ -63,9 +63,8 @@ public final class NodeUrlOptions extends CommandSupport {
     for (URI url : urls) {
       require(
           url.getRawQuery() == null && url.getRawUserInfo() == null,
-          "--node takes a URL without user, password and query: http://HOST:PORT");
-      NodeApi api = new NodeApi(url.toString().replaceAll("/+$", ""));
-      nodes.add(new Node(api, Optional.empty()));
+          "--node takes a URL without user, password and query: http://HOST:PORT or https://HOST/PATH");
+      nodes.add(new Node(NodeApi.remote(url), Optional.empty()));
     }
     return nodes;
   }
