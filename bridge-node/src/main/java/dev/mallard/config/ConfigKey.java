@@ -45,6 +45,7 @@ final class ConfigKey {
   static final String API_TOKEN_FILE = key("api.token-file", Echo.NEVER);
   static final String API_PUBLIC = key("api.public");
   static final String API_ALLOWED_ORIGINS = key("api.allowed-origins");
+  static final String API_TRUSTED_PROXIES = key("api.trusted-proxies");
   static final String API_ALGORAND_WALLETS = key("api.algorand-wallets");
   static final String API_CHAIN_FILES = key("api.chain-files");
 

@@ -193,7 +193,8 @@ final class ConfigReader {
                     ORIGIN_REMEDY,
                     ConfigReader::origin),
                 fields.files(ConfigKey.API_CHAIN_FILES, CHAINS_MAX, "chain files"),
-                MobileWallet.read(fields)));
+                MobileWallet.read(fields),
+                TrustedProxies.read(fields)));
     if (api.isPresent() && !api.get().isLoopback() && !fields.has(ConfigKey.API_TOKEN_FILE)) {
       fields.note(
           ConfigKey.API_TOKEN_FILE,

@@ -228,7 +228,8 @@ public record NodeConfig(
       boolean isPublic,
       List<String> allowedOrigins,
       List<Path> chainFiles,
-      List<MobileWallet> algorandWallets) {
+      List<MobileWallet> algorandWallets,
+      TrustedProxies trustedProxies) {
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.[0-9]{1,3}){3}|::1");
 
     public Api {
@@ -245,12 +246,26 @@ public record NodeConfig(
         boolean isPublic,
         List<String> allowedOrigins,
         List<Path> chainFiles) {
-      this(host, port, tokenFile, isPublic, allowedOrigins, chainFiles, List.of());
+      this(
+          host,
+          port,
+          tokenFile,
+          isPublic,
+          allowedOrigins,
+          chainFiles,
+          List.of(),
+          TrustedProxies.LOOPBACK);
     }
 
     /** Creates settings for a non-public API without extra origins or chain files. */
     public Api(String host, int port, Optional<Path> tokenFile) {
       this(host, port, tokenFile, false, List.of(), List.of());
+    }
+
+    /** Returns these settings with other trusted proxies. */
+    public Api withTrustedProxies(TrustedProxies proxies) {
+      return new Api(
+          host, port, tokenFile, isPublic, allowedOrigins, chainFiles, algorandWallets, proxies);
     }
 
     /**

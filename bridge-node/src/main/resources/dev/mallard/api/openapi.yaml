@@ -22,6 +22,7 @@ info:
       token is configured, every path except those below `/health` requires `Authorization: Bearer TOKEN`. With
       `api.public`, the operations tagged `messages` or `bridge`, `/openapi.yaml` and the web UI at `/` require no token.
     * Cross-origin requests are refused (`403`) unless `api.allowed-origins` lists their origin.
+    * A client's address is taken from `X-Forwarded-For` only if `api.trusted-proxies` lists the proxy (default: loopback).
     * Limits: no request bodies; 2048 bytes for the request line and 8192 for the headers; 200 requests per second per
       client address (`429` with `Retry-After` above that). Each connection serves one request, with timeouts of 30 seconds
       for sending the request and 30 for reading the response. When there are too many connections, the oldest connection of

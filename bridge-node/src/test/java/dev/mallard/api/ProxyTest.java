@@ -1,27 +1,26 @@
 package dev.mallard.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.api.http.ApiLimits;
-import dev.mallard.api.http.Client;
 import dev.mallard.api.http.EventLimits;
 import dev.mallard.config.NodeConfig;
-import io.netty.handler.codec.http.DefaultHttpHeaders;
-import io.netty.handler.codec.http.HttpHeaders;
+import dev.mallard.config.TrustedProxies;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.yaml.snakeyaml.Yaml;
 
-/** Tests a public node behind a reverse proxy, set up as docs/operate/SETUP.md describes. */
+/** Tests a public node behind a reverse proxy, set up as docs/operate/PROXY.md describes. */
 @Tag("G-4")
 final class ProxyTest {
   private static final String TOKEN = "0123456789abcdef0123456789abcdef";
@@ -34,11 +33,16 @@ final class ProxyTest {
 
   @BeforeEach
   void start() throws IOException {
+    start(TrustedProxies.LOOPBACK);
+  }
+
+  private void start(TrustedProxies proxies) throws IOException {
     Path token = Files.writeString(folder.resolve("token"), TOKEN);
     rest =
         new RestFixture(
             new ApiLimits(1 << 20, 30, 2_048, 8_192, 1, 20, 16, 4, 2, EventLimits.defaults()),
-            new NodeConfig.Api("127.0.0.1", 0, Optional.of(token), true, List.of(), List.of()));
+            new NodeConfig.Api("127.0.0.1", 0, Optional.of(token), true, List.of(), List.of())
+                .withTrustedProxies(proxies));
   }
 
   @AfterEach
@@ -78,18 +82,41 @@ final class ProxyTest {
   }
 
   @Test
-  void onlyALoopbackProxyIsTrusted() throws Exception {
-    HttpHeaders headers = new DefaultHttpHeaders().add(FORWARDED, "203.0.113.1");
-    InetAddress loopback = InetAddress.getLoopbackAddress();
-    InetAddress remote = InetAddress.getByName("198.51.100.7");
-    Client forwardedClient = Client.of(InetAddress.getByName("203.0.113.1"));
-    assertEquals(forwardedClient, Client.of(loopback, headers));
-    assertEquals(Client.of(remote), Client.of(remote, headers));
-    assertEquals(Client.of(loopback), Client.of(loopback, new DefaultHttpHeaders()));
-    assertNotEquals(forwardedClient, Client.of(loopback, headers.add(FORWARDED, "2001:db8::1")));
-    for (String malformed : List.of("", "localhost", "203.0.113.1:80", "unknown", ",")) {
-      headers.set(FORWARDED, malformed);
-      assertEquals(Client.of(loopback), Client.of(loopback, headers), malformed);
+  void anUntrustedPeerChoosesNeitherItsAddressNorItsHost() throws Exception {
+    rest.close();
+    start(TrustedProxies.parse(List.of("192.0.2.1")).orElseThrow());
+    assertEquals(403, statusFrom("https://bridge.example", "bridge.example"));
+    int status = 200;
+    for (int i = 0; i < 256 && status == 200; i++) {
+      status = rest.get("/v1/messages", FORWARDED, "203.0.113." + i).statusCode();
     }
+    assertEquals(429, status);
+  }
+
+  @Test
+  void withoutFetchMetadataTheOriginMustMatchTheForwardedHost() throws Exception {
+    assertEquals(200, statusFrom("https://bridge.example:8443", "bridge.example:8443"));
+    assertEquals(200, statusFrom("https://bridge.example", "bridge.example, inner.example"));
+    assertEquals(403, statusFrom("https://bridge.example:8443", "bridge.example"));
+    assertEquals(403, statusFrom("https://other.example", "bridge.example"));
+    assertEquals(403, statusFrom("http://127.0.0.1:" + rest.port(), "bridge.example"));
+  }
+
+  private int statusFrom(String origin, String host) throws Exception {
+    return rest.get("/v1/messages", "Origin", origin, "X-Forwarded-Host", host).statusCode();
+  }
+
+  @Test
+  void forwardedHeadersReplaceNeitherTheTokenNorTheHost() throws Exception {
+    assertEquals(401, rest.get("/metrics", FORWARDED, "127.0.0.1").statusCode());
+    String response =
+        rest.raw("GET / HTTP/1.1\r\nHost: other.example\r\nX-Forwarded-Host: localhost\r\n\r\n");
+    assertTrue(response.startsWith("HTTP/1.1 421"), response);
+  }
+
+  @Test
+  void theOpenApiServerIsRelative() throws Exception {
+    Map<String, Object> document = new Yaml().load(rest.get("/openapi.yaml").body());
+    assertEquals(List.of(Map.of("url", ".")), document.get("servers"));
   }
 }

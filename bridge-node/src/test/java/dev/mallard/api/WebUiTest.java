@@ -11,6 +11,7 @@ import dev.mallard.api.http.Response;
 import dev.mallard.api.http.WebUi;
 import dev.mallard.config.MobileWallet;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.config.TrustedProxies;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpMethod;
 import java.io.ByteArrayInputStream;
@@ -132,7 +133,15 @@ final class WebUiTest {
             new MobileWallet(
                 MobileWallet.Vendor.DEFLY, Optional.of(URI.create("https://a.example"))));
     var config =
-        new NodeConfig.Api("127.0.0.1", 0, Optional.empty(), false, List.of(), List.of(), wallets);
+        new NodeConfig.Api(
+            "127.0.0.1",
+            0,
+            Optional.empty(),
+            false,
+            List.of(),
+            List.of(),
+            wallets,
+            TrustedProxies.LOOPBACK);
     try (RestFixture allowing = new RestFixture(ApiLimits.defaults(), config)) {
       assertEquals(
           "{\"pera\":{},\"defly\":{\"relay\":\"https://a.example\"}}",

@@ -1,10 +1,7 @@
 package dev.mallard.api.http;
 
-import io.netty.handler.codec.http.HttpHeaders;
-import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
-import java.util.List;
 
 /**
  * A client's identity for resource limits: an IPv4 address, or the /64 prefix of an IPv6 address,
@@ -21,29 +18,7 @@ public record Client(long network, long host) {
    * its /64 prefix for IPv6.
    */
   public static Client of(InetAddress address) {
-    return of(address.getAddress());
-  }
-
-  /**
-   * Returns the client that sent a request, which is normally the connection's {@code peer}. A
-   * loopback peer is trusted as a proxy: the client is then the last address in {@code
-   * X-Forwarded-For}, which the proxy appended, if that address is present and valid. Local
-   * programs can forge the header. Web pages of other origins cannot, because the server's response
-   * to a CORS preflight does not allow it.
-   */
-  public static Client of(InetAddress peer, HttpHeaders headers) {
-    List<String> forwarded = headers.getAll("X-Forwarded-For");
-    if (!peer.isLoopbackAddress() || forwarded.isEmpty()) {
-      return of(peer);
-    }
-    String all = forwarded.getLast();
-    byte[] last =
-        NetUtil.createByteArrayFromIpAddressString(all.substring(all.lastIndexOf(',') + 1).strip());
-    return last == null ? of(peer) : of(last);
-  }
-
-  private static Client of(byte[] address) {
-    ByteBuffer bytes = ByteBuffer.wrap(address);
+    ByteBuffer bytes = ByteBuffer.wrap(address.getAddress());
     if (bytes.remaining() == Integer.BYTES) {
       return new Client(0, MAPPED_IPV4 | Integer.toUnsignedLong(bytes.getInt()));
     }

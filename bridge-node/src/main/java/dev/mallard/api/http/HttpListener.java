@@ -15,12 +15,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Serves the REST operations and the web UI with Vert.x Web, on one thread and with one request per
  * connection (docs/adr/0009-rest-answers-one-request-a-connection.md).
  */
 public final class HttpListener implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(HttpListener.class);
+
   private final SingleThreadTransport transport = new SingleThreadTransport();
   private final Vertx vertx =
       VertxSetup.builder(
@@ -56,6 +60,7 @@ public final class HttpListener implements AutoCloseable {
     Routes routes = new Routes(vertx, filter, origins, operations, webUi, errorLog);
     var memory = new ConnectionMemoryBudget(limits.memoryBytes());
     var streams = new ConnectionMemoryBudget(limits.events().streamsMax());
+    var forwarded = new ForwardedHeaders(config, LOG::warn);
     HttpServerOptions options =
         new HttpServerOptions()
             .setHttp2ClearTextEnabled(false)
@@ -66,8 +71,8 @@ public final class HttpListener implements AutoCloseable {
     try {
       return vertx
           .createHttpServer(options)
-          .connectionHandler(
-              connection -> SingleRequestConnection.install(connection, limits, memory, streams))
+          .connectionHandler(connection ->
+              SingleRequestConnection.install(connection, limits, memory, streams, forwarded))
           .requestHandler(routes::handle)
           .invalidRequestHandler(Routes::refuseUnreadable)
           .listen(

@@ -5,6 +5,7 @@ import io.vertx.core.http.HttpMethod;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The cross-origin policy, which decides which web pages may use this node.
@@ -53,7 +54,13 @@ final class OriginPolicy {
       return !OWN_SITES.contains(site) && !"document".equals(headers.get("Sec-Fetch-Dest"));
     }
     String origin = headers.get("Origin");
-    return origin != null && !origin.endsWith("://" + headers.get("Host"));
+    return origin != null && !origin.endsWith("://" + requestedHost(headers));
+  }
+
+  /** Returns the host in the browser's URL. In a chain of proxies, the first one has seen it. */
+  private static @Nullable String requestedHost(MultiMap headers) {
+    String forwarded = headers.get(ForwardedHeaders.HOST);
+    return forwarded == null ? headers.get("Host") : forwarded.split(",", -1)[0].strip();
   }
 
   /**

@@ -113,7 +113,8 @@ public record Problem(
           "Host not allowed",
           "The Host header is not a loopback name.",
           "Use http://localhost:PORT or http://127.0.0.1:PORT; other names are refused so that web"
-              + " pages cannot read this node by DNS rebinding.");
+              + " pages cannot read this node by DNS rebinding. A reverse proxy must send Host:"
+              + " localhost; see docs/operate/PROXY.md.");
 
   public static final Problem RATE_LIMITED =
       of(

@@ -71,6 +71,7 @@ public final class SingleRequestConnection extends ChannelInboundHandlerAdapter
   private final ApiLimits limits;
   private final ConnectionMemoryBudget memory;
   private final ConnectionMemoryBudget streams;
+  private final ForwardedHeaders forwarded;
   private Client client;
   private State state = State.READING;
   private Future<?> deadline;
@@ -82,11 +83,13 @@ public final class SingleRequestConnection extends ChannelInboundHandlerAdapter
       SocketChannel channel,
       ApiLimits limits,
       ConnectionMemoryBudget memory,
-      ConnectionMemoryBudget streams) {
+      ConnectionMemoryBudget streams,
+      ForwardedHeaders forwarded) {
     this.channel = channel;
     this.limits = limits;
     this.memory = memory;
     this.streams = streams;
+    this.forwarded = forwarded;
     this.client = Client.of(channel.remoteAddress().getAddress());
     this.deadline = schedule(limits.secondsMax(), this::evict);
   }
@@ -102,10 +105,12 @@ public final class SingleRequestConnection extends ChannelInboundHandlerAdapter
       HttpConnection connection,
       ApiLimits limits,
       ConnectionMemoryBudget memory,
-      ConnectionMemoryBudget streams) {
+      ConnectionMemoryBudget streams,
+      ForwardedHeaders forwarded) {
     ChannelHandlerContext server = VertxInternals.netty(connection);
     SingleRequestConnection handler =
-        new SingleRequestConnection((SocketChannel) server.channel(), limits, memory, streams);
+        new SingleRequestConnection(
+            (SocketChannel) server.channel(), limits, memory, streams, forwarded);
     server.pipeline().addBefore(server.name(), null, handler);
     server.pipeline().get(HttpRequestDecoder.class).setSingleDecode(true);
     memory.hold(handler, BYTES);
@@ -138,7 +143,7 @@ public final class SingleRequestConnection extends ChannelInboundHandlerAdapter
       channel.config().setAutoRead(false);
       enter(State.HANDLING, limits.secondsMax(), this::evict);
       isHead = HttpMethod.HEAD.equals(request.method());
-      attributeTo(Client.of(channel.remoteAddress().getAddress(), request.headers()));
+      attributeTo(forwarded.accept(channel.remoteAddress().getAddress(), request.headers()));
       if (state == State.HANDLING) {
         context.fireChannelRead(asLastRequest(request));
         return;

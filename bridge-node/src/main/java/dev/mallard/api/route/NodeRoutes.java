@@ -27,6 +27,12 @@ public record NodeRoutes(NodeView view) {
   private static final String OPENAPI = "/dev/mallard/api/openapi.yaml";
   private static final String YAML = "application/yaml";
 
+  /**
+   * Makes paths relative to the document's URL; the default, {@code /}, would drop a proxy's
+   * sub-path. The source files omit it, because it would name their folder.
+   */
+  private static final String SERVERS = "servers:\n  - url: .\n";
+
   /** The media type of a Prometheus scrape. */
   public static final String METRICS = "text/plain; version=0.0.4; charset=utf-8";
 
@@ -53,10 +59,11 @@ public record NodeRoutes(NodeView view) {
 
   /** Returns the operation that serves an OpenAPI document. Error responses refer to its path. */
   public static Operation openApi(String document) {
-    return Operation.get("/openapi.yaml", to -> to.sendText(YAML, document)).producing(YAML);
+    String served = document + SERVERS;
+    return Operation.get("/openapi.yaml", to -> to.sendText(YAML, served)).producing(YAML);
   }
 
-  /** Returns the text that is served at {@code /openapi.yaml}. */
+  /** Returns the source of the node's {@code /openapi.yaml}. */
   public static String openApiDocument() {
     return readDocument(OPENAPI);
   }

@@ -1,6 +1,6 @@
 package dev.mallard.chain.http;
 
-import java.math.BigInteger;
+import dev.mallard.chain.http.internal.AddressBlock;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Locale;
@@ -39,20 +39,13 @@ record NoProxyList(List<String> entries) {
       Optional<InetAddress> network = Origin.parseAddress(block.group(1));
       return network.isPresent()
           && server.literal().isPresent()
-          && sharePrefix(network.get(), server.literal().get(), Integer.parseInt(block.group(2)));
+          && new AddressBlock(network.get(), Integer.parseInt(block.group(2)))
+              .contains(server.literal().get());
     }
     Origin named = Origin.of(entry.replaceFirst("^\\*?\\.", ""), server.port(), server.isTls());
     return entry.equals("*")
         || (server.literal().isPresent()
             ? server.literal().equals(named.literal())
             : ("." + server.name()).endsWith("." + named.name()));
-  }
-
-  private static boolean sharePrefix(InetAddress network, InetAddress address, int prefixBits) {
-    byte[] left = network.getAddress();
-    byte[] right = address.getAddress();
-    return left.length == right.length
-        && new BigInteger(1, left).xor(new BigInteger(1, right)).bitLength()
-            <= Byte.SIZE * left.length - prefixBits;
   }
 }

@@ -428,6 +428,7 @@ final class WatchCommandTest {
           --clock-margin=0 | not between
           --at=7 | not a watched chain
           --api-host=0.0.0.0 | --api-token-file
+          --api-trusted-proxies=10.0.0.1,proxy | no host names
           """)
   void badOptionsAreRefused(String options, String error) {
     String output =

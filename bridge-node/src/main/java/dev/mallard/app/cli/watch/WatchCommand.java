@@ -9,6 +9,7 @@ import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.app.cli.TransactionOptions.AccountOptions;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.config.TrustedProxies;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainNames;
@@ -89,10 +90,20 @@ public final class WatchCommand extends BaseCommand {
       description = "A file with their bearer token; required unless the address is loopback.")
   private @Nullable Path tokenFile;
 
+  @Option(
+      names = "--api-trusted-proxies",
+      paramLabel = "LIST",
+      description =
+          "Reverse proxies that may forward client addresses: comma-separated IP addresses or CIDR"
+              + " blocks, or none (default: loopback).")
+  private @Nullable String proxies;
+
   @Override
   public Integer call() throws IOException {
     WatchSettings settings = times.settings(rpcs.quorum(), guardian.isChosen());
-    NodeConfig.Api api = new NodeConfig.Api(host, port, Optional.ofNullable(tokenFile));
+    NodeConfig.Api api =
+        new NodeConfig.Api(host, port, Optional.ofNullable(tokenFile))
+            .withTrustedProxies(trustedProxies());
     require(
         port >= 1 && port <= PORT_MAX, "--api-port " + port + " is not between 1 and " + PORT_MAX);
     require(
@@ -116,6 +127,15 @@ public final class WatchCommand extends BaseCommand {
         return ExitCode.FAILED;
       }
     });
+  }
+
+  private TrustedProxies trustedProxies() {
+    if (proxies == null) {
+      return TrustedProxies.LOOPBACK;
+    }
+    Optional<TrustedProxies> parsed = TrustedProxies.parse(List.of(proxies.split(",", -1)));
+    require(parsed.isPresent(), "--api-trusted-proxies: " + TrustedProxies.REMEDY);
+    return parsed.orElseThrow();
   }
 
   /** An operator who gives these options expects a pause, so a warning would not be enough. */

@@ -1,4 +1,4 @@
-/** The Vert.x set-up that the library's clients and the bridge node share. */
+/** The networking code that the library's clients and the bridge node share. */
 @NullMarked
 package dev.mallard.chain.http.internal;
 
