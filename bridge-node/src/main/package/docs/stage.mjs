@@ -13,6 +13,7 @@ const LAYOUT = {
   'bridge-node/src/main/package/README.md': 'README.md',
   'bridge-node/src/main/package/mallard.service': 'mallard.service',
   'bridge-node/src/main/package/monitoring': 'monitoring',
+  'bridge-node/src/main/package/nginx.conf': 'nginx.conf',
   'bridge-node/src/main/package/plugins/README.md': 'plugins/README.md',
   'bridge-node/src/main/resources/dev/mallard/api/openapi.yaml': 'docs/openapi.yaml',
   'bridge-node/src/main/web/client/README.md': 'npm/mallard-client.md',
