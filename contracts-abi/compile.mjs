@@ -1,5 +1,5 @@
 // Compiles both builds of the contracts, one thread each, to NAME.abi and NAME.bin under target/solidity. Any warning in our own
-// sources is an error.
+// sources is an error. target/solidity/evm gets each build's standard JSON input, and a description of its code.
 //
 // That takes over a minute, so the result is committed as compiled.json.br, with a hash of all that went into it:
 //   node compile.mjs           unpacks it if the hash matches, and compiles otherwise
@@ -12,8 +12,9 @@ import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
-import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
+import { brotliCompressSync, brotliDecompressSync, gzipSync } from 'node:zlib';
 import { folders, sourceFor } from './builds.cjs';
+import { describeCode, outputSelection, withImports } from './describe.mjs';
 
 const home = import.meta.dirname;
 const sourceDirectory = path.join(home, 'src/main/solidity');
@@ -24,7 +25,7 @@ const settings = {
   viaIR: true,
   optimizer: { enabled: true, runs: 10_000 },
   metadata: { bytecodeHash: 'none', appendCBOR: false },
-  outputSelection: { '*': { '*': ['abi', 'storageLayout', 'evm.bytecode.object', 'evm.deployedBytecode.object'] } },
+  outputSelection,
 };
 
 /** EIP-170: longer code can't be deployed. */
@@ -43,17 +44,18 @@ function readImport(name) {
   return fs.existsSync(file) ? { contents: fs.readFileSync(file, 'utf8') } : { error: `${name} is not there: run npm ci` };
 }
 
-/** Our own contracts, by name. */
+/** Our own contracts, by name, with the compiler's input and the description of their code. */
 function compile(evmVersion) {
   const solc = createRequire(import.meta.url)('solc');
   const sources = readSources(evmVersion);
-  const input = { language: 'Solidity', sources, settings: { ...settings, evmVersion } };
-  const output = JSON.parse(solc.compile(JSON.stringify(input), { import: readImport }));
+  const input = { language: 'Solidity', sources: withImports(solc, sources, readImport), settings: { ...settings, evmVersion } };
+  const output = JSON.parse(solc.compile(JSON.stringify(input)));
   const complaints = (output.errors ?? [])
     .filter((complaint) => complaint.severity === 'error' || complaint.sourceLocation?.file in sources)
     .map((complaint) => complaint.formattedMessage);
   if (complaints.length > 0) throw new Error(`${evmVersion} build:\n${complaints.join('\n')}`);
-  return Object.assign({}, ...Object.keys(sources).map((file) => output.contracts[file]));
+  const contracts = Object.assign({}, ...Object.keys(sources).map((file) => output.contracts[file]));
+  return { contracts, input, code: describeCode(solc, output, Object.keys(sources)) };
 }
 
 /** Of the sources, the settings, and the pinned compiler and libraries. */
@@ -64,25 +66,27 @@ function hashInputs() {
 }
 
 async function build(evmVersion) {
-  const [contracts] = await once(new Worker(import.meta.filename, { workerData: evmVersion }), 'message');
-  for (const [name, { evm }] of Object.entries(contracts)) {
+  const [built] = await once(new Worker(import.meta.filename, { workerData: evmVersion }), 'message');
+  for (const [name, { evm }] of Object.entries(built.contracts)) {
     const bytes = evm.deployedBytecode.object.length / 2;
     assert(bytes <= deployedBytesMax, `${name} has ${bytes} bytes of ${evmVersion} code, ${deployedBytesMax} can be deployed`);
   }
-  return contracts;
+  return built;
 }
 
-/** The contents of all files under target/solidity, by path. */
+/** The contents of all files under target/solidity, by path, before compression. */
 async function buildAll() {
   const builds = await Promise.all(Object.keys(folders).map(build));
-  const [current, older] = builds;
+  const [current, older] = builds.map(({ contracts }) => contracts);
   // Nodes use one set of wrappers for both builds, and read the Inbox's storage by slot (InboxSlots).
   for (const name of Object.keys(current)) assert.deepEqual(older[name].abi, current[name].abi);
   const { storage } = current.Inbox.storageLayout;
   assert.deepEqual(older.Inbox.storageLayout.storage.slice(0, storage.length), storage);
   const files = {};
-  for (const [i, folder] of Object.values(folders).entries()) {
-    for (const [name, { abi, evm }] of Object.entries(builds[i])) {
+  for (const [i, [evmVersion, folder]] of Object.entries(folders).entries()) {
+    files[`evm/${evmVersion}.input.json.gz`] = JSON.stringify(builds[i].input);
+    files[`evm/${evmVersion}.code.json.gz`] = JSON.stringify(builds[i].code);
+    for (const [name, { abi, evm }] of Object.entries(builds[i].contracts)) {
       files[`${folder}/${name}.abi`] = JSON.stringify(abi);
       files[`${folder}/${name}.bin`] = evm.bytecode.object;
     }
@@ -101,8 +105,10 @@ async function main(mode) {
   if (mode === '--save') fs.writeFileSync(savedFile, brotliCompressSync(fresh));
   assert(mode !== '--check' || fresh === saved, 'compiled.json.br is stale: run `node compile.mjs --save` in contracts-abi');
   if (mode === '--check') return;
-  for (const folder of Object.values(folders)) fs.mkdirSync(path.join(target, folder), { recursive: true });
-  for (const [file, content] of Object.entries(files)) fs.writeFileSync(path.join(target, file), content);
+  for (const [file, content] of Object.entries(files)) {
+    fs.mkdirSync(path.dirname(path.join(target, file)), { recursive: true });
+    fs.writeFileSync(path.join(target, file), file.endsWith('.gz') ? gzipSync(content) : content);
+  }
   // For Maven: everything is there.
   fs.writeFileSync(path.join(target, 'compiled'), '');
 }

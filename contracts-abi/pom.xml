@@ -28,7 +28,7 @@
   <build>
     <resources>
       <resource>
-        <!-- The compiled Algorand applications; compile_algorand.py writes them. -->
+        <!-- The compiled Algorand applications; compile_algorand.py writes them. Also the builds of earlier releases. -->
         <directory>src/main/resources</directory>
       </resource>
       <resource>
@@ -65,6 +65,11 @@
           <include>TestValidatorList.bin</include>
           <include>TokenBridge.bin</include>
         </includes>
+      </resource>
+      <resource>
+        <!-- Each build's compiler input and code, for `mallard sources` and `mallard audit`. -->
+        <directory>${solidity.target}/evm</directory>
+        <targetPath>dev/mallard/contracts/evm</targetPath>
       </resource>
     </resources>
     <plugins>
@@ -112,6 +117,7 @@
                   <include>builds.cjs</include>
                   <include>compile.mjs</include>
                   <include>compiled.json.br</include>
+                  <include>describe.mjs</include>
                   <include>package-lock.json</include>
                   <include>src/main/solidity/**/*.sol</include>
                 </includes>
