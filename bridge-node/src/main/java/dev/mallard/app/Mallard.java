@@ -17,6 +17,7 @@ import dev.mallard.app.cli.admin.FingerprintCommand;
 import dev.mallard.app.cli.admin.GatewayCommand;
 import dev.mallard.app.cli.admin.ProbeCommand;
 import dev.mallard.app.cli.admin.RoleCommand;
+import dev.mallard.app.cli.admin.SourcesCommand;
 import dev.mallard.app.cli.admin.TokenCommand;
 import dev.mallard.app.cli.audit.AuditCommand;
 import dev.mallard.app.cli.check.CheckCommand;
@@ -242,6 +243,7 @@ public final class Mallard extends CommandGroup {
         new Subcommand(ProbeCommand.class, ProbeCommand::new),
         new Subcommand(DeployCommand.class, DeployCommand::new),
         new Subcommand(FingerprintCommand.class, FingerprintCommand::new),
+        new Subcommand(SourcesCommand.class, SourcesCommand::new),
         new Subcommand(ConnectCommand.class, ConnectCommand::new),
         new Subcommand(PriceCommand.class, PriceCommand::new),
         new Subcommand(TokenCommand.class, TokenCommand::new),

@@ -370,6 +370,7 @@ public final class AlgorandSnapshot implements Snapshot {
         Optional.of(BigInteger.valueOf(registry.stakeFloor()).multiply(STAKE_SCALE)),
         streams.remoteSetExpiry(),
         roles(),
+        List.of(),
         GovernanceNotices.read(new ConnectionReader(chain), List.of(remote)),
         new AuditReport.ValidatorSource(
             new StakeCoverage(StakeSource.BONDS, Optional.empty()), Optional.empty()),

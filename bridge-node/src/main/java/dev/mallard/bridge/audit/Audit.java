@@ -4,6 +4,7 @@ import dev.mallard.bridge.connect.Comparison;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.model.Finding;
 import dev.mallard.family.model.audit.AuditReport;
+import dev.mallard.family.model.audit.CodeCheck;
 import dev.mallard.family.model.connect.Administrator;
 import dev.mallard.family.model.guide.EscrowCover;
 import dev.mallard.family.model.guide.Governance.Kind;
@@ -70,6 +71,7 @@ public final class Audit {
     Deployment b = second.chain();
     List<AuditReport.Chain> chains = List.of(cut.first().summary(), cut.second().summary());
     for (AuditReport.Chain chain : chains) {
+      checkCode(chain);
       StakeCoverage coverage = chain.validatorSource().coverage();
       if (coverage.isBelowTwoThirds()) {
         findings
@@ -125,6 +127,16 @@ public final class Audit {
     return List.of(
         Exposure.cover(cut.first().deployment(), cut.second().deployment(), tokens, coinValue),
         Exposure.cover(cut.second().deployment(), cut.first().deployment(), tokens, inverse));
+  }
+
+  private void checkCode(AuditReport.Chain chain) {
+    for (CodeCheck code : chain.code()) {
+      switch (code.status()) {
+        case RELEASED -> {}
+        case UNKNOWN -> findings.warnings().add(code.describeUnknown(chain.label()));
+        case MISMATCH -> findings.mismatches().add(code.describeUnknown(chain.label()));
+      }
+    }
   }
 
   private void checkAdministrator(Deployment chain, Deployment remote) throws IOException {

@@ -8,16 +8,16 @@ import static dev.mallard.evm.client.ContractViews.isSame;
 import dev.mallard.bridge.send.Runner;
 import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.chain.evm.EvmVersion;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainTime;
-import dev.mallard.evm.client.ContractBuild;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.code.Compilation;
+import dev.mallard.evm.code.ContractBuild;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.Step;
 import dev.mallard.family.model.deploy.RuleText;
@@ -200,7 +200,9 @@ public final class CouncilClient {
   private static String creationCode(ContractsVersion version) throws IOException {
     return version.has(ContractsFeature.STAKE_LIMITS)
         ? Council.BINARY
-        : ContractBuild.released("0.1.0", Council.BINARY, EvmVersion.CANCUN).getFirst();
+        : ContractBuild.find(new Compilation("0.1.0", "prague"), "Council")
+            .orElseThrow()
+            .creation();
   }
 
   /** Returns the proposals that have not expired, newest first. */

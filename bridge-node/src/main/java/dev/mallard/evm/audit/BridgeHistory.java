@@ -47,6 +47,9 @@ final class BridgeHistory {
   /** The origin addresses of the other chain's tokens that are wrapped on this chain. */
   private final Set<BridgeAddress> wrappedTokens = new LinkedHashSet<>();
 
+  /** The addresses of this chain's wrapped tokens, whatever their origin chain. */
+  private final Set<BridgeAddress> wrappedContracts = new LinkedHashSet<>();
+
   /** The ids of delayed payouts that have been paid or cancelled. */
   private final Set<BigInteger> ended = new HashSet<>();
 
@@ -90,9 +93,12 @@ final class BridgeHistory {
     for (Log log : logs(pinned, bridge, TokenBridge.HOMEREGISTERED_EVENT)) {
       originTokens.add(BridgeAddress.fromHex(TokenBridge.getHomeRegisteredEventFromLog(log).token));
     }
-    for (Log log : logs(pinned, bridge, TokenBridge.BRIDGEDREGISTERED_EVENT, other)) {
-      wrappedTokens.add(
-          BridgeAddress.fromHex(TokenBridge.getBridgedRegisteredEventFromLog(log).homeToken));
+    for (Log log : logs(pinned, bridge, TokenBridge.BRIDGEDREGISTERED_EVENT)) {
+      var registered = TokenBridge.getBridgedRegisteredEventFromLog(log);
+      wrappedContracts.add(BridgeAddress.fromHex(registered.token));
+      if (registered.homeChain.equals(other)) {
+        wrappedTokens.add(BridgeAddress.fromHex(registered.homeToken));
+      }
     }
     for (Log log : logs(pinned, bridge, TokenBridge.DELAYEDRELEASED_EVENT)) {
       ended.add(TokenBridge.getDelayedReleasedEventFromLog(log).id);
@@ -125,8 +131,8 @@ final class BridgeHistory {
    * Throws if the RPC no longer has the logs from when the contracts were deployed. The audit finds
    * tokens through old logs, so without them it would check no token and still pass.
    */
-  private void requireOldestLogs(PinnedChain pinned) throws IOException {
-    if (logs(pinned, pinned.outbox(), Outbox.WRITERSSET_EVENT).isEmpty()) {
+  static void requireOldestLogs(PinnedChain pinned) throws IOException {
+    if (pinned.events(pinned.outbox(), Outbox.WRITERSSET_EVENT).upTo(pinned.block()).isEmpty()) {
       throw new IOException(
           "the RPC of "
               + pinned.file().label()
@@ -138,6 +144,11 @@ final class BridgeHistory {
   private List<Log> logs(PinnedChain pinned, Contract contract, Event event, BigInteger... topics)
       throws IOException {
     return pinned.events(contract, event, topics).since(nextBlock).upTo(pinned.block());
+  }
+
+  List<BridgeAddress> wrappedContracts(PinnedChain pinned) throws IOException {
+    extend(pinned);
+    return List.copyOf(wrappedContracts);
   }
 
   /** Reads the accounts at a pinned block, beyond which no log must have been scanned. */

@@ -17,6 +17,7 @@ import dev.mallard.evm.recovery.DeliveryCalldata;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Snapshot;
 import dev.mallard.family.model.audit.AuditReport;
+import dev.mallard.family.model.audit.CodeCheck;
 import dev.mallard.family.model.audit.StreamFault;
 import dev.mallard.family.model.audit.TokenAccounts;
 import dev.mallard.family.model.audit.TokenAccounts.Escrow;
@@ -60,6 +61,7 @@ public final class EvmSnapshot implements Snapshot {
       RsmId remote,
       Function<PinnedChain, Deployment> ports,
       BridgeHistory history,
+      ContractInventory contracts,
       List<PinnedChain> blocks) {}
 
   private EvmSnapshot(PinnedChain pinned, Series series) throws IOException {
@@ -85,7 +87,8 @@ public final class EvmSnapshot implements Snapshot {
       throws IOException {
     BridgeHistory history = new BridgeHistory(block.file(), remote);
     Snapshot snapshot =
-        new EvmSnapshot(block, new Series(remote, ports, history, new ArrayList<>()));
+        new EvmSnapshot(
+            block, new Series(remote, ports, history, new ContractInventory(), new ArrayList<>()));
     if (scope == Scope.TOKENS) {
       history.extend(block);
     }
@@ -151,7 +154,11 @@ public final class EvmSnapshot implements Snapshot {
 
   @Override
   public AuditReport.Chain summary() throws IOException {
-    return EvmSummary.read(pinned, series.remote());
+    List<CodeCheck> code =
+        series.contracts().read(pinned, series.history().wrappedContracts(pinned)).stream()
+            .map(ContractInventory.Item::check)
+            .toList();
+    return EvmSummary.read(pinned, series.remote(), code);
   }
 
   /**

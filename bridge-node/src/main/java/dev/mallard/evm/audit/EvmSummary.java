@@ -13,6 +13,7 @@ import dev.mallard.evm.stake.CoverageReader;
 import dev.mallard.evm.stake.StakeModule;
 import dev.mallard.evm.stake.StakeTrust;
 import dev.mallard.family.model.audit.AuditReport;
+import dev.mallard.family.model.audit.CodeCheck;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -27,7 +28,8 @@ final class EvmSummary {
 
   private EvmSummary() {}
 
-  static AuditReport.Chain read(PinnedChain pinned, RsmId remote) throws IOException {
+  static AuditReport.Chain read(PinnedChain pinned, RsmId remote, List<CodeCheck> code)
+      throws IOException {
     StakeRegistry registry = pinned.registry();
     BigInteger epoch = callView(registry.epoch());
     List<StakeRegistry.Validator> set =
@@ -47,6 +49,7 @@ final class EvmSummary {
             .filter(end -> end.signum() != 0)
             .map(ChainTime::instant),
         roles(pinned),
+        code,
         GovernanceReader.read(
             pinned, List.of(remote), PROPOSALS_MAX, new PriceNotices(), ProposalTokens.newCache()),
         validatorSource(pinned),

@@ -13,6 +13,7 @@ import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.chainfile.NativeToken;
+import dev.mallard.evm.code.ContractBuild;
 import dev.mallard.family.MismatchException;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.model.Step;

@@ -53,6 +53,18 @@ public record EventQuery(ChainClient chain, LogSearch search, long fromBlock) {
     }
   }
 
+  /** Returns the oldest matching log. */
+  public Optional<Log> oldest() throws IOException {
+    long lastBlock = chain.latestBlock();
+    for (long first = fromBlock; first <= lastBlock; first += WINDOW_BLOCKS) {
+      List<Log> logs = search.all(first, Math.min(lastBlock, first + WINDOW_BLOCKS - 1));
+      if (!logs.isEmpty()) {
+        return Optional.of(logs.getFirst());
+      }
+    }
+    return Optional.empty();
+  }
+
   /** Returns the newest matching log. */
   public Optional<Log> newest() throws IOException {
     return newest(log -> true);

@@ -5,6 +5,7 @@ import static dev.mallard.family.chain.ChainNames.chainLabel;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -74,6 +75,19 @@ public final class PinnedChain extends DeployedChain {
   /** Returns the pinned block's timestamp. */
   public Instant time() {
     return ChainTime.instant(header.getTimestamp());
+  }
+
+  /** Returns the code at an address in the pinned block, in hex. */
+  public String code(BridgeAddress address) throws IOException {
+    var number = DefaultBlockParameter.valueOf(header.getNumber());
+    String code =
+        chain()
+            .requireSuccess(chain().web3j().ethGetCode(address.toHex(), number).send())
+            .getCode();
+    if (code == null) {
+      throw new IOException(file().label() + " did not return the code of " + address.toHex());
+    }
+    return code;
   }
 
   /** Returns whether the pinned block is still on the canonical chain. */

@@ -5,17 +5,17 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isSame;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.chain.evm.EvmVersion;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.GatewayInstaller;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ContractBuild;
 import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.code.CompiledContract;
+import dev.mallard.evm.code.ContractBuild;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.Step;
 import dev.mallard.stake.BridgeAddress;
@@ -43,6 +43,7 @@ public final class GatewayContract {
   private final DeployedChain side;
   private final Gateway contract;
   private final BridgeAddress admin;
+  private final CompiledContract build;
 
   /** A callback that stores the address of a newly deployed gateway. */
   @FunctionalInterface
@@ -51,10 +52,12 @@ public final class GatewayContract {
     void record(ChainFile file) throws IOException;
   }
 
-  private GatewayContract(DeployedChain side, Gateway contract, BridgeAddress admin) {
+  private GatewayContract(
+      DeployedChain side, Gateway contract, BridgeAddress admin, CompiledContract build) {
     this.side = side;
     this.contract = contract;
     this.admin = admin;
+    this.build = build;
   }
 
   /**
@@ -82,11 +85,10 @@ public final class GatewayContract {
     Optional<BridgeAddress> installer =
         ContractViews.address(chain, address.get().toHex(), contract.installer());
     if (admin.isPresent() && installer.isPresent()) {
-      for (String build :
-          ContractBuild.known(Gateway.BINARY, EvmVersion.CANCUN, EvmVersion.ISTANBUL)) {
-        byte[] code = creationCode(build, side.file(), admin.get().toHex());
+      for (CompiledContract build : ContractBuild.known("Gateway")) {
+        byte[] code = creationCode(build.creation(), side.file(), admin.get().toHex());
         if (create2Address(installer.get().toHex(), code).equals(address.get())) {
-          return Optional.of(new GatewayContract(side, contract, admin.get()));
+          return Optional.of(new GatewayContract(side, contract, admin.get(), build));
         }
       }
     }
@@ -140,6 +142,11 @@ public final class GatewayContract {
     return "the gateway's administrator is "
         + Eip55.checksummed(BridgeAddress.fromHex(deployment.wallet().address()))
         + "; it can only link each remote chain once, and keeps this role after a hand-over";
+  }
+
+  /** Returns the code, with its arguments, from which this gateway was created. */
+  public byte[] creationCode() {
+    return creationCode(build.creation(), side.file(), admin.toHex());
   }
 
   private static byte[] creationCode(String build, ChainFile file, String admin) {

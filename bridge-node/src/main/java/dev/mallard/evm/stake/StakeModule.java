@@ -4,15 +4,11 @@ import static dev.mallard.evm.client.ContractViews.callAddressView;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
-import dev.mallard.chain.evm.EvmVersion;
-import dev.mallard.contracts.CosmosStaking;
 import dev.mallard.contracts.QbftContractStake;
-import dev.mallard.contracts.QbftHeaderStake;
-import dev.mallard.contracts.SonicStake;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ContractBuild;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.code.ContractBuild;
 import dev.mallard.family.model.Step;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -20,7 +16,6 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import org.web3j.abi.datatypes.Address;
-import org.web3j.utils.Numeric;
 
 /**
  * The contract from which a deployed StakeRegistry reads stake.
@@ -40,47 +35,33 @@ public record StakeModule(BridgeAddress address, Source source) {
 
   private static Source recognize(ChainClient chain, BridgeAddress module, String registry)
       throws IOException {
-    String code = Numeric.cleanHexPrefix(chain.code(module.toHex()));
-    if (isRuntimeOf(code, CosmosStaking.BINARY)) {
+    String code = chain.code(module.toHex());
+    if (isRuntimeOf(code, "CosmosStaking")) {
       return new CosmosSource(chain);
     }
     // An adapter that serves another registry would tombstone and limit keys there, not here.
     QbftContractStake adapter = chain.load(QbftContractStake::load, module.toHex());
-    if (isRuntimeOf(code, SonicStake.BINARY) && isSame(callView(adapter.registry()), registry)) {
+    if (isRuntimeOf(code, "SonicStake") && isSame(callView(adapter.registry()), registry)) {
       return new SonicSource(chain);
     }
-    if (isRuntimeOf(code, QbftHeaderStake.BINARY)
-        && isSame(callView(adapter.registry()), registry)) {
+    if (isRuntimeOf(code, "QbftHeaderStake") && isSame(callView(adapter.registry()), registry)) {
       return new QbftHeaderSource(chain);
     }
-    if (isRuntimeOf(code, QbftContractStake.BINARY)
-        && isSame(callView(adapter.registry()), registry)) {
+    if (isRuntimeOf(code, "QbftContractStake") && isSame(callView(adapter.registry()), registry)) {
       return new QbftContractSource(chain, callAddressView(adapter.validatorContract()));
     }
     return new CustomSource(chain, module, List.of());
   }
 
-  /**
-   * Returns whether the code is what a build of an adapter deploys. Adapters have no immutable
-   * values, so that is the larger, last part of their creation code, after an INVALID opcode.
-   */
-  private static boolean isRuntimeOf(String code, List<String> builds) {
-    return builds.stream()
-        .anyMatch(
-            creation -> code.length() > creation.length() / 2 && creation.endsWith("fe" + code));
-  }
-
-  private static boolean isRuntimeOf(String code, String binary) throws IOException {
-    return isRuntimeOf(code, ContractBuild.known(binary, EvmVersion.CANCUN, EvmVersion.ISTANBUL));
+  private static boolean isRuntimeOf(String code, String contract) throws IOException {
+    return !ContractBuild.identify(code, contract).isEmpty();
   }
 
   /** Returns whether this is the Sonic adapter of release 0.3.0, which counts compromised keys. */
   public boolean countsCompromisedKeys() throws IOException {
     return source instanceof SonicSource
-        && isRuntimeOf(
-            Numeric.cleanHexPrefix(source.chain().code(address.toHex())),
-            ContractBuild.released(
-                "0.3.0", SonicStake.BINARY, EvmVersion.CANCUN, EvmVersion.ISTANBUL));
+        && ContractBuild.identify(source.chain().code(address.toHex()), "SonicStake").stream()
+            .anyMatch(code -> code.contract().compilation().release().equals("0.3.0"));
   }
 
   /**

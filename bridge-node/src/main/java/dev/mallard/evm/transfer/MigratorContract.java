@@ -4,13 +4,13 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.send.Runner;
-import dev.mallard.chain.evm.EvmVersion;
 import dev.mallard.contracts.Migrator;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ContractBuild;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.code.ContractBuild;
+import dev.mallard.evm.code.DeployedCode;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.Step;
 import dev.mallard.stake.BridgeAddress;
@@ -117,17 +117,14 @@ public final class MigratorContract {
     requireGenuine();
   }
 
-  /**
-   * Checks the deployed code against the result of simulating the constructor, which embeds both
-   * bridges' addresses in the code.
-   */
+  /** Checks the deployed code, which includes both bridges' addresses. */
   private void requireGenuine() throws IOException {
     ChainClient chain = origin.chain();
     String code = chain.code(contract.getContractAddress());
-    for (String build :
-        ContractBuild.known(Migrator.BINARY, EvmVersion.ISTANBUL, chain.profile().evmVersion())) {
-      String creation = build + FunctionEncoder.encodeConstructor(arguments());
-      if (code.equalsIgnoreCase(chain.simulateCreation(creation))) {
+    for (DeployedCode build : ContractBuild.identify(code, "Migrator")) {
+      if (build
+          .encode("OLD_BRIDGE", "NEW_BRIDGE")
+          .equals(FunctionEncoder.encodeConstructor(arguments()))) {
         return;
       }
     }

@@ -3,6 +3,7 @@ package dev.mallard.app.cli.audit;
 import dev.mallard.api.json.GovernanceJson;
 import dev.mallard.bridge.audit.Exposure;
 import dev.mallard.family.model.audit.AuditReport;
+import dev.mallard.family.model.audit.CodeCheck;
 import dev.mallard.family.model.audit.StreamProgress;
 import dev.mallard.family.model.guide.EscrowCover;
 import dev.mallard.stake.RsmId;
@@ -38,6 +39,7 @@ public record AuditJson(
       Optional<BigInteger> stakeFloor,
       Optional<Instant> remoteSetExpiresAt,
       List<AuditReport.Roles> roles,
+      List<CodeCheck> code,
       List<GovernanceJson.Notice> notices,
       ValidatorSource validatorSource,
       Optional<Long> freeSlots) {}
@@ -84,6 +86,7 @@ public record AuditJson(
         chain.stakeFloor(),
         chain.remoteSetExpiry(),
         chain.roles(),
+        chain.code(),
         GovernanceJson.notices(chain.governance().notices()),
         new ValidatorSource(
             chain.validatorSource().coverage().source().label(),

@@ -90,6 +90,9 @@ final class AuditText {
           account(roles.guardian(), roles.display().map(AuditReport.Roles.Display::guardian)));
     }
     table.lines().forEach(line -> lines.add("  " + line));
+    if (!chain.code().isEmpty()) {
+      CodeTable.lines(chain.code()).forEach(line -> lines.add("  " + line));
+    }
     List<String> pending =
         chain.governance().notices().stream()
             // Known weaknesses of the contracts' version appear among the report's warnings.

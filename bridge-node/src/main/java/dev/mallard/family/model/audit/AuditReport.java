@@ -82,6 +82,7 @@ public record AuditReport(
    * @param stakeFloor the stake below which no epoch starts; empty in version 1
    * @param remoteSetExpiry when the Inbox stops trusting the remote validator set; empty if it has
    *     none
+   * @param code the comparison of each EVM contract with the releases; empty for other families
    * @param freeSlots how many more arrivals can be delayed, on a chain that bounds them ([AVM-8])
    */
   public record Chain(
@@ -94,6 +95,7 @@ public record AuditReport(
       Optional<BigInteger> stakeFloor,
       Optional<Instant> remoteSetExpiry,
       List<Roles> roles,
+      List<CodeCheck> code,
       Governance governance,
       ValidatorSource validatorSource,
       Optional<Long> freeSlots,
@@ -102,6 +104,7 @@ public record AuditReport(
       String title) {
     public Chain {
       roles = List.copyOf(roles);
+      code = List.copyOf(code);
     }
 
     /** Formats an amount of the chain's native token, given with 18 decimals on every family. */

@@ -31,6 +31,7 @@ final class AuditTextTest {
             Optional.of(stake),
             Optional.empty(),
             List.of(),
+            List.of(),
             new Governance("2.0", List.of()),
             new AuditReport.ValidatorSource(
                 new StakeCoverage(source, Optional.empty()), Optional.of("trust")),

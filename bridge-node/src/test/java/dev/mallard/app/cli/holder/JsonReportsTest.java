@@ -10,6 +10,7 @@ import dev.mallard.api.json.Json;
 import dev.mallard.app.cli.audit.AuditJson;
 import dev.mallard.client.MessageLifecycle;
 import dev.mallard.family.model.audit.AuditReport;
+import dev.mallard.family.model.audit.CodeCheck;
 import dev.mallard.family.model.audit.StreamProgress;
 import dev.mallard.family.model.guide.EscrowCover;
 import dev.mallard.family.model.guide.Governance;
@@ -76,6 +77,8 @@ final class JsonReportsTest {
          'chains': [{'chain': 1, 'block': 7, 'blockAt': '1970-01-01T00:00:00Z',
            'contractsVersion': '2.0', 'epoch': 3, 'validators': 4, 'stake': '10', 'stakeFloor': '2',
            'roles': [{'contract': 'Inbox', 'admin': '@', 'isCouncil': true, 'guardian': '@'}],
+           'code': [{'contract': 'Inbox', 'address': '@', 'status': 'released',
+             'release': '0.2.0', 'evmVersion': 'prague'}],
            'notices': [],
            'validatorSource': {'source': 'sonic_sfc', 'coverage': 0.2000, 'trust': 'owner'}}],
          'streams': [{'source': 1, 'destination': 2, 'sent': 5, 'executed': 4, 'pending': 0,
@@ -163,6 +166,13 @@ final class JsonReportsTest {
         Optional.of(TWO),
         Optional.empty(),
         List.of(new AuditReport.Roles("Inbox", ACCOUNT, true, ACCOUNT, Optional.empty())),
+        List.of(
+            new CodeCheck(
+                "Inbox",
+                ACCOUNT,
+                CodeCheck.Status.RELEASED,
+                Optional.of("0.2.0"),
+                Optional.of("prague"))),
         new Governance("2.0", List.of()),
         new AuditReport.ValidatorSource(
             new StakeCoverage(

@@ -1,4 +1,4 @@
-package dev.mallard.evm.client;
+package dev.mallard.evm.code;
 
 import dev.mallard.chain.evm.EvmVersion;
 import dev.mallard.contracts.BridgedToken;
@@ -24,14 +24,16 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import org.web3j.utils.Numeric;
 
 /**
  * Picks the build of a contract that a chain can execute. The generated wrappers hold the build for
  * Cancun and later; the one for Istanbul is a resource beside them, with the same ABI.
  *
- * <p>Commands recognize some contracts by their code. When such a contract changes, the builds of
- * the last release become resources of this class, in a folder named after the release.
+ * <p>It also recognizes deployed code, among the contracts of every {@link Compilation}.
  */
 public final class ContractBuild {
   private static final Map<String, String> NAMES_BY_BINARY =
@@ -55,9 +57,8 @@ public final class ContractBuild {
           Map.entry(TestToken.BINARY, "TestToken"),
           Map.entry(TokenBridge.BINARY, "TokenBridge"));
 
-  /** The releases that deployed other code for a contract that commands recognize. */
-  private static final Map<String, List<String>> EARLIER_RELEASES =
-      Map.of("Gateway", List.of("0.2.0", "0.3.0"), "SonicStake", List.of("0.3.0"));
+  /** The contracts of all compilations, once they have been read. */
+  private static List<CompiledContract> all = List.of();
 
   private ContractBuild() {}
 
@@ -71,50 +72,54 @@ public final class ContractBuild {
     if (name == null || version.compareTo(EvmVersion.CANCUN) >= 0) {
       return currentBinary;
     }
-    return resource(Outbox.class, "istanbul/" + name + ".bin");
-  }
-
-  /**
-   * Returns the creation code, in hex, that this and earlier releases deploy on any of the given
-   * EVM versions.
-   *
-   * @param currentBinary the {@code BINARY} of a gateway, a stake adapter or the Migrator
-   */
-  public static List<String> known(String currentBinary, EvmVersion... versions)
-      throws IOException {
-    List<String> builds = new ArrayList<>();
-    for (EvmVersion version : versions) {
-      builds.add(code(version, currentBinary));
-    }
-    String name = NAMES_BY_BINARY.getOrDefault(currentBinary, "");
-    for (String release : EARLIER_RELEASES.getOrDefault(name, List.of())) {
-      builds.addAll(released(release, currentBinary, versions));
-    }
-    return builds;
-  }
-
-  /**
-   * Returns the creation code, in hex, that an earlier release had for a contract that has changed
-   * since.
-   */
-  public static List<String> released(String release, String currentBinary, EvmVersion... versions)
-      throws IOException {
-    List<String> builds = new ArrayList<>();
-    for (EvmVersion version : versions) {
-      String folder = release + (version.compareTo(EvmVersion.CANCUN) >= 0 ? "/" : "/istanbul/");
-      builds.add(
-          resource(ContractBuild.class, folder + NAMES_BY_BINARY.get(currentBinary) + ".bin"));
-    }
-    return builds;
-  }
-
-  private static String resource(Class<?> beside, String name) throws IOException {
-    try (InputStream code = beside.getResourceAsStream(name)) {
-      if (code == null) {
-        throw new IOException(
-            "the program lacks the contract build " + name + ": rebuild the package");
-      }
+    try (InputStream code = open("istanbul/" + name + ".bin")) {
       return new String(code.readAllBytes(), StandardCharsets.US_ASCII).strip();
     }
+  }
+
+  /** Returns every build of the named contract, the newest release first. */
+  public static List<CompiledContract> known(String name) throws IOException {
+    return all().stream().filter(contract -> contract.name().equals(name)).toList();
+  }
+
+  /** Returns the named contract of a compilation, or empty if that release did not have it. */
+  public static Optional<CompiledContract> find(Compilation compilation, String name)
+      throws IOException {
+    return known(name).stream()
+        .filter(contract -> contract.compilation().equals(compilation))
+        .findFirst();
+  }
+
+  /**
+   * Returns the builds of the named contracts that have the given runtime code, the newest release
+   * first. There are several if a contract did not change between releases.
+   */
+  public static List<DeployedCode> identify(String runtimeHex, String... names) throws IOException {
+    String code = Numeric.cleanHexPrefix(runtimeHex).toLowerCase(Locale.ROOT);
+    List<String> wanted = List.of(names);
+    return all().stream()
+        .filter(contract -> wanted.contains(contract.name()))
+        .flatMap(contract -> contract.match(code).stream())
+        .toList();
+  }
+
+  private static synchronized List<CompiledContract> all() throws IOException {
+    if (all.isEmpty()) {
+      List<CompiledContract> contracts = new ArrayList<>();
+      for (Compilation compilation : Compilation.ALL) {
+        contracts.addAll(compilation.readContracts());
+      }
+      all = List.copyOf(contracts);
+    }
+    return all;
+  }
+
+  static InputStream open(String resource) throws IOException {
+    InputStream content = Outbox.class.getResourceAsStream(resource);
+    if (content == null) {
+      throw new IOException(
+          "the program lacks the contract build " + resource + ": rebuild the package");
+    }
+    return content;
   }
 }

@@ -1,0 +1,258 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.TestCli.assertContains;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.app.cli.ExitCode;
+import dev.mallard.bridge.audit.SnapshotSeries;
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.evm.admin.CouncilClient;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.code.Compilation;
+import dev.mallard.evm.code.ContractBuild;
+import dev.mallard.evm.gateway.GatewayContract;
+import dev.mallard.evm.port.EvmDeployment;
+import dev.mallard.family.Access;
+import dev.mallard.family.model.audit.CodeCheck;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.web3j.abi.FunctionEncoder;
+import org.web3j.abi.datatypes.Address;
+import org.web3j.abi.datatypes.generated.Uint256;
+import org.web3j.utils.Numeric;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Tests how {@code mallard audit} and {@code mallard sources} identify deployed code. */
+@Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class ContractCodeTest {
+  private AuditedBridge bridge;
+  private SetupChain chain;
+  private String chainFile;
+  private Path out;
+
+  @BeforeAll
+  void start(@TempDir Path temp) throws Exception {
+    bridge = new AuditedBridge(temp, 2);
+    chain = bridge.b;
+    CouncilClient.handOver(chain.chainEnd()).remaining().execute();
+    chainFile = GatewayContract.install(chain.chainEnd()).toToml();
+  }
+
+  @BeforeEach
+  void reset(@TempDir Path temp) throws IOException {
+    out = temp;
+    bridge.reset();
+    Files.writeString(chain.path, chainFile);
+  }
+
+  @AfterAll
+  void stop() {
+    bridge.close();
+  }
+
+  static List<Compilation> builds() {
+    return Compilation.ALL;
+  }
+
+  @Tag("daily")
+  @ParameterizedTest
+  @MethodSource("builds")
+  void everyReleaseIsRecognizedWithItsArguments(Compilation build) throws Exception {
+    FullDeployment deployment =
+        new FullDeployment(
+            chain, build, build.target().equals("prague") ? "SonicStake" : "QbftContractStake");
+    for (var exported : deployment.export(out).entrySet()) {
+      Path folder = exported.getValue();
+      String name = Files.readString(folder.resolve("contract-name.txt")).split(":", 2)[1];
+      assertEquals(
+          deployment.creations.get(exported.getKey()),
+          ContractBuild.find(build, name).orElseThrow().creation()
+              + Files.readString(folder.resolve("constructor-arguments.txt")),
+          name);
+      assertEquals(
+          new String(build.standardInput(), StandardCharsets.UTF_8),
+          Files.readString(folder.resolve("standard-input.json")),
+          name);
+    }
+  }
+
+  @Test
+  void bothCommandsListEveryContract() {
+    JsonNode code = json(TestCli.run(bridge.auditCommand("--json"))).at("/chains/1/code");
+    assertEquals(
+        List.of(
+            "Outbox",
+            "Inbox",
+            "StakeRegistry",
+            "TokenBridge",
+            "BridgedToken",
+            "Council",
+            "Gateway",
+            "GatewayInstaller"),
+        code.findValuesAsString("contract"));
+    assertEquals(Set.of("released"), Set.copyOf(code.findValuesAsString("status")));
+    JsonNode report = json(TestCli.run(sources("--json")));
+    assertEquals(code, report.get("code"));
+    assertEquals(code.size(), report.findValues("constructorArguments").size());
+  }
+
+  @Test
+  void otherCodeInACoreContractOrATokenIsAMismatch() throws Exception {
+    ChainFile file = chain.file();
+    List<String> changed =
+        List.of(
+            file.outbox().toHex(),
+            file.inbox().toHex(),
+            file.registry().toHex(),
+            file.bridge().toHex(),
+            bridge.token(chain));
+    for (String address : changed) {
+      appendByte(address);
+    }
+    JsonNode mismatches = json(TestCli.runFailing(bridge.auditCommand("--json"))).get("mismatches");
+    assertContains(mismatches.toString(), changed.toArray(String[]::new));
+    assertContains(TestCli.runFailing(sources()), "does not have the code of a Mallard release");
+  }
+
+  @Test
+  void aTokenBridgeThatWouldCreateOtherTokensIsAMismatch() throws IOException {
+    String address = chain.file().bridge().toHex();
+    String code = chain.client.code(address);
+    String holder = ContractBuild.identify(code, "TokenBridge").getFirst().encode("bridgedCode");
+    setCode(address, code.replace(holder, "0".repeat(63) + "1"));
+    assertContains(TestCli.runFailing(bridge.auditCommand()), "MISMATCH: the TokenBridge at");
+  }
+
+  @Test
+  void anUnknownCouncilOrGatewayIsAWarning() throws Exception {
+    appendByte(chain.inbox().admin().send());
+    Files.writeString(chain.path, chain.file().withGateway(chain.file().inbox()).toToml());
+    assertContains(
+        TestCli.run(bridge.auditCommand()), "Warning: the Council at", "Warning: the Gateway at");
+  }
+
+  @Test
+  void anOperatorsOwnAdapterIsAWarning() throws IOException {
+    StubContract.install(chain.rpc, StakeStubs.STUB)
+        .answer("stakeOf", new Address(chain.admin().address()), StakeStubs.coins(1));
+    String registry = chain.file().registry().toHex();
+    StringBuilder code = new StringBuilder(Numeric.cleanHexPrefix(chain.client.code(registry)));
+    for (int offset :
+        ContractBuild.known("StakeRegistry").getFirst().immutables().get("stakeModule")) {
+      code.replace(2 * offset + 24, 2 * offset + 64, StakeStubs.STUB.toHex().substring(2));
+    }
+    setCode(registry, "0x" + code);
+    assertContains(TestCli.run(bridge.auditCommand()), "Warning: the stake adapter at");
+    assertContains(TestCli.run(sources()), "the stake adapter at");
+  }
+
+  @Test
+  void aLaterMinorVersionIsAWarning() throws IOException {
+    appendByte(chain.file().registry().toHex());
+    String selector = chain.outbox().VERSION().encodeFunctionCall();
+    String later =
+        "0x"
+            + FunctionEncoder.encodeConstructor(
+                List.of(
+                    new Uint256(ContractsVersion.CURRENT.major()),
+                    new Uint256(ContractsVersion.CURRENT.minor() + 1)));
+    try (var _ =
+        proxy(call ->
+            call.is("eth_call") && call.params().encode().contains(selector)
+                ? JsonObject.of("result", later)
+                : call.forward())) {
+      assertContains(TestCli.run(bridge.auditCommand()), "Warning: the StakeRegistry at");
+    }
+  }
+
+  @Test
+  void aRepeatedAuditKeepsOnlyRecognizedCode() throws Exception {
+    String token = bridge.token(chain);
+    AtomicInteger reads = new AtomicInteger();
+    try (var _ =
+            proxy(call ->
+                call.is("eth_getCode")
+                        && call.params().getString(0).equals(token)
+                        && reads.incrementAndGet() == 1
+                    ? JsonObject.of("result", "0x")
+                    : call.forward());
+        EvmDeployment deployment = EvmDeployment.open(chain.file(), Access.COMMAND)) {
+      SnapshotSeries series = new SnapshotSeries(deployment, bridge.a.file().id());
+      for (CodeCheck.Status expected :
+          List.of(CodeCheck.Status.UNKNOWN, CodeCheck.Status.RELEASED, CodeCheck.Status.RELEASED)) {
+        assertEquals(expected, series.next().summary().code().get(4).status());
+      }
+    }
+    assertEquals(2, reads.get());
+  }
+
+  @Test
+  void prunedBlocksLeaveOutOnlyTheirArguments() throws IOException {
+    try (var _ =
+        proxy(call ->
+            call.is("eth_getBlockByNumber") && call.params().getBoolean(1)
+                ? new JsonObject().putNull("result")
+                : call.forward())) {
+      assertEquals(ExitCode.UNAVAILABLE, TestCli.execute(sources()));
+    }
+    Path inbox = out.resolve(chain.id + "/Inbox-" + chain.file().inbox().toHex());
+    assertTrue(Files.exists(inbox.resolve("standard-input.json")));
+    assertFalse(Files.exists(inbox.resolve("constructor-arguments.txt")));
+  }
+
+  @Test
+  void badArgumentsAreExplained() {
+    assertContains(
+        TestCli.runFailing(sources("--contract=" + AuditedBridge.HOLDER)),
+        "is not a release's Migrator");
+    assertContains(
+        TestCli.output("sources", chain.path.toString(), "--out=" + chain.path), "is not a folder");
+  }
+
+  private DialectProxy proxy(DialectProxy.Rule rule) throws IOException {
+    DialectProxy proxy = new DialectProxy(chain.rpcUrl());
+    proxy.setRules(List.of(rule));
+    Files.writeString(chain.path, chainFile.replace(chain.rpcUrl().toString(), proxy.url()));
+    return proxy;
+  }
+
+  private String[] sources(String... options) {
+    return Stream.concat(
+            Stream.of("sources", chain.path.toString(), "--out=" + out), Stream.of(options))
+        .toArray(String[]::new);
+  }
+
+  private static JsonNode json(String text) {
+    return JsonMapper.shared().readTree(text);
+  }
+
+  /** Changes a contract's code, but not its behaviour. */
+  private void appendByte(String address) throws IOException {
+    setCode(address, chain.client.code(address) + "00");
+  }
+
+  private void setCode(String address, String code) throws IOException {
+    chain.rpc.order("anvil_setCode", address, code);
+    chain.rpc.order("evm_mine");
+  }
+}
