@@ -62,6 +62,12 @@ final class StoreFolder {
    */
   private static final String LOST_AND_FOUND = "lost+found";
 
+  /**
+   * Where commands keep their transaction records. In the image and under systemd the data folder
+   * is the user's home, so {@code validator setup} creates this before the node first starts.
+   */
+  private static final String USER_STATE = ".local";
+
   private static final String REMEDY_OTHER_VERSION = "Run the version that wrote it";
   private static final int NAMES_SHOWN_MAX = 5;
   private static final byte[] FORMAT_KEY = "format".getBytes(StandardCharsets.UTF_8);
@@ -128,7 +134,8 @@ final class StoreFolder {
       List<String> unknownFiles =
           files
               .map(file -> file.getFileName().toString())
-              .filter(name -> !List.of(UNFINISHED, NATIVE, LOST_AND_FOUND).contains(name))
+              .filter(
+                  name -> !List.of(UNFINISHED, NATIVE, LOST_AND_FOUND, USER_STATE).contains(name))
               .sorted()
               .limit(NAMES_SHOWN_MAX)
               .toList();

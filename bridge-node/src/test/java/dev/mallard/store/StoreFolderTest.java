@@ -121,6 +121,14 @@ class StoreFolderTest {
   }
 
   @Test
+  void aHomeFolderWithTheRecordsOfCommandsGetsAStore() throws Exception {
+    Path records = Files.createDirectories(folder().resolve(".local/state/mallard"));
+    open(folder(), StoreFixtures.identity()).close();
+    assertTrue(Files.isDirectory(folder().resolve("db")));
+    assertTrue(Files.isDirectory(records));
+  }
+
+  @Test
   void anotherProgramsDatabaseIsRefusedAndNotModified() throws Exception {
     fill();
     Path database = folder().resolve("db");
