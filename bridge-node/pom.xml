@@ -269,7 +269,7 @@
       </build>
     </profile>
     <profile>
-      <!-- What a validator installs: target/mallard-VERSION-linux-x64.tar.gz and -linux-arm64.tar.gz. -->
+      <!-- The packages: target/mallard-VERSION-linux-x64.tar.gz, -linux-arm64.tar.gz and -portable.tar.gz. -->
       <id>tarball</id>
       <activation>
         <property>
@@ -549,6 +549,7 @@
                   <descriptors>
                     <descriptor>src/main/package/linux-x64.xml</descriptor>
                     <descriptor>src/main/package/linux-arm64.xml</descriptor>
+                    <descriptor>src/main/package/portable.xml</descriptor>
                   </descriptors>
                   <finalName>mallard-${project.version}</finalName>
                   <attach>false</attach>

@@ -1,14 +1,9 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The files of both packages. Native libraries are in native/, so that none is unpacked at run time. -->
+<!-- The files of all packages. -->
 <component xmlns="http://maven.apache.org/ASSEMBLY-COMPONENT/2.2.0">
   <files>
     <file>
       <source>src/main/package/mallard</source>
-      <outputDirectory>bin</outputDirectory>
-      <fileMode>0755</fileMode>
-    </file>
-    <file>
-      <source>src/main/package/mallard-cache</source>
       <outputDirectory>bin</outputDirectory>
       <fileMode>0755</fileMode>
     </file>
@@ -47,6 +42,9 @@
     <fileSet>
       <!-- The jars and launch.sh: see stage-cache.sh. -->
       <directory>${cache.stage}/lib</directory>
+      <excludes>
+        <exclude>rocksdbjni-*</exclude>
+      </excludes>
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

@@ -8,6 +8,7 @@
   <baseDirectory>mallard-${project.version}</baseDirectory>
   <componentDescriptors>
     <componentDescriptor>common.xml</componentDescriptor>
+    <componentDescriptor>linux.xml</componentDescriptor>
   </componentDescriptors>
   <fileSets>
     <fileSet>

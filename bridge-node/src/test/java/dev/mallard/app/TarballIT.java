@@ -2,6 +2,8 @@ package dev.mallard.app;
 
 import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.evm.chainfile.ChainFile;
@@ -26,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -48,6 +51,7 @@ final class TarballIT {
       List.of("dirname", "readlink", "cksum", "cut", "stat");
 
   private Path folder = Path.of("");
+  private Path portable = Path.of("");
   private Path mallard = Path.of("");
 
   @BeforeAll
@@ -55,6 +59,9 @@ final class TarballIT {
     folder = temporary;
     Path installed = Files.createDirectories(folder.resolve("with a space"));
     unpack(System.getProperty("mallard.tarball"), installed);
+    portable = Files.createDirectories(folder.resolve("portable package"));
+    unpack(
+        System.getProperty("mallard.tarball").replace("-linux-x64.tar", "-portable.tar"), portable);
     mallard = Files.createSymbolicLink(folder.resolve("mallard"), installed.resolve("bin/mallard"));
     Files.createDirectories(folder.resolve("temporary"));
     Path path = Files.createDirectories(folder.resolve("path"));
@@ -104,7 +111,7 @@ final class TarballIT {
   void hasTheGuidesThatItsReadmeNames() throws IOException {
     Path home = folder.resolve("with a space");
     List<String> named =
-        Pattern.compile("docs/[A-Z]+\\.md")
+        Pattern.compile("docs/([a-z]+/)?[A-Z]+\\.md")
             .matcher(Files.readString(home.resolve("README.md")))
             .results()
             .map(MatchResult::group)
@@ -225,15 +232,65 @@ final class TarballIT {
     assertTrue(text(arm.resolve("output")).contains("needs Java 25"));
   }
 
+  @Test
+  void thePortablePackageHasRocksDbForMacosAndNoLinuxOnlyParts() throws IOException {
+    for (String name : List.of("native", "runtime", "cache", "bin/mallard-cache")) {
+      assertFalse(Files.exists(portable.resolve(name)), name);
+    }
+    try (Stream<Path> files = Files.list(portable.resolve("lib"))) {
+      List<Path> jars =
+          files
+              .filter(file -> file.getFileName().toString().matches("rocksdb.*|.*linux.*"))
+              .toList();
+      assertEquals(1, jars.size(), jars::toString);
+      try (ZipFile jar = new ZipFile(jars.getFirst().toFile())) {
+        assertNotNull(jar.getEntry("librocksdbjni-osx-arm64.jnilib"));
+        assertNotNull(jar.getEntry("librocksdbjni-osx-x86_64.jnilib"));
+      }
+    }
+  }
+
+  /**
+   * Starts the launcher through relative links, with only two tools, which refuse all options. On
+   * macOS, sh is bash 3.2 in POSIX mode: {@code -Dmallard.bash=PROGRAM} selects such a bash.
+   */
+  @Test
+  void thePortableLauncherNeedsNoGnuTool(@TempDir Path tools) throws Exception {
+    for (String tool : List.of("dirname", "readlink")) {
+      String script =
+          "#!/bin/sh\n[ $# = 2 ] && [ \"$1\" = -- ] && exec /usr/bin/" + tool + " \"$@\"\n";
+      assertTrue(Files.writeString(tools.resolve(tool), script).toFile().setExecutable(true));
+    }
+    Path links = Files.createDirectory(folder.resolve("some links"));
+    Files.createSymbolicLink(links.resolve("bin"), portable.resolve("bin"));
+    Files.createSymbolicLink(links.resolve("second"), Path.of("bin/mallard"));
+    Files.createSymbolicLink(links.resolve("first"), Path.of("../some links/second"));
+
+    Path output = tools.resolve("output");
+    ProcessBuilder version =
+        new ProcessBuilder(
+            System.getProperty("mallard.bash", "bash"), "--posix", "some links/first", "--version");
+    version.directory(folder.toFile()).redirectErrorStream(true).redirectOutput(output.toFile());
+    version.environment().clear();
+    version.environment().put("PATH", tools + ":" + System.getProperty("java.home") + "/bin");
+    version.environment().put("CDPATH", folder.toString());
+    assertEquals(0, version.start().waitFor(), () -> text(output));
+    assertEquals("mallard " + System.getProperty("mallard.version") + "\n", text(output));
+
+    version.environment().put("OSTYPE", "msys");
+    assertEquals(78, version.start().waitFor());
+    assertTrue(text(output).contains("WSL 2"), text(output));
+  }
+
   /**
    * The CycloneDX plugin, which generates the SBOM, does not run in an offline build. Such a build
    * must ship no SBOM rather than an outdated one.
    */
   @Test
-  void bothPackagesListEveryJarInAnSbomUnlessBuiltOffline(@TempDir Path arm) throws Exception {
+  void allPackagesListEveryJarInAnSbomUnlessBuiltOffline(@TempDir Path arm) throws Exception {
     unpack(System.getProperty("mallard.tarball").replace("-x64.tar", "-arm64.tar"), arm);
     boolean isOnline = !Boolean.getBoolean("mallard.offline");
-    for (Path home : List.of(folder.resolve("with a space"), arm)) {
+    for (Path home : List.of(folder.resolve("with a space"), arm, portable)) {
       Path file = home.resolve("sbom.cdx.json");
       assertEquals(isOnline, Files.exists(file), file::toString);
       if (isOnline) {
