@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -50,7 +51,7 @@ abstract class InstallationTestBase {
   /** Returns the command line that runs a validator's node. */
   abstract List<String> nodeCommand(Path home);
 
-  /** Checks a node that has carried a transfer, given the process of its command line. */
+  /** Checks the JVM of a node that has carried a transfer. */
   abstract void checkNode(Path home, ProcessHandle process) throws Exception;
 
   @AfterEach
@@ -71,10 +72,11 @@ abstract class InstallationTestBase {
     Process alphaNode = startNode(alpha);
     Process betaNode = startNode(beta);
     transfer(alpha);
-    checkNode(alpha.home(), alphaNode.toHandle());
-    checkNode(beta.home(), betaNode.toHandle());
+    checkNode(alpha.home(), jvm(alphaNode));
+    checkNode(beta.home(), jvm(betaNode));
 
-    alphaNode.destroy();
+    // Buildah would pass SIGTERM on as SIGKILL.
+    jvm(alphaNode).destroy();
     assertTrue(alphaNode.waitFor(TIMEOUT));
     assertEquals(SIGTERM_EXIT, alphaNode.exitValue());
     startNode(alpha);
@@ -120,6 +122,13 @@ abstract class InstallationTestBase {
         () -> ChildProcess.tail(log), TIMEOUT, () -> !node.isAlive() || validator.api().isLive());
     assertTrue(node.isAlive(), () -> ChildProcess.tail(log));
     return node;
+  }
+
+  private static ProcessHandle jvm(Process node) {
+    return Stream.concat(Stream.of(node.toHandle()), node.descendants())
+        .filter(process -> process.info().command().orElse("").endsWith("/bin/java"))
+        .findFirst()
+        .orElseThrow();
   }
 
   private void transfer(Validator from) throws Exception {
