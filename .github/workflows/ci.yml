@@ -7,6 +7,7 @@ on:
   schedule:
     - cron: '17 3 * * *'
   workflow_dispatch:
+  workflow_call:
 
 permissions:
   contents: read
@@ -22,7 +23,7 @@ jobs:
     container:
       # .ci/run installs Debian 12's packages as root. The image has gcc, curl, git and Python 3.11.
       image: buildpack-deps:bookworm
-      # --init reaps the nodes that the tests kill. The other options allow `unshare -rm` for the full-disk test.
+      # --init reaps the nodes that the tests kill. The other options allow the mounts of the full-disk test and the image's test.
       options: --init --cap-add SYS_ADMIN --security-opt apparmor=unconfined
     steps:
       - uses: actions/checkout@v5
@@ -48,7 +49,7 @@ jobs:
           path: /root/.m2/repository
           key: maven-${{ hashFiles('**/pom.xml') }}
           restore-keys: maven-
-      - run: .ci/run ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '--all' || '' }}
+      - run: .ci/run ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag') && '--all' || '' }}
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
@@ -60,7 +61,7 @@ jobs:
           retention-days: 14
 
   symbolic:
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag'
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     container:
