@@ -11,6 +11,8 @@ const LAYOUT = {
   'CHANGELOG.md': 'CHANGELOG.md',
   LICENSE: 'LICENSE',
   'bridge-node/src/main/package/README.md': 'README.md',
+  'bridge-node/src/main/package/compose': 'compose',
+  'bridge-node/src/main/package/helm': 'helm',
   'bridge-node/src/main/package/mallard.service': 'mallard.service',
   'bridge-node/src/main/package/monitoring': 'monitoring',
   'bridge-node/src/main/package/nginx.conf': 'nginx.conf',

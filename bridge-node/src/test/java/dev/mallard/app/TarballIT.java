@@ -134,6 +134,8 @@ final class TarballIT {
             "CHANGELOG.md",
             "mallard.service",
             "node.example.toml",
+            "compose/compose.yaml",
+            "helm/mallard/Chart.yaml",
             "monitoring/alerts.yml",
             "monitoring/dashboard.json",
             "docs/examples/Guestbook.sol",
