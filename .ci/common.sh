@@ -49,7 +49,7 @@ require_command() { command -v "$1" >/dev/null || install_package "$2"; }
 
 # Unpacks Debian's package $1 into target/tools/$2, unless that has the program $3. Installing it would start a server.
 unpack_package() {
-  [ ! -x "target/tools/$2/usr/bin/$3" ] || return 0
+  if [ -x "target/tools/$2/usr/bin/$3" ] || [ -x "target/tools/$2/usr/sbin/$3" ]; then return 0; fi
   mkdir -p target/tools
   [ "$EUID" -ne 0 ] || apt-get update -qq
   (cd target/tools && apt-get download -qq "$1" && dpkg-deb -x "$1"_*.deb "$2" && rm "$1"_*.deb)
