@@ -42,7 +42,7 @@ services:
         bind: { create_host_path: false }
       # Not a named volume: every project with this key must meet the same store's lock, and `down --volumes` must keep the store.
       - type: bind
-        source: ${NODE_DATA:-${NODE_FOLDER}/data}
+        source: ${NODE_DATA:?set it to the data folder, which for an existing node is its present one}
         target: /var/lib/mallard
         bind: { create_host_path: false }
 

@@ -15,7 +15,8 @@ public final class StoreFailures {
   public static final String REMEDY_DAMAGED =
       "Nothing was repaired. Keep the folder: it records what this validator signed. Stop the node and check the disk; then"
           + " set data-folder to a new, empty folder. Never restore an old copy: it lacks recent signatures and acknowledged"
-          + " bundles. The node counts as faulty until it has caught up, so recover one node at a time; see"
+          + " bundles. The node counts as faulty until it has caught up, so recover one node at a time."
+          + " If it halted on a reorg of finalized blocks, keep it stopped: a new folder could double-sign. See"
           + " docs/operate/TROUBLESHOOTING.md#back-up-and-recover-a-node";
 
   private static final String REMEDY_SPACE =

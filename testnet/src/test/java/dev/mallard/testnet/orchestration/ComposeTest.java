@@ -41,15 +41,19 @@ final class ComposeTest {
 
   @Test
   void namesAMissingVariable() {
-    assertRefused(config(IMAGE), "the folder with node.toml");
-    assertRefused(config("NODE_FOLDER=" + temp), "the Mallard image that you built");
+    assertRefused(config(IMAGE, "NODE_DATA=" + temp), "the folder with node.toml");
+    assertRefused(config(IMAGE, "NODE_FOLDER=" + temp), "its present one");
+    assertRefused(
+        config("NODE_FOLDER=" + temp, "NODE_DATA=" + temp), "the Mallard image that you built");
   }
 
   @Test
   void refusesASecondReplica() throws IOException {
     Path scale = Files.writeString(temp.resolve("scale.yaml"), "services: {node: {scale: 2}}");
     String files = "COMPOSE_FILE=" + FOLDER.resolve("compose.yaml") + File.pathSeparator + scale;
-    assertRefused(config(IMAGE, "NODE_FOLDER=" + temp, files), "container name must be unique");
+    assertRefused(
+        config(IMAGE, "NODE_FOLDER=" + temp, "NODE_DATA=" + temp, files),
+        "container name must be unique");
   }
 
   @Test
@@ -189,7 +193,9 @@ final class ComposeTest {
 
   private JsonNode project(Path node, String... variables) throws IOException {
     String[] all =
-        Stream.concat(Stream.of(IMAGE, "NODE_FOLDER=" + node), Stream.of(variables))
+        Stream.concat(
+                Stream.of(IMAGE, "NODE_FOLDER=" + node, "NODE_DATA=" + node.resolve("data")),
+                Stream.of(variables))
             .toArray(String[]::new);
     return JsonMapper.shared().readTree(config(all).orThrow());
   }
