@@ -71,7 +71,6 @@ public final class Audit {
     Deployment b = second.chain();
     List<AuditReport.Chain> chains = List.of(cut.first().summary(), cut.second().summary());
     for (AuditReport.Chain chain : chains) {
-      checkCode(chain);
       StakeCoverage coverage = chain.validatorSource().coverage();
       if (coverage.isBelowTwoThirds()) {
         findings
@@ -91,6 +90,7 @@ public final class Audit {
     Solvency solvency = Solvency.read(cut);
     List<EscrowCover> covers = readCovers(cut, solvency.tokens());
     solvency.check(findings);
+    chains.forEach(this::checkCode);
     Exposure.missingLimits(solvency.tokens())
         .forEach(missing -> findings.warnings().add(missing.warning(cut)));
     Exposure.warning(covers.getFirst(), a.label(), chains.getLast())
@@ -134,6 +134,7 @@ public final class Audit {
       switch (code.status()) {
         case RELEASED -> {}
         case UNKNOWN -> findings.warnings().add(code.describeUnknown(chain.label()));
+        case UNVERIFIED -> findings.unverified().add(code.describeUnknown(chain.label()));
         case MISMATCH -> findings.mismatches().add(code.describeUnknown(chain.label()));
       }
     }

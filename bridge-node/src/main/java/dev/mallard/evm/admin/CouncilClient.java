@@ -153,6 +153,7 @@ public final class CouncilClient {
       BridgeAddress currentAdmin = callAddressView(contract.admin());
       Optional<Council> earlier = deployment.council(currentAdmin.toHex());
       if (earlier.isPresent()) {
+        requireReleasedCode(deployment, currentAdmin.toHex());
         requireVoting(deployment, earlier.get());
         council = currentAdmin;
       }
@@ -193,6 +194,22 @@ public final class CouncilClient {
               + council.getContractAddress()
               + " cannot count votes on these version 1 contracts, so no further role is handed to it:"
               + " move to new contracts, as docs/operate/UPGRADING.md describes");
+    }
+  }
+
+  /** Any contract can name the registry, so only its code shows that validators control it. */
+  static boolean hasReleasedCode(DeployedChain deployment, String address) throws IOException {
+    return !ContractBuild.identify(deployment.chain().code(address), "Council").isEmpty();
+  }
+
+  private static void requireReleasedCode(DeployedChain deployment, String address)
+      throws IOException {
+    if (!hasReleasedCode(deployment, address)) {
+      throw new IOException(
+          "the administrator "
+              + address
+              + " is not the Council of a release that this program knows, so no further role is handed to it:"
+              + " upgrade Mallard, or review its source and use `mallard role set`");
     }
   }
 

@@ -96,7 +96,8 @@ public record EvmRoles(DeployedChain deployment) implements RolePort {
   private Nominee inspectContract(String address) throws IOException {
     // Other contracts name the registry too, so only an administrator counts as the council.
     if (deployment.admins().stream().anyMatch(admin -> isSame(admin, address))
-        && deployment.council(address).isPresent()) {
+        && deployment.council(address).isPresent()
+        && CouncilClient.hasReleasedCode(deployment, address)) {
       return new Nominee(Evidence.IN_USE, "the validators' council");
     }
     return new SafeContract(deployment.chain(), address)

@@ -26,8 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.web3j.crypto.ContractUtils;
-import org.web3j.utils.Numeric;
 
 /**
  * Lists the contracts of one deployment, and identifies their code. Released contracts cannot
@@ -129,28 +127,6 @@ public final class ContractInventory {
         .or(() -> builds.stream().findFirst());
   }
 
-  /**
-   * A TokenBridge of version 2 copies its future tokens' creation code from a data contract.
-   * Returns false unless that contract's CREATE2 address commits to the release's BridgedToken.
-   */
-  private static boolean hasReleasedTokenCode(BridgeAddress address, DeployedCode code)
-      throws IOException {
-    if (!code.immutables().containsKey("bridgedCode")) {
-      return true;
-    }
-    String token =
-        ContractBuild.find(code.contract().compilation(), "BridgedToken").orElseThrow().creation();
-    String length =
-        Numeric.toHexStringNoPrefixZeroPadded(BigInteger.valueOf(token.length() / 2 + 1L), 4);
-    // The constructor of TokenDirectory.sol builds the same creation code.
-    byte[] creation = Numeric.hexStringToByteArray("61" + length + "80600a3d393df300" + token);
-    return code.address("bridgedCode")
-        .equals(
-            BridgeAddress.fromHex(
-                ContractUtils.generateCreate2ContractAddress(
-                    address.toHex(), new byte[32], creation)));
-  }
-
   /** One reading of the deployment. */
   private final class Pass {
     private final PinnedChain pinned;
@@ -166,9 +142,11 @@ public final class ContractInventory {
 
     void addAll(Collection<BridgeAddress> wrappedTokens) throws IOException {
       ChainFile file = pinned.file();
-      // Nodes and watchers work with the contracts of a later minor version.
+      // A later release has unknown code, but any contract can claim a later version.
       Status otherwise =
-          ContractsVersion.CURRENT.isOlderThan(pinned.version()) ? Status.UNKNOWN : Status.MISMATCH;
+          ContractsVersion.CURRENT.isOlderThan(pinned.version())
+              ? Status.UNVERIFIED
+              : Status.MISMATCH;
       preferred =
           recognized.containsKey(file.outbox())
               ? previous.getFirst().compilation()
@@ -271,12 +249,14 @@ public final class ContractInventory {
         String runtime = pinned.code(address);
         // A reorg can undo a token's creation, and a faulty RPC can return no code.
         if (runtime.equals(NO_CODE)) {
-          items.add(Item.unknown(role, address, Status.UNKNOWN));
+          items.add(
+              Item.unknown(
+                  role, address, otherwise == Status.UNKNOWN ? otherwise : Status.UNVERIFIED));
           return items.getLast();
         }
         List<DeployedCode> builds = new ArrayList<>();
         for (DeployedCode build : ContractBuild.identify(runtime, names)) {
-          if (hasReleasedTokenCode(address, build)) {
+          if (DerivedImmutables.areCorrect(pinned, address, build)) {
             builds.add(build);
           }
         }

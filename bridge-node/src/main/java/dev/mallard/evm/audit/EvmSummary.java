@@ -48,7 +48,7 @@ final class EvmSummary {
         Optional.of(callView(pinned.inbox().tableEnd(BigInteger.valueOf(remote.value()))))
             .filter(end -> end.signum() != 0)
             .map(ChainTime::instant),
-        roles(pinned),
+        roles(pinned, code),
         code,
         GovernanceReader.read(
             pinned, List.of(remote), PROPOSALS_MAX, new PriceNotices(), ProposalTokens.newCache()),
@@ -69,12 +69,18 @@ final class EvmSummary {
             : Optional.of(StakeTrust.describe(module.get().source())));
   }
 
-  private static List<AuditReport.Roles> roles(PinnedChain pinned) throws IOException {
+  private static List<AuditReport.Roles> roles(PinnedChain pinned, List<CodeCheck> code)
+      throws IOException {
     List<AuditReport.Roles> roles = new ArrayList<>();
     for (var contract : pinned.guarded().entrySet()) {
       BridgeAddress admin = callAddressView(contract.getValue().admin());
       BridgeAddress guardian = callAddressView(contract.getValue().guardian());
-      boolean isCouncil = pinned.council(admin.toHex()).isPresent();
+      boolean isCouncil =
+          code.stream()
+              .anyMatch(one ->
+                  one.address().equals(admin)
+                      && one.contract().equals("Council")
+                      && one.status() == CodeCheck.Status.RELEASED);
       roles.add(
           new AuditReport.Roles(contract.getKey(), admin, isCouncil, guardian, Optional.empty()));
     }

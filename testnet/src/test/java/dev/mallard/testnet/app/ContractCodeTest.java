@@ -3,6 +3,7 @@ package dev.mallard.testnet.app;
 import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.cli.ExitCode;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.generated.Uint256;
@@ -134,13 +136,33 @@ final class ContractCodeTest {
     assertContains(TestCli.runFailing(sources()), "does not have the code of a Mallard release");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"bridgedCode", "bridgedCodeHash"})
+  void aTokenBridgeThatWouldCreateOtherTokensIsAMismatch(String variable) throws IOException {
+    setImmutable("TokenBridge", chain.file().bridge().toHex(), variable, "1");
+
+    assertContains(TestCli.runFailing(sources()), "the TokenBridge at", "does not have the code");
+  }
+
   @Test
-  void aTokenBridgeThatWouldCreateOtherTokensIsAMismatch() throws IOException {
-    String address = chain.file().bridge().toHex();
-    String code = chain.client.code(address);
-    String holder = ContractBuild.identify(code, "TokenBridge").getFirst().encode("bridgedCode");
-    setCode(address, code.replace(holder, "0".repeat(63) + "1"));
-    assertContains(TestCli.runFailing(bridge.auditCommand()), "MISMATCH: the TokenBridge at");
+  void anInboxWithAnotherSigningDomainIsAMismatch() throws IOException {
+    setImmutable("Inbox", chain.file().inbox().toHex(), "domain", "1");
+
+    assertContains(TestCli.runFailing(bridge.auditCommand()), "MISMATCH: the Inbox at");
+  }
+
+  @Test
+  void aTokenWithAnotherMinterIsAMismatch() throws Exception {
+    setImmutable("BridgedToken", bridge.token(chain), "bridge", "1");
+
+    assertContains(TestCli.runFailing(bridge.auditCommand()), "MISMATCH: the BridgedToken at");
+  }
+
+  @Test
+  void aCouncilWithoutItsDelayIsAWarning() throws Exception {
+    setImmutable("Council", chain.inbox().admin().send(), "delaySeconds", "0");
+
+    assertContains(TestCli.run(bridge.auditCommand()), "Warning: the Council at");
   }
 
   @Test
@@ -152,22 +174,30 @@ final class ContractCodeTest {
   }
 
   @Test
+  void aContractThatOnlyRespondsLikeACouncilIsNotTrustedAsOne() throws Exception {
+    assertContains(TestCli.run(bridge.auditCommand()), "(council)");
+    appendByte(chain.inbox().admin().send());
+
+    assertFalse(TestCli.run(bridge.auditCommand()).contains("(council)"));
+    assertContains(
+        assertThrows(IOException.class, () -> CouncilClient.handOver(chain.chainEnd()))
+            .getMessage(),
+        "is not the Council of a release");
+  }
+
+  @Test
   void anOperatorsOwnAdapterIsAWarning() throws IOException {
     StubContract.install(chain.rpc, StakeStubs.STUB)
         .answer("stakeOf", new Address(chain.admin().address()), StakeStubs.coins(1));
-    String registry = chain.file().registry().toHex();
-    StringBuilder code = new StringBuilder(Numeric.cleanHexPrefix(chain.client.code(registry)));
-    for (int offset :
-        ContractBuild.known("StakeRegistry").getFirst().immutables().get("stakeModule")) {
-      code.replace(2 * offset + 24, 2 * offset + 64, StakeStubs.STUB.toHex().substring(2));
-    }
-    setCode(registry, "0x" + code);
+    setImmutable(
+        "StakeRegistry", chain.file().registry().toHex(), "stakeModule", StakeStubs.STUB.toHex());
+
     assertContains(TestCli.run(bridge.auditCommand()), "Warning: the stake adapter at");
     assertContains(TestCli.run(sources()), "the stake adapter at");
   }
 
   @Test
-  void aLaterMinorVersionIsAWarning() throws IOException {
+  void aClaimOfALaterVersionGetsNoVerdict() throws IOException {
     appendByte(chain.file().registry().toHex());
     String selector = chain.outbox().VERSION().encodeFunctionCall();
     String later =
@@ -181,7 +211,9 @@ final class ContractCodeTest {
             call.is("eth_call") && call.params().encode().contains(selector)
                 ? JsonObject.of("result", later)
                 : call.forward())) {
-      assertContains(TestCli.run(bridge.auditCommand()), "Warning: the StakeRegistry at");
+      assertEquals(ExitCode.UNAVAILABLE, TestCli.execute(bridge.auditCommand()));
+      assertContains(TestCli.output(bridge.auditCommand()), "UNVERIFIED: the StakeRegistry at");
+      assertEquals(ExitCode.UNAVAILABLE, TestCli.execute(sources()));
     }
   }
 
@@ -199,7 +231,8 @@ final class ContractCodeTest {
         EvmDeployment deployment = EvmDeployment.open(chain.file(), Access.COMMAND)) {
       SnapshotSeries series = new SnapshotSeries(deployment, bridge.a.file().id());
       for (CodeCheck.Status expected :
-          List.of(CodeCheck.Status.UNKNOWN, CodeCheck.Status.RELEASED, CodeCheck.Status.RELEASED)) {
+          List.of(
+              CodeCheck.Status.UNVERIFIED, CodeCheck.Status.RELEASED, CodeCheck.Status.RELEASED)) {
         assertEquals(expected, series.next().summary().code().get(4).status());
       }
     }
@@ -249,6 +282,17 @@ final class ContractCodeTest {
   /** Changes a contract's code, but not its behaviour. */
   private void appendByte(String address) throws IOException {
     setCode(address, chain.client.code(address) + "00");
+  }
+
+  private void setImmutable(String contract, String address, String variable, String hex)
+      throws IOException {
+    StringBuilder code = new StringBuilder(Numeric.cleanHexPrefix(chain.client.code(address)));
+    String word = Numeric.toHexStringNoPrefixZeroPadded(Numeric.toBigInt(hex), 64);
+    var build = ContractBuild.identify(code.toString(), contract).getFirst().contract();
+    for (int offset : build.immutables().get(variable)) {
+      code.replace(2 * offset, 2 * offset + 64, word);
+    }
+    setCode(address, "0x" + code);
   }
 
   private void setCode(String address, String code) throws IOException {

@@ -32,7 +32,10 @@ import org.web3j.abi.datatypes.generated.Uint96;
 import org.web3j.crypto.ContractUtils;
 import org.web3j.utils.Numeric;
 
-/** A deployment with every kind of contract that a release has. It records how each was created. */
+/**
+ * A deployment with one stake adapter and a release's other contracts. It records how each was
+ * created.
+ */
 final class FullDeployment {
   private static final Address GUARDIAN = new Address(BigInteger.valueOf(0x61));
   private static final Address OTHER = new Address(BigInteger.valueOf(0x62));

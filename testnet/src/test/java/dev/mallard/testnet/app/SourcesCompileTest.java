@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.evm.code.Compilation;
+import dev.mallard.evm.code.ContractBuild;
 import dev.mallard.testnet.localnet.process.Checkout;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,6 +69,26 @@ final class SourcesCompileTest {
             evm.at("/deployedBytecode/object").stringValue(),
             name[1]);
       }
+      assertAdaptersMatch(build, outputs.values().iterator().next());
+    }
+  }
+
+  /**
+   * A deployment has one adapter, so the others are compared with the code that would be deployed.
+   */
+  private static void assertAdaptersMatch(Compilation build, JsonNode output) throws IOException {
+    for (String name : List.of("CosmosStaking", "QbftContractStake", "QbftHeaderStake")) {
+      ContractBuild.find(build, name)
+          .ifPresent(adapter ->
+              assertEquals(
+                  adapter.creation(),
+                  output
+                      .required("contracts")
+                      .required(adapter.file())
+                      .required(name)
+                      .at("/evm/bytecode/object")
+                      .stringValue(),
+                  name));
     }
   }
 

@@ -11,15 +11,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.contracts.QbftHeaderStake;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.code.ContractBuild;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.clients.GoQuorumNetwork.ValidatorList;
 import dev.mallard.testnet.localnet.process.Parallel;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -71,6 +74,7 @@ final class GoQuorumSonicTest {
         toSonic.assertSet(2, List.of(1L, 1L, 1L));
         toQuorum.assertSet(2, List.of(5_000_000L, 5_000_000L, 5_000_000L, 7_000_000L));
         checkAudit(quorumSide, sonicSide, sums);
+        checkAdapterArguments(quorumSide, onQuorum);
         toSonic.awaitFullCoverage("qbft_headers");
         toQuorum.awaitFullCoverage("sonic_sfc");
         assertContains(sonicSide.checkLive(), SHORT_TRUST, "wait only 15 s");
@@ -147,6 +151,28 @@ final class GoQuorumSonicTest {
       assertEquals(expected, token.at("/origin/escrow").asBigInteger(), token::toString);
       assertEquals(expected, token.at("/wrapped/supply").asBigInteger(), token::toString);
     }
+  }
+
+  /** Only a chain with QBFT headers can deploy this adapter. */
+  private void checkAdapterArguments(BridgeSide quorum, DeployedChain chain) throws IOException {
+    quorum.run("sources", quorum.file(), "--out=" + temp);
+    String adapter = callView(chain.registry().stakeModule());
+    Path folder = temp.resolve(chain.id() + "/QbftHeaderStake-" + adapter);
+    String hash =
+        chain
+            .chain()
+            .events(adapter, QbftHeaderStake.LISTRECORDED_EVENT, List.of())
+            .oldest()
+            .orElseThrow()
+            .getTransactionHash();
+    assertEquals(
+        chain.chain().web3j().ethGetTransactionByHash(hash).send().getResult().getInput(),
+        "0x"
+            + ContractBuild.identify(chain.chain().code(adapter), "QbftHeaderStake")
+                .getFirst()
+                .contract()
+                .creation()
+            + Files.readString(folder.resolve("constructor-arguments.txt")));
   }
 
   private static BigInteger tokens(long count) {

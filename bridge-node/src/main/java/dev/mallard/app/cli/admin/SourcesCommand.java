@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Each contract gets a folder with its standard JSON input, compiler version, name and constructor arguments, for Sourcify, Blockscout or Etherscan.",
       "Needs no key, and uploads nothing. A contract with unknown code gets no folder.",
-      "Exits with 1 if `mallard audit` would call that code a mismatch, and with 69 if constructor arguments are missing."
+      "Exits with 1 if a core contract or a wrapped token has code of no release, and with 69 if that cannot be decided or constructor arguments are missing."
     })
 public final class SourcesCommand extends BaseCommand {
   @Parameters(
@@ -58,7 +58,7 @@ public final class SourcesCommand extends BaseCommand {
       paramLabel = "ADDRESS",
       converter = Converters.Address.class,
       description =
-          "Also this Migrator, or another Council, gateway or validator account. Repeatable.")
+          "Also write the files of the Migrator, Council, gateway or validator account at this address. Repeatable.")
   private List<BridgeAddress> further = new ArrayList<>();
 
   @Mixin private JsonOption json = new JsonOption();
@@ -96,7 +96,8 @@ public final class SourcesCommand extends BaseCommand {
     if (checks.stream().anyMatch(check -> check.status() == CodeCheck.Status.MISMATCH)) {
       return ExitCode.FAILED;
     }
-    return written.stream().allMatch(one -> one.constructorArguments().isPresent())
+    return checks.stream().noneMatch(check -> check.status() == CodeCheck.Status.UNVERIFIED)
+            && written.stream().allMatch(one -> one.constructorArguments().isPresent())
         ? ExitCode.OK
         : ExitCode.UNAVAILABLE;
   }

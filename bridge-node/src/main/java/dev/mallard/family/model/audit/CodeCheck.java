@@ -22,6 +22,8 @@ public record CodeCheck(
     RELEASED,
     /** The code is unknown, but an operator or a later release may have supplied it. */
     UNKNOWN,
+    /** The code must be a release's, but it is missing or claims a later version. */
+    UNVERIFIED,
     /** The code is unknown, and no honest deployment has it. */
     MISMATCH
   }
@@ -36,9 +38,14 @@ public record CodeCheck(
   /** Returns the sentence that reports unknown code. */
   public String describeUnknown(String chain) {
     String subject = "the " + contract + " at " + address.toHex() + " on " + chain;
-    return status == Status.MISMATCH
-        ? subject + " does not have the code of a Mallard release"
-        : subject
-            + " matches no release that this program knows: review its source, or upgrade Mallard";
+    return subject
+        + switch (status) {
+          case MISMATCH -> " does not have the code of a Mallard release";
+          case UNVERIFIED ->
+              " claims a later version, or the RPC lacks its code: upgrade Mallard, or use another RPC";
+          case UNKNOWN ->
+              " matches no release that this program knows: review its source, or upgrade Mallard";
+          case RELEASED -> throw new IllegalStateException(subject + " has known code");
+        };
   }
 }
