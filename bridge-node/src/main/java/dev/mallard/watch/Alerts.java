@@ -71,8 +71,7 @@ final class Alerts {
       keys.add(alert.key());
       Optional<Instant> announced =
           Optional.ofNullable(active.get(alert.key()))
-              // The guardian must hear at once that it can resume.
-              .filter(old -> alert.kind() != AlertKind.PAUSED || old.alert().equals(alert))
+              .filter(old -> !hasNewRemedy(old.alert(), alert))
               .map(Active::announcedAt)
               .filter(
                   time -> !alert.kind().isCritical() || now.isBefore(time.plus(REPEAT_INTERVAL)));
@@ -94,6 +93,12 @@ final class Alerts {
       }
     }
     save();
+  }
+
+  /** The guardian must hear at once that it can resume, or that there is a further mismatch. */
+  private static boolean hasNewRemedy(Alert old, Alert alert) {
+    return (alert.kind() == AlertKind.PAUSED || alert.kind() == AlertKind.MISMATCH)
+        && !old.remedy().equals(alert.remedy());
   }
 
   /** A full queue drops its oldest warning, or else its oldest notification. */

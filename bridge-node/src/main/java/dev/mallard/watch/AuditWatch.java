@@ -61,13 +61,7 @@ final class AuditWatch {
           .alerts()
           .update(
               "mismatch",
-              failed.size() < context.quorum()
-                  ? List.of()
-                  : List.of(
-                      Alert.general(
-                          AlertKind.MISMATCH,
-                          String.join("; ", failed.getFirst()),
-                          "run `mallard audit`")));
+              failed.size() < context.quorum() ? List.of() : List.of(mismatch(failed.getFirst())));
       lastComplete = context.now();
       context.alerts().update("audit-progress", List.of());
     } else if (context.hasPassed(context.settings().grace(), lastComplete)) {
@@ -90,6 +84,15 @@ final class AuditWatch {
                       "the audit has no verdict: " + reason,
                       "run `mallard audit` with each RPC")));
     }
+  }
+
+  /** The remedy has their number, so that a lasting mismatch does not hide a new one. */
+  static Alert mismatch(List<String> found) {
+    return Alert.general(
+        AlertKind.MISMATCH,
+        String.join("; ", found),
+        "run `mallard audit`"
+            + (found.size() == 1 ? "" : " to see all " + found.size() + " mismatches"));
   }
 
   private List<Alert> agreed(List<List<Alert>> reported) {

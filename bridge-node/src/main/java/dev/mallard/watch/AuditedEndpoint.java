@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 
 /** What audits have read through one endpoint. One audit uses it at a time. */
 final class AuditedEndpoint {
@@ -24,6 +25,7 @@ final class AuditedEndpoint {
   private final Chains chains;
   private final ChainDescriptor file;
   private final String name;
+  private final BooleanSupplier isChainAdvancing;
   private Saved saved;
   private Optional<SnapshotSeries> series = Optional.empty();
   private Instant scannedAt = Instant.EPOCH;
@@ -35,12 +37,18 @@ final class AuditedEndpoint {
    */
   record Saved(BundleEnd bundle, Optional<Alert> falseBundle) {}
 
-  AuditedEndpoint(WatchContext context, Chains chains, ChainDescriptor file, String name)
+  AuditedEndpoint(
+      WatchContext context,
+      Chains chains,
+      ChainDescriptor file,
+      String name,
+      BooleanSupplier isChainAdvancing)
       throws IOException {
     this.context = context;
     this.chains = chains;
     this.file = file;
     this.name = name;
+    this.isChainAdvancing = isChainAdvancing;
     this.saved =
         context
             .store()
@@ -50,16 +58,35 @@ final class AuditedEndpoint {
 
   /** Audits the connection through this endpoint and one of the other chain. */
   AuditReport auditWith(AuditedEndpoint other) throws IOException {
-    AuditReport report = Audit.run(series(other), other.series(this), Optional.empty());
+    AuditReport report = auditOnce(other);
     if (!report.mismatches().isEmpty() && !(hadMismatch && other.hadMismatch)) {
       // One faulty response can cause a mismatch, so a new one must survive a fresh start.
       series = Optional.empty();
       other.series = Optional.empty();
-      report = Audit.run(series(other), other.series(this), Optional.empty());
+      report = auditOnce(other);
     }
     onReport(report, other);
     other.onReport(report, this);
     return report;
+  }
+
+  private AuditReport auditOnce(AuditedEndpoint other) throws IOException {
+    Instant start = context.now();
+    AuditReport report = Audit.run(series(other), other.series(this), Optional.empty());
+    requireRecent(report.chains().getFirst(), start);
+    other.requireRecent(report.chains().getLast(), start);
+    return report;
+  }
+
+  /**
+   * Makes a stalled endpoint give way to a working one. If the whole chain has halted, the audit
+   * continues, because the other chain's notices still matter.
+   */
+  private void requireRecent(AuditReport.Chain chain, Instant start) throws IOException {
+    if (context.settings().isStalled(chain.time(), start) && isChainAdvancing.getAsBoolean()) {
+      throw new IOException(
+          "an RPC of " + chain.label() + " has stalled at block " + chain.block());
+    }
   }
 
   /** Returns an alert if the last bundle that this chain has accepted has a false number. */

@@ -11,13 +11,13 @@ record BridgeWatch(List<StreamWatch> streams, AuditWatch audit) {
   static BridgeWatch open(
       WatchContext context, Chains chains, WatchedEndpoints first, WatchedEndpoints second)
       throws IOException {
-    AuditPairs audits =
-        new AuditPairs(first.audited(context, chains), second.audited(context, chains));
     Path folder = context.store().folder();
-    return new BridgeWatch(
-        List.of(
-            new StreamWatch(context, first.streamTo(second, chains, folder)),
-            new StreamWatch(context, second.streamTo(first, chains, folder))),
-        new AuditWatch(context, audits));
+    StreamWatch toSecond = new StreamWatch(context, first.streamTo(second, chains, folder));
+    StreamWatch toFirst = new StreamWatch(context, second.streamTo(first, chains, folder));
+    AuditPairs audits =
+        new AuditPairs(
+            first.audited(context, chains, toFirst::isDestinationAdvancing),
+            second.audited(context, chains, toSecond::isDestinationAdvancing));
+    return new BridgeWatch(List.of(toSecond, toFirst), new AuditWatch(context, audits));
   }
 }

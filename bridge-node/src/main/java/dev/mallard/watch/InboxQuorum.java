@@ -39,6 +39,8 @@ final class InboxQuorum {
   /** The endpoints whose last request has succeeded. Only these count towards a quorum. */
   private List<Current> current = List.of();
 
+  private volatile boolean isAdvancing;
+
   private static final class Member {
     final ChainView view;
     final String id;
@@ -115,11 +117,18 @@ final class InboxQuorum {
       member.hasResult = true;
     }
     current = responding;
+    isAdvancing =
+        count(one -> !context.settings().isStalled(one.seen().time(), context.now()))
+            >= context.quorum();
+  }
+
+  /** Returns whether a quorum showed a recent block at the last poll. Thread-safe. */
+  boolean isAdvancing() {
+    return isAdvancing;
   }
 
   private String problem(Member member, ChainView.Observation seen) {
-    Duration ageMax = context.settings().headAgeMax();
-    if (ageMax.isPositive() && seen.time().isBefore(context.now().minus(ageMax))) {
+    if (context.settings().isStalled(seen.time(), context.now())) {
       return "its newest block is " + seen.block() + ", of " + seen.time();
     }
     return finality.results().stream()

@@ -104,8 +104,8 @@ record StreamAlerts(WatchedStream stream) {
             + source()
             + " on "
             + destination()
-            + " are paused, and the unchecked entries "
-            + (isVerified ? "have proved genuine" : "have not proved genuine"),
+            + " are paused, and the entries that caused the pause "
+            + (isVerified ? "have proved genuine" : "are unchecked or forged"),
         isVerified
             ? "if `mallard audit` passes and the pause has no other reason, the guardian runs "
                 + command("resume")

@@ -106,6 +106,11 @@ final class StreamWatch {
     return status;
   }
 
+  /** Returns whether a quorum of the destination's endpoints shows a recent block. Thread-safe. */
+  boolean isDestinationAdvancing() {
+    return inbox.isAdvancing();
+  }
+
   void poll() {
     inbox.poll();
     Optional<Proof> proof =

@@ -1,6 +1,7 @@
 package dev.mallard.watch;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -19,4 +20,10 @@ public record WatchSettings(
     Duration clockMargin,
     Duration grace,
     Optional<Duration> pauseUnchecked,
-    Duration headAgeMax) {}
+    Duration headAgeMax) {
+
+  /** Returns whether an endpoint whose newest block has this time counts as stalled. */
+  boolean isStalled(Instant head, Instant now) {
+    return headAgeMax.isPositive() && head.isBefore(now.minus(headAgeMax));
+  }
+}

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -44,12 +45,13 @@ public record WatchedEndpoints(List<ChainDescriptor> files, Optional<AccountKey>
             .allMatch(one -> one.files.getFirst().family().equals(ChainDescriptor.DEFAULT_FAMILY)));
   }
 
-  List<AuditedEndpoint> audited(WatchContext context, Chains chains) throws IOException {
+  List<AuditedEndpoint> audited(WatchContext context, Chains chains, BooleanSupplier isAdvancing)
+      throws IOException {
     List<AuditedEndpoint> endpoints = new ArrayList<>();
     for (ChainDescriptor file : files) {
       endpoints.add(
           new AuditedEndpoint(
-              context, chains, file, "audit-" + id() + "-" + (endpoints.size() + 1)));
+              context, chains, file, "audit-" + id() + "-" + (endpoints.size() + 1), isAdvancing));
     }
     return endpoints;
   }

@@ -54,6 +54,15 @@ final class AlertsTest extends WatchTestBase {
   }
 
   @Test
+  void aFurtherMismatchIsAnnouncedButAChangedAmountIsNot() {
+    alerts.update("test", List.of(AuditWatch.mismatch(List.of("1 is missing"))));
+    alerts.update("test", List.of(AuditWatch.mismatch(List.of("2 are missing"))));
+    assertEquals(1, alerts.queued());
+    alerts.update("test", List.of(AuditWatch.mismatch(List.of("2 are missing", "a false set"))));
+    assertEquals(2, alerts.queued());
+  }
+
+  @Test
   void warningsCannotDisplaceOrDelayACriticalAlert() {
     List<Alert> flood =
         IntStream.range(0, Alerts.QUEUED_MAX)

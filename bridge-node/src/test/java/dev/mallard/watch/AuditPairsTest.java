@@ -15,7 +15,7 @@ final class AuditPairsTest extends WatchTestBase {
   private AuditPairs.Pair failed;
 
   private AuditedEndpoint endpoint(String name) throws IOException {
-    return new AuditedEndpoint(context(Runnable::run), null, null, name);
+    return new AuditedEndpoint(context(Runnable::run), null, null, name, () -> true);
   }
 
   @BeforeEach

@@ -24,8 +24,10 @@ import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.signer.FakeSigner;
 import dev.mallard.watch.SteppedWatcher;
 import dev.mallard.watch.WatchedEndpoints;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -288,6 +290,37 @@ final class WatchCommandTest {
     }
     assertEquals(isReported, watcher.alerts().containsKey("replacement"));
     assertEquals(!isReported, watcher.alerts().containsKey("audit_failed"));
+  }
+
+  @Test
+  void aStalledEndpointGivesWayAndAHaltedChainIsStillAudited() throws Exception {
+    watcher.close();
+    String head = "\"0x" + Long.toHexString(b.client.latestBlock()) + "\"";
+    try (DialectProxy stalled = new DialectProxy(b.rpcUrl())) {
+      stalled.setRules(
+          List.of(call ->
+              new DialectProxy.Call(
+                      new JsonObject(call.json().encode().replace("\"latest\"", head)),
+                      call.batchSize(),
+                      call.anvil())
+                  .forward()));
+      List<ChainDescriptor> ofB = List.of(b.file().withRpc(URI.create(stalled.url())), b.file());
+      watcher =
+          new SteppedWatcher(
+              folder,
+              chains,
+              List.of(endpoints(a, "+", b), new WatchedEndpoints(ofB, Optional.empty())),
+              1,
+              Duration.ofMinutes(5),
+              chains.open(b.file()).time());
+      assertEquals(Map.of(), pollAfter(Duration.ZERO));
+      b.send(b.outbox(), b.outbox().announceReplacement(a.id));
+      for (int audits = 0; audits < 2; audits++) {
+        b.advanceTime(HOUR);
+        watcher.poll(chains.open(b.file()).time());
+      }
+      assertAlert("replacement", "chain 31452");
+    }
   }
 
   private static WatchedEndpoints endpoints(SetupChain chain, String pattern, SetupChain other)
