@@ -5,17 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.api.FakeNodeView;
 import dev.mallard.family.model.guide.Governance.Kind;
+import dev.mallard.fixture.InstalledPrograms;
 import dev.mallard.net.connection.PeerTraffic;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.IndexStatus;
 import dev.mallard.store.kv.StoreMetrics;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -133,12 +132,10 @@ final class MonitoringTest {
 
   private static void assertPromtoolPasses(String command, String subject, String file)
       throws IOException, InterruptedException {
-    boolean isInstalled =
-        Arrays.stream(System.getenv("PATH").split(File.pathSeparator, -1))
-            .anyMatch(folder -> Files.isExecutable(Path.of(folder, "promtool")));
-    assertTrue(isInstalled, "install promtool (Debian's package prometheus)");
     Process check =
-        new ProcessBuilder("promtool", command, subject, file).redirectErrorStream(true).start();
+        new ProcessBuilder(InstalledPrograms.find("promtool").toString(), command, subject, file)
+            .redirectErrorStream(true)
+            .start();
     String output = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertEquals(0, check.waitFor(), output);
   }

@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.testnet.localnet.process.Checkout;
 import dev.mallard.testnet.localnet.toolchain.Downloads;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -21,10 +24,18 @@ final class BrowserTests {
   /** Installs the browser if necessary, and checks that it starts. */
   BrowserTests(Path temp) throws IOException, InterruptedException {
     log = temp.resolve("log");
-    if (!Files.exists(web.resolve("node_modules/playwright-core"))) {
-      run(Map.of(), Downloads.npmCi().toArray(String[]::new));
+    // Tests in other JVMs share the installation.
+    try (FileChannel file =
+            FileChannel.open(
+                Path.of("target/browser.lock"),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE);
+        FileLock _ = file.lock()) {
+      if (!Files.exists(web.resolve("node_modules/playwright-core"))) {
+        run(Map.of(), Downloads.npmCi().toArray(String[]::new));
+      }
+      run(Map.of(), "node", "test/browser.mjs");
     }
-    run(Map.of(), "node", "test/browser.mjs");
   }
 
   /** Runs a command, asserts that it succeeds, and returns its output. */

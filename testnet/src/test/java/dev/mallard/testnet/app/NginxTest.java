@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import dev.mallard.fixture.InstalledPrograms;
 import dev.mallard.fixture.TestPorts;
 import dev.mallard.fixture.Waiter;
 import dev.mallard.rest.ApiClient;
@@ -12,7 +13,6 @@ import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.mirror.CertificateAuthority;
 import io.vertx.core.json.JsonArray;
-import java.io.File;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,7 +61,14 @@ final class NginxTest {
   @Test
   void everyClientWorksWithTlsUnderASubPath() throws Exception {
     List<String> command =
-        List.of(findNginx(), "-e", "stderr", "-p", temp + "/", "-c", "nginx.conf");
+        List.of(
+            InstalledPrograms.find("nginx").toString(),
+            "-e",
+            "stderr",
+            "-p",
+            temp + "/",
+            "-c",
+            "nginx.conf");
     BrowserTests tests = new BrowserTests(temp);
     var ca = new CertificateAuthority(temp.resolve("ca"));
     var identity = ca.issue("nginx", "CN=nginx");
@@ -89,16 +95,6 @@ final class NginxTest {
     } finally {
       TestCli.run("testnet", "down", "--dir", network());
     }
-  }
-
-  private static String findNginx() {
-    return Stream.concat(
-            Stream.of(System.getenv("PATH").split(File.pathSeparator, -1)), Stream.of("/usr/sbin"))
-        .map(folder -> Path.of(folder, "nginx").toAbsolutePath())
-        .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
-        .findFirst()
-        .orElseThrow(() -> new AssertionError("put nginx on the PATH; Debian's package is nginx"))
-        .toString();
   }
 
   private String network() {

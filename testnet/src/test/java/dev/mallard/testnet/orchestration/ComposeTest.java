@@ -57,6 +57,14 @@ final class ComposeTest {
   }
 
   @Test
+  void theNodesImageIsReadOnlyAndNeverPulled() throws IOException {
+    JsonNode node = project(temp).requiredAt("/services/node");
+
+    assertTrue(node.required("read_only").asBoolean());
+    assertEquals("never", node.required("pull_policy").asString());
+  }
+
+  @Test
   void onlyThePeerPortIsPublic() throws IOException {
     JsonNode project = project(temp, "PEER_PORT=7002");
     JsonNode variables = project.requiredAt("/services/node/environment");

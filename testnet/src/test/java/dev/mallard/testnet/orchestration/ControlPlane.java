@@ -4,6 +4,7 @@ import static dev.mallard.testnet.mirror.Operator.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.mallard.fixture.InstalledPrograms;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import dev.mallard.testnet.localnet.process.FreePorts;
@@ -48,7 +49,7 @@ final class ControlPlane implements AutoCloseable {
     api.start(etcd);
     List<String> command =
         List.of(
-            Tools.find("kube-controller-manager").toString(),
+            InstalledPrograms.find("kube-controller-manager").toString(),
             "--kubeconfig=" + kubeconfig,
             "--controllers=statefulset,serviceaccount,endpointslice,pvc-protection",
             "--leader-elect=false",

@@ -30,6 +30,7 @@ final class LocalPod implements AutoCloseable {
     JsonNode spec = cluster.pod(name);
     JsonNode security = spec.required("securityContext");
     this.container = spec.requiredAt("/containers/0");
+    assertTrue(container.requiredAt("/securityContext/readOnlyRootFilesystem").asBoolean());
     this.sandbox =
         new Sandbox(
             machine,

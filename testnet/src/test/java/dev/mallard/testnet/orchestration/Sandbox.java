@@ -2,6 +2,7 @@ package dev.mallard.testnet.orchestration;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.fixture.InstalledPrograms;
 import dev.mallard.testnet.localnet.node.JavaCommand;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.CommandResult;
@@ -95,7 +96,7 @@ final class Sandbox {
 
   /** Returns the command line that runs a program from the PATH. */
   List<String> programCommand(String name, String... arguments) throws IOException {
-    mount(Tools.find(name), "/opt/" + name, true);
+    mount(InstalledPrograms.find(name), "/opt/" + name, true);
     return command(List.of("/opt/" + name), List.of(arguments));
   }
 

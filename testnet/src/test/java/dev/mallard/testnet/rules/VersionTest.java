@@ -1,5 +1,6 @@
 package dev.mallard.testnet.rules;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -23,14 +24,15 @@ final class VersionTest {
           bridge-node/src/main/package/helm/mallard/Chart.yaml | appVersion: VERSION
           contracts-abi/src/main/npm/package.json       | "version": "VERSION"
           chain-connectors/examples/jdbc-ledger/pom.xml | <mallard.version>VERSION
-          docs/integrate/CONNECTORS.md                            | chain-connectors:VERSION
-          docs/integrate/DAPPS.md                                 | mallard-contracts-VERSION.tgz
+          docs/integrate/CONNECTORS.md                  | chain-connectors:VERSION
+          docs/integrate/DAPPS.md                       | mallard-contracts-VERSION.tgz
           """)
   void theVersionMatchesThePom(String file, String text) throws IOException {
     Matcher version = Pattern.compile("<version>(.*)</version>").matcher(read("pom.xml"));
     assertTrue(version.find());
     String expected = text.replace("VERSION", version.group(1));
     assertTrue(read(file).contains(expected), file + " lacks " + expected);
+    assertFalse(read(file).contains(version.group(1) + "-SNAPSHOT"), file + " names a snapshot");
   }
 
   private static String read(String file) throws IOException {
