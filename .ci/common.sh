@@ -66,3 +66,10 @@ install_conda_package() {
   rm -rf "$prefix"
   micromamba create -y -q -p "$prefix" --override-channels -c conda-forge "$1=$2"
 }
+
+# Puts the version of Helm that tests and packages the chart on the PATH.
+install_helm() {
+  local version=4.2.0
+  install_conda_package kubernetes-helm "$version" helm
+  PATH=$PWD/target/tools/kubernetes-helm-$version/bin:$PATH
+}

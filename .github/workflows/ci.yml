@@ -19,12 +19,13 @@ concurrency:
 jobs:
   verify:
     runs-on: ubuntu-24.04
-    timeout-minutes: 150
+    timeout-minutes: 240
     container:
       # .ci/run installs Debian 12's packages as root. The image has gcc, curl, git and Python 3.11.
       image: buildpack-deps:bookworm
-      # --init reaps the nodes that the tests kill. The other options allow the mounts of the full-disk test and the image's test.
-      options: --init --cap-add SYS_ADMIN --security-opt apparmor=unconfined
+      # --init reaps the nodes that the tests kill. The other options allow the mounts of the full-disk test and the image's test,
+      # which also inspects another user's processes.
+      options: --init --cap-add SYS_ADMIN --cap-add SYS_PTRACE --security-opt apparmor=unconfined
     steps:
       - uses: actions/checkout@v5
         with:

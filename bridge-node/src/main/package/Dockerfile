@@ -1,6 +1,6 @@
 # An image of the Linux package: see docs/operate/IMAGE.md. The build context is a folder with the package's archive.
 # The linux-arm64 package has no Java, so on Arm the base must have it.
-ARG BASE=docker.io/library/debian:12-slim
+ARG BASE=docker.io/library/eclipse-temurin:25-jre-noble
 FROM $BASE
 ARG VERSION=0.4.0
 ARG TARGETARCH

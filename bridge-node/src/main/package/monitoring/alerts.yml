@@ -1,4 +1,4 @@
-# Alerts for Prometheus: name this file under rule_files. Each says what to do; docs/operate/MONITORING.md explains the metrics.
+# Alerts for Prometheus: name this file under rule_files. Each says what to do; docs/operate/MONITORING.md explains the set-up.
 groups:
   - name: mallard
     rules:
@@ -15,14 +15,14 @@ groups:
         for: 5m
         labels: { severity: page }
         annotations:
-          summary: "The bridge node at {{ $labels.instance }} is not well."
+          summary: "The bridge node at {{ $labels.instance }} is unhealthy."
           remedy: "`mallard doctor` says what is wrong, and what to do."
 
       - alert: MallardStreamHalted
         expr: mallard_source_halted == 1 or mallard_destination_halted == 1
         labels: { severity: page }
         annotations:
-          summary: "Stream {{ $labels.stream }} stands at {{ $labels.instance }}."
+          summary: "Stream {{ $labels.stream }} has halted at {{ $labels.instance }}."
           remedy: "Read the log for the cause, fix it, and restart. Keep the data folder."
 
       - alert: MallardMessageWaits
@@ -80,7 +80,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "The account of {{ $labels.instance }} soon can't pay for deliveries."
-          remedy: "Send it coins: `mallard validator join --fund`."
+          remedy: "Fund it: `mallard validator join --fund`."
 
       - alert: MallardDeliveriesFail
         expr: increase(mallard_destination_deliveries_failed_total[1h]) > 10
