@@ -199,7 +199,9 @@ public final class CouncilClient {
 
   /** Any contract can name the registry, so only its code shows that validators control it. */
   static boolean hasReleasedCode(DeployedChain deployment, String address) throws IOException {
-    return !ContractBuild.identify(deployment.chain().code(address), "Council").isEmpty();
+    BigInteger timelock = callView(deployment.registry().epochSecondsMin());
+    return ContractBuild.identify(deployment.chain().code(address), "Council").stream()
+        .anyMatch(code -> new BigInteger(code.encode("delaySeconds"), 16).equals(timelock));
   }
 
   private static void requireReleasedCode(DeployedChain deployment, String address)

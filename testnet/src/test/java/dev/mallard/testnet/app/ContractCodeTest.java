@@ -163,6 +163,7 @@ final class ContractCodeTest {
     setImmutable("Council", chain.inbox().admin().send(), "delaySeconds", "0");
 
     assertContains(TestCli.run(bridge.auditCommand()), "Warning: the Council at");
+    assertHandOverIsRefused();
   }
 
   @Test
@@ -179,6 +180,10 @@ final class ContractCodeTest {
     appendByte(chain.inbox().admin().send());
 
     assertFalse(TestCli.run(bridge.auditCommand()).contains("(council)"));
+    assertHandOverIsRefused();
+  }
+
+  private void assertHandOverIsRefused() {
     assertContains(
         assertThrows(IOException.class, () -> CouncilClient.handOver(chain.chainEnd()))
             .getMessage(),
