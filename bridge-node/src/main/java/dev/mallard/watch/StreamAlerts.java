@@ -104,8 +104,8 @@ record StreamAlerts(WatchedStream stream) {
             + source()
             + " on "
             + destination()
-            + " are paused, and the entries that caused the pause "
-            + (isVerified ? "have proved genuine" : "are unchecked or forged"),
+            + " are paused, and the entries that were unchecked "
+            + (isVerified ? "have proved genuine" : "are still unchecked, or forged"),
         isVerified
             ? "if `mallard audit` passes and the pause has no other reason, the guardian runs "
                 + command("resume")
