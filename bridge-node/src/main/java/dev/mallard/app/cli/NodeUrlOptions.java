@@ -7,7 +7,9 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -48,6 +50,16 @@ public final class NodeUrlOptions extends CommandSupport {
    */
   public List<NodeApi> nodes(Path folder) throws IOException {
     return nodesWithChains(folder).stream().map(Node::api).toList();
+  }
+
+  /** Like {@link #nodes}, by the name of each node's folder or else by its URL. */
+  public Map<String, NodeApi> nodesByName(Path folder) throws IOException {
+    if (urls.isEmpty()) {
+      return configured.nodes(folder);
+    }
+    Map<String, NodeApi> named = new TreeMap<>();
+    nodes(folder).forEach(node -> named.put(node.url(), node));
+    return named;
   }
 
   /** Like {@link #nodes}, but also returns the settings from their configuration files. */

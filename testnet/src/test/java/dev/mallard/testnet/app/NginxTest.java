@@ -90,6 +90,12 @@ final class NginxTest {
               "--test-reporter=spec",
               "test/nginx.test.mjs");
           followWithJavaClient(origin + "/bridge", ca.context(identity));
+          String url = origin + "/bridge";
+          TestCli.assertContains(
+              TestCli.run(
+                  "message", "31337-31338-1", "--node=" + url, "--rpc-ca-file=" + ca.file()),
+              "executed",
+              url);
         }
       }
     } finally {

@@ -184,7 +184,7 @@ final class AuditText {
         ("Not checked: whether the bridge nodes of "
                 + report.label(chain)
                 + " have halted its stream.")
-            + " Name one with --node; a public node reports only a halt, not its absence.");
+            + " Name one with --node; without its token, a public node reports only a halt, not its absence.");
   }
 
   private void verdict() {

@@ -5,7 +5,7 @@ import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
-import dev.mallard.app.cli.NodeOptions;
+import dev.mallard.app.cli.NodeUrlOptions;
 import dev.mallard.bridge.message.MessageTrace;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
@@ -39,7 +39,7 @@ public final class MessageCommand extends BaseCommand {
   private String text = "";
 
   @Mixin private BridgeOptions bridge = new BridgeOptions();
-  @Mixin private NodeOptions nodes = new NodeOptions();
+  @Mixin private NodeUrlOptions nodes = new NodeUrlOptions();
   @Mixin private JsonOption json = new JsonOption();
 
   /**
@@ -64,7 +64,7 @@ public final class MessageCommand extends BaseCommand {
         "give a message ID, as in 31337-31338-7. To find a transaction's messages, use a node's"
             + " explorer or /v1/messages?tx=; for a transfer, also `mallard transfer --follow`");
     MessageId id = messageId(text);
-    Map<String, NodeApi> apis = nodes.nodes(bridge.folder());
+    Map<String, NodeApi> apis = nodes.nodesByName(bridge.folder());
     Optional<MessageLifecycle> reported = MessageLifecycle.read(apis, id.toString());
     if (reported.isPresent()) {
       if (!reported.get().isUnknownToNodes() || !tryChains(id)) {
@@ -83,7 +83,7 @@ public final class MessageCommand extends BaseCommand {
                     "it may exist, but " + why.detail() + "; select other nodes or the chains")
                 .orElse("check the ID, or select the nodes or chains to query");
     json.printText(
-        "message " + id + " was not found: " + advice + " with --config, --chain or --dir");
+        "message " + id + " was not found: " + advice + " with --node, --config, --chain or --dir");
     json.print(
         new Report(
             id.toString(),
