@@ -298,11 +298,16 @@ public final class TomlFields implements ChainSettings {
    * returns an empty list if it is absent or invalid.
    */
   List<Path> files(String key, int max, String description) {
-    return list(
-        key,
-        max,
-        description + " that this user may read; relative paths start at " + base,
-        text -> Optional.of(absolute(key, text)).filter(TomlFields::isReadable));
+    String wanted = description + " that this user may read; relative paths start at " + base;
+    List<Path> paths = list(key, max, wanted, text -> Optional.of(absolute(key, text)));
+    for (int i = 0; i < paths.size(); i++) {
+      if (!isReadable(paths.get(i))) {
+        // The item is not quoted, because it could be a URL with a secret.
+        note(key, "item " + (i + 1) + " is missing or unreadable: list " + wanted);
+        return List.of();
+      }
+    }
+    return paths;
   }
 
   private static boolean isReadable(Path path) {

@@ -53,6 +53,10 @@ public final class ChainFileReader {
             .filter(ChainFileVersion::isReadable);
     Optional<? extends T> read = Optional.empty();
     if (fields.isPresent()) {
+      if (fields.get().raw("identity").isPresent() && fields.get().raw("id").isEmpty()) {
+        throw new IOException(
+            file + " is a node's configuration, not a chain file: its api.chain-files names those");
+      }
       Object family =
           fields.get().raw(ChainDescriptor.FAMILY_KEY).orElse(ChainDescriptor.DEFAULT_FAMILY);
       read = parser.parse(family.toString(), fields.get());

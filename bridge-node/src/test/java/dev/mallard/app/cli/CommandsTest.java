@@ -171,7 +171,11 @@ final class CommandsTest {
     assertTrue(run.err().contains("0b03, but remote.inbox in this configuration is 0x"), run.err());
     assertTrue(run.err().contains("outbox = (nothing)"), run.err());
     assertTrue(chainFiles(other).err().contains("list the file of chain 31337 and"));
-    assertTrue(chainFiles(own, "gone.toml").err().contains("chain files that this user may read"));
+    assertTrue(
+        chainFiles(own, "gone.toml")
+            .err()
+            .contains("item 2 is missing or unreadable: list chain files that this user may read"));
+    assertTrue(chainFiles(own, file).err().contains("is a node's configuration, not a chain file"));
   }
 
   private CommandRun chainFiles(String... files) {
