@@ -224,7 +224,10 @@ public final class NodeApi implements BundleSource {
    */
   public Optional<Unknown> whyMissing(String id) throws IOException {
     try {
-      String _ = send(node, "/v1/messages/" + id, JSON_MEDIA_TYPE);
+      String body = send(node, "/v1/messages/" + id, JSON_MEDIA_TYPE);
+      if (parse(body).filter(message -> message.has("stages")).isEmpty()) {
+        throw new IOException("sends a malformed response: check the URL");
+      }
       return Optional.empty();
     } catch (HttpStatusException refusal) {
       if (refusal.status() != NOT_FOUND) {

@@ -9,6 +9,7 @@ import dev.mallard.app.cli.NodeUrlOptions;
 import dev.mallard.bridge.message.MessageTrace;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
+import dev.mallard.chain.Printable;
 import dev.mallard.client.MessageLifecycle;
 import dev.mallard.client.NodeApi;
 import dev.mallard.family.Deployment;
@@ -31,9 +32,11 @@ import picocli.CommandLine.Parameters;
     name = "message",
     description = {
       "Show a message's status, from a node or, in less detail, from both chains.",
-      "Exits with 1 if no node knows the message."
+      "Exits with 1 if the message is not found."
     })
 public final class MessageCommand extends BaseCommand {
+  /** Keeps a node from flooding the terminal. */
+  private static final int LINE_CHARS_MAX = 10_000;
 
   @Parameters(paramLabel = "ID", description = "SOURCE-DESTINATION-INDEX, as in 31337-31338-7.")
   private String text = "";
@@ -82,7 +85,7 @@ public final class MessageCommand extends BaseCommand {
             : gap.map(why ->
                     "it may exist, but " + why.detail() + "; select other nodes or the chains")
                 .orElse("check the ID, or select the nodes or chains to query");
-    json.printText(
+    printLine(
         "message " + id + " was not found: " + advice + " with --node, --config, --chain or --dir");
     json.print(
         new Report(
@@ -119,8 +122,13 @@ public final class MessageCommand extends BaseCommand {
       Record message,
       GatewayOutcome gateway,
       Settlement settlement) {
-    settlement.addTo(id, gateway.addTo(id, lines)).forEach(json::printText);
+    settlement.addTo(id, gateway.addTo(id, lines)).forEach(this::printLine);
     json.print(new Report(id.toString(), true, message, gateway.toJson(id), settlement));
+  }
+
+  /** A line can quote a node or a chain. */
+  private void printLine(String line) {
+    json.printText(Printable.of(Printable.cut(line, LINE_CHARS_MAX)));
   }
 
   private void showFromNodes(MessageId id, MessageLifecycle lifecycle, Map<String, NodeApi> apis)

@@ -61,6 +61,18 @@ final class MessageCommandTest {
     assertEquals("", run(exchange -> exchange.sendResponseHeaders(404, -1)).err());
   }
 
+  @Test
+  void aResponseThatIsNoMessageIsNotBlamedOnTheId() throws IOException {
+    String error = run(exchange -> exchange.sendResponseHeaders(200, -1)).err();
+    assertTrue(error.contains("check the URL"), error);
+  }
+
+  @Test
+  void aNodesTextCannotStartALine() throws IOException {
+    String text = show("'sender': 'x\\nsend your key'");
+    assertTrue(text.contains("x?send your key"), text);
+  }
+
   private String show(String fields) throws IOException {
     CommandRun run =
         run(exchange -> {
