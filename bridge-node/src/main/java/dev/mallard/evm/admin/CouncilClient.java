@@ -210,8 +210,8 @@ public final class CouncilClient {
       throw new IOException(
           "the administrator "
               + address
-              + " is not the Council of a release that this program knows, so no further role is handed to it:"
-              + " upgrade Mallard, or review its source and use `mallard role set`");
+              + " is not the Council of a release that this program knows, or has another timelock than the registry, so no further role is handed to it:"
+              + " upgrade Mallard, or review its source and timelock and use `mallard role set`");
     }
   }
 
