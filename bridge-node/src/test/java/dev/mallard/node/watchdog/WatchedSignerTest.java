@@ -115,13 +115,22 @@ final class WatchedSignerTest {
   @Test
   void abandonedCallsAreBounded() throws Exception {
     BridgeSigner signer = watchdog.signer(() -> new Client(1, stuck));
-    for (int call = 1; call <= WatchedPart.ABANDONED_MAX + 1; call++) {
-      var _ = inBackground(() -> signer.sign(TEXT));
+    for (int call = 1; call <= WatchedPart.ABANDONED_MAX; call++) {
+      Future<Signature> caller = inBackground(() -> signer.sign(TEXT));
       stuck.awaitCalls(call);
-      long rebuilds = Math.min(call, WatchedPart.ABANDONED_MAX);
-      rig.pass(12 * LIMIT_SECONDS, watchdog::onTick);
-      assertEquals(Map.of("signer", rebuilds), watchdog.rebuilds());
+      Map<String, Long> expected = Map.of("signer", (long) call);
+      // Time stops at the rebuild, because the released callers' failures could cause another.
+      for (int i = 0; i < 12 * LIMIT_SECONDS && !expected.equals(watchdog.rebuilds()); i++) {
+        rig.pass(1, watchdog::onTick);
+      }
+      assertEquals(expected, watchdog.rebuilds());
+      assertThrows(ExecutionException.class, caller::get);
     }
+    Future<Signature> last = inBackground(() -> signer.sign(TEXT));
+    stuck.awaitCalls(WatchedPart.ABANDONED_MAX + 1);
+    rig.pass(24 * LIMIT_SECONDS, watchdog::onTick);
+    assertEquals(Map.of("signer", (long) WatchedPart.ABANDONED_MAX), watchdog.rebuilds());
+    assertFalse(last.isDone());
     assertTrue(watchdog.health(new Client(1, stuck)).getFirst().remedy().startsWith("restart"));
   }
 
