@@ -58,11 +58,12 @@ function compile(evmVersion) {
   return { contracts, input, code: describeCode(solc, output, Object.keys(sources)) };
 }
 
-/** Of the sources, the settings, and the pinned compiler and libraries. */
+/** Hashes the sources, the settings, the pinned compiler and libraries, and the script that describes the code. */
 function hashInputs() {
   const sources = Object.keys(folders).map(readSources);
   const { dependencies } = JSON.parse(fs.readFileSync(path.join(home, 'package.json'), 'utf8'));
-  return createHash('sha256').update(JSON.stringify([sources, settings, dependencies])).digest('hex');
+  const script = fs.readFileSync(path.join(home, 'describe.mjs'), 'utf8');
+  return createHash('sha256').update(JSON.stringify([sources, settings, dependencies, script])).digest('hex');
 }
 
 async function build(evmVersion) {
