@@ -120,7 +120,8 @@ public final class Diagnosis {
   }
 
   private void addLine(Object... parts) {
-    lines.add(Arrays.stream(parts).map(String::valueOf).collect(Collectors.joining()));
+    String line = Arrays.stream(parts).map(String::valueOf).collect(Collectors.joining());
+    lines.add(Printable.of(line));
   }
 
   private static String share(StatusJson.Node node) {

@@ -6,6 +6,7 @@ import dev.mallard.api.json.PeersJson;
 import dev.mallard.api.json.StatusJson;
 import dev.mallard.bundle.BundlePage;
 import dev.mallard.bundle.BundleSource;
+import dev.mallard.chain.Printable;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.chain.http.HttpStatusException;
 import dev.mallard.chain.http.HttpTransport;
@@ -176,6 +177,7 @@ public final class NodeApi implements BundleSource {
       return parse(refusal.rawBody())
           .map(NodeApi::reasons)
           .map(node::redact)
+          .map(Printable::of)
           .orElse("responds with invalid JSON");
     } catch (IOException unreachable) {
       return "does not respond";
@@ -225,7 +227,7 @@ public final class NodeApi implements BundleSource {
   public Optional<Unknown> whyMissing(String id) throws IOException {
     try {
       String body = send(node, "/v1/messages/" + id, JSON_MEDIA_TYPE);
-      if (parse(body).filter(message -> message.has("stages")).isEmpty()) {
+      if (parse(body).filter(message -> message.at("/stages/0").has("stage")).isEmpty()) {
         throw new IOException("sends a malformed response: check the URL");
       }
       return Optional.empty();

@@ -63,6 +63,19 @@ final class DiagnosisTest {
   }
 
   @Test
+  void aNodesTextCannotStartALine() {
+    String status =
+        "{"
+            + String.format(Locale.ROOT, NODE, "25")
+            + """
+            , "health": [{"component": "chain", "ok": false, "detail": "a\\nb", "remedy": "c\\nd"}]}
+            """;
+    assertEquals(
+        List.of("1. chain: a?b", "   What to do: c?d"),
+        diagnosis(status, "{\"peers\": []}").subList(2, 4));
+  }
+
+  @Test
   void noticesAboutPricesAndFeesAreWarnings() {
     String status =
         "{"

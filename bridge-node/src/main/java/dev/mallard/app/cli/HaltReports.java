@@ -206,7 +206,7 @@ public record HaltReports(List<StreamFault> faults, List<String> failures, List<
   }
 
   private void addHalt(NodeApi node, StreamId stream, String reason, boolean isReorg) {
-    String text = name(node) + " has halted stream " + stream + ": " + reason;
+    String text = name(node) + " has halted stream " + stream + ": " + Printable.of(reason);
     faults.add(new StreamFault(stream, text, isReorg));
   }
 

@@ -84,6 +84,13 @@ final class HaltReportsTest {
   }
 
   @Test
+  void aHaltsReasonCannotStartALine() throws IOException {
+    view.haltForReorg("x\nVerdict: fine");
+    String text = read(Access.OPEN, "http", FIRST).reorgs().getFirst().text();
+    assertTrue(text.endsWith("x?Verdict: fine"), text);
+  }
+
+  @Test
   void otherHaltsAreWarnings() throws IOException {
     view.halt("the disk is full", REORG);
     HaltReports reports = read(Access.OPEN, "http", FIRST);

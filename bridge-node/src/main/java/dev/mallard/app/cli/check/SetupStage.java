@@ -2,6 +2,7 @@ package dev.mallard.app.cli.check;
 
 import dev.mallard.api.json.Json;
 import dev.mallard.chain.FailureKind;
+import dev.mallard.chain.Printable;
 import dev.mallard.client.OlderNodes;
 import dev.mallard.family.model.Finding.Code;
 import dev.mallard.stake.RsmId;
@@ -39,7 +40,7 @@ record SetupStage(boolean isSetup, Set<RsmId> withoutEpoch, Set<RsmId> unconnect
   CheckRow failingHealth(RsmId local, JsonNode health) {
     return Json.read(health, Health.class)
         .map(OlderNodes::withCode)
-        .map(check -> row(local, check).titled("node, " + check.title()))
+        .map(check -> row(local, check).titled("node, " + Printable.of(check.title())))
         .orElseGet(() ->
             CheckRow.fail(
                 Code.NODE, "node", "a failing health check is malformed", "see its /v1/status"));
@@ -48,9 +49,10 @@ record SetupStage(boolean isSetup, Set<RsmId> withoutEpoch, Set<RsmId> unconnect
   private CheckRow row(RsmId local, Health check) {
     String code = check.code().isEmpty() ? Code.NODE.id() : "health-" + check.code();
     String name = "node, " + check.component();
+    String detail = Printable.of(check.detail());
     return explains(local, check)
-        ? new CheckRow(code, name, CheckRow.Result.PENDING, check.detail(), "")
-        : new CheckRow(code, name, CheckRow.Result.FAILURE, check.detail(), check.remedy());
+        ? new CheckRow(code, name, CheckRow.Result.PENDING, detail, "")
+        : new CheckRow(code, name, CheckRow.Result.FAILURE, detail, Printable.of(check.remedy()));
   }
 
   /** Returns whether a failing health check of the running node only waits for a later step. */

@@ -19,6 +19,7 @@ import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.message.Arrival;
 import dev.mallard.status.Unknown;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -75,13 +76,19 @@ public final class MessageCommand extends BaseCommand {
       }
       return ExitCode.OK;
     }
-    Optional<Unknown> gap = whyMissing(id, apis.values());
+    List<Missing> responses = whyMissing(id, apis.values());
+    Optional<Unknown> gap =
+        responses.stream().flatMap(response -> response.unknown().stream()).findFirst();
     if (showFromChains(id)) {
       return ExitCode.OK;
     }
-    String advice =
-        apis.isEmpty() && bridge.findDescriptors().isEmpty()
+    String nothingAsked =
+        apis.isEmpty()
             ? "no node or chain file is known here; select them"
+            : "no node gave a usable response; select other nodes or the chains";
+    String advice =
+        responses.isEmpty() && bridge.findDescriptors().isEmpty()
+            ? nothingAsked
             : gap.map(why ->
                     "it may exist, but " + why.detail() + "; select other nodes or the chains")
                 .orElse("check the ID, or select the nodes or chains to query");
@@ -97,18 +104,17 @@ public final class MessageCommand extends BaseCommand {
     return ExitCode.FAILED;
   }
 
-  /** Returns the first reason that a node gives, and warns of each node that cannot be asked. */
-  private Optional<Unknown> whyMissing(MessageId id, Collection<NodeApi> apis) {
-    Optional<Unknown> first = Optional.empty();
+  /** Returns the nodes' responses, and warns of each node that cannot be asked. */
+  private List<Missing> whyMissing(MessageId id, Collection<NodeApi> apis) {
+    List<Missing> responses = new ArrayList<>();
     for (NodeApi node : apis) {
       try {
-        Optional<Unknown> reason = node.whyMissing(id.toString());
-        first = first.or(() -> reason);
+        responses.add(new Missing(node.whyMissing(id.toString())));
       } catch (IOException failure) {
         warn("the node at " + node.url() + " " + failure.getMessage());
       }
     }
-    return first;
+    return responses;
   }
 
   private static boolean isTransaction(String text) {

@@ -7,6 +7,7 @@ import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.NodeOptions;
+import dev.mallard.chain.Printable;
 import dev.mallard.client.Diagnosis;
 import dev.mallard.client.NodeApi;
 import dev.mallard.family.chain.ChainDescriptor;
@@ -143,7 +144,7 @@ public final class StatusCommand extends BaseCommand {
     Optional<JsonNode> status =
         json.isChosen() || problem.isEmpty() ? node.status() : Optional.empty();
     for (Diagnosis.Warning warning : status.map(Diagnosis::warnings).orElse(List.of())) {
-      json.printText("  warning: " + warning.title() + ": " + warning.detail());
+      json.printText("  warning: " + Printable.of(warning.title()) + ": " + warning.detail());
     }
     return new Node(name, node.url(), problem.isEmpty(), problem, status);
   }

@@ -3,7 +3,9 @@ package dev.mallard.app.cli.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.stake.RsmId;
+import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -39,6 +41,14 @@ final class SetupStageTest {
     ObjectNode check = failing("start", "starting").put("code", code).put("chain", chain);
     assertPending(isPending, check);
     assertEquals("health-" + code, SetupStage.COMPLETE.failingHealth(LOCAL, check).code());
+  }
+
+  @Test
+  void aNodesTextCannotStartALine() {
+    ObjectNode check = failing("a\nb", "c\nd").put("remedy", "e\nf");
+    assertEquals(
+        List.of("FAIL  node, a?b: c?d", "      -> e?f"),
+        SetupStage.COMPLETE.failingHealth(LOCAL, check).lines());
   }
 
   private static ObjectNode failing(String component, String detail) {

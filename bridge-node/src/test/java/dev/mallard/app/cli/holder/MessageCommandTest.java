@@ -17,6 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code mallard message} with a node and no chain files. */
 final class MessageCommandTest {
@@ -61,10 +63,24 @@ final class MessageCommandTest {
     assertEquals("", run(exchange -> exchange.sendResponseHeaders(404, -1)).err());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "{}", "{'stages': null}", "{'stages': []}", "{'stages': 'x'}"})
+  void aResponseThatIsNoMessageIsNotBlamedOnTheId(String body) throws IOException {
+    CommandRun run = run(exchange -> respond(exchange, body));
+    assertTrue(run.err().contains("check the URL"), run.err());
+    assertTrue(run.out().contains("no node gave a usable response"), run.out());
+  }
+
   @Test
-  void aResponseThatIsNoMessageIsNotBlamedOnTheId() throws IOException {
-    String error = run(exchange -> exchange.sendResponseHeaders(200, -1)).err();
-    assertTrue(error.contains("check the URL"), error);
+  void aMessageThatTheNodeDoesNotKnowMayHaveAWrongId() throws IOException {
+    String text = run(exchange -> exchange.sendResponseHeaders(404, -1)).out();
+    assertTrue(text.contains("check the ID"), text);
+  }
+
+  @Test
+  void aNodesLongTextIsCut() throws IOException {
+    String text = show("'sender': '" + "x".repeat(20_000) + "'");
+    assertEquals(10_001, text.lines().mapToInt(String::length).max().orElseThrow());
   }
 
   @Test
@@ -80,15 +96,17 @@ final class MessageCommandTest {
               exchange.getRequestURI().getPath().endsWith("/details")
                   ? "{'display': {'sender': 'ACCOUNT'}}"
                   : "{'stages': [{'stage': 'sent', 'millis': 1}], " + fields + "}";
-          try (exchange) {
-            exchange.sendResponseHeaders(200, 0);
-            exchange
-                .getResponseBody()
-                .write(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
-          }
+          respond(exchange, json);
         });
     assertEquals(0, run.exitCode(), run.err());
     return run.out();
+  }
+
+  private static void respond(HttpExchange exchange, String json) throws IOException {
+    try (exchange) {
+      exchange.sendResponseHeaders(200, 0);
+      exchange.getResponseBody().write(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+    }
   }
 
   private CommandRun run(HttpHandler handler) throws IOException {
