@@ -25,6 +25,7 @@ final class AuditWatch {
   private final Poller<Integer, AuditPairs.Result> audits;
   private final ChangeWatch changes;
   private Instant lastComplete;
+  private Optional<Instant> auditedAt = Optional.empty();
 
   AuditWatch(WatchContext context, AuditPairs pairs) throws IOException {
     this.context = context;
@@ -36,6 +37,11 @@ final class AuditWatch {
 
   /** Returns the start of the newest audit that a quorum has finished. */
   Optional<Instant> auditedAt() {
+    return auditedAt;
+  }
+
+  /** Is empty during an outage, because a failed audit replaces its endpoint's result. */
+  private Optional<Instant> quorumStart() {
     return audits.results().stream()
         .filter(result -> result.value().isPresent())
         .map(Poller.Result::started)
@@ -46,6 +52,7 @@ final class AuditWatch {
 
   void poll() {
     audits.start(context.settings().auditInterval(), pairs::run);
+    auditedAt = quorumStart().or(() -> auditedAt);
     List<AuditPairs.Result> results = AuditPairs.independent(audits.values());
     List<AuditReport> reports = results.stream().map(AuditPairs.Result::report).toList();
     // Without a quorum, the earlier findings stand.

@@ -63,6 +63,11 @@ public final class SteppedWatcher implements AutoCloseable {
     watch.audit().poll();
   }
 
+  /** Returns the start of the last finished audit. */
+  public Optional<Instant> auditedAt() {
+    return watch.audit().auditedAt();
+  }
+
   /** Returns the details of the active alerts, by kind. */
   public Map<String, String> alerts() {
     return context.alerts().active().stream()

@@ -32,6 +32,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -320,6 +321,30 @@ final class WatchCommandTest {
         watcher.poll(chains.open(b.file()).time());
       }
       assertAlert("replacement", "chain 31452");
+    }
+  }
+
+  @Test
+  void anOutageKeepsTheTimeOfTheLastAudit() throws Exception {
+    watcher.close();
+    try (DialectProxy proxy = new DialectProxy(b.rpcUrl())) {
+      List<ChainDescriptor> ofB = List.of(b.file().withRpc(URI.create(proxy.url())));
+      watcher =
+          new SteppedWatcher(
+              folder,
+              chains,
+              List.of(endpoints(a, "+", b), new WatchedEndpoints(ofB, Optional.empty())),
+              1,
+              Duration.ofMinutes(5),
+              chains.open(b.file()).time());
+      pollAfter(Duration.ZERO);
+      Instant audited = watcher.auditedAt().orElseThrow();
+      proxy.setRules(List.of(_ -> DialectProxy.error(-32000, "out of order")));
+      assertTrue(pollAfter(HOUR).containsKey("audit_failed"));
+      assertEquals(Optional.of(audited), watcher.auditedAt());
+      proxy.setRules(List.of());
+      pollAfter(HOUR);
+      assertTrue(watcher.auditedAt().orElseThrow().isAfter(audited));
     }
   }
 
