@@ -1,5 +1,6 @@
 package dev.mallard.client;
 
+import dev.mallard.api.http.Problem;
 import dev.mallard.api.json.BundlesJson;
 import dev.mallard.api.json.Json;
 import dev.mallard.api.json.PeersJson;
@@ -235,7 +236,12 @@ public final class NodeApi implements BundleSource {
       if (refusal.status() != NOT_FOUND) {
         throw refusal.status() == UNAUTHORIZED ? new UnauthorizedException() : describe(refusal);
       }
-      return parse(refusal.rawBody()).flatMap(ReportedMessage::unknownIn);
+      Optional<JsonNode> problem = parse(refusal.rawBody());
+      String type = problem.map(json -> json.path("type").asString("")).orElse("");
+      if (type.equals(Problem.NO_SUCH_PATH.type())) {
+        throw new IOException("serves no messages there: check the URL");
+      }
+      return problem.flatMap(ReportedMessage::unknownIn);
     }
   }
 

@@ -4,6 +4,7 @@ import static dev.mallard.api.FakeNodeView.IN;
 import static dev.mallard.api.FakeNodeView.OUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.Outcome;
@@ -64,6 +65,13 @@ final class UnknownAnswersTest {
     assertEquals("404", answer("messages/2-1-6"));
     NodeApi node = new NodeApi("http://127.0.0.1:" + rest.port());
     assertEquals("pruned", node.whyMissing("2-1-3").orElseThrow().reason());
+  }
+
+  @Test
+  void aWrongBasePathIsNotTakenForAMissingMessage() {
+    NodeApi node = new NodeApi("http://127.0.0.1:" + rest.port() + "/v1");
+    String error = assertThrows(IOException.class, () -> node.whyMissing("2-1-3")).getMessage();
+    assertTrue(error.contains("check the URL"), error);
   }
 
   @Test
