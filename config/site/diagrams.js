@@ -7,7 +7,8 @@ for (const code of globalThis.document.querySelectorAll('code.language-mermaid')
   const diagram = globalThis.document.createElement('div');
   diagram.className = 'mermaid';
   diagram.style.background = 'white';
-  diagram.style.overflowX = 'auto';
+  diagram.style.overflow = 'auto';
+  diagram.style.maxHeight = '85vh';
   diagram.textContent = code.textContent;
   code.parentElement?.replaceWith(diagram);
 }
