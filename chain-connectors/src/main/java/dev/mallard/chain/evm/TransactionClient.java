@@ -11,6 +11,7 @@ import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.rpc.RpcRetry;
 import dev.mallard.chain.evm.internal.rpc.SendVerdict;
+import dev.mallard.chain.evm.internal.tx.AnvilQueue;
 import dev.mallard.chain.evm.internal.tx.Fees;
 import dev.mallard.chain.evm.internal.tx.NonceCheck;
 import dev.mallard.chain.evm.internal.tx.PendingTransaction;
@@ -45,6 +46,7 @@ public final class TransactionClient {
   private final RpcEndpoint endpoint;
   private final RpcPool pool;
   private final TransactionSender sender;
+  private final AnvilQueue anvilQueue;
   private @Nullable GasPrice price;
   private long priceReadAtNanos;
 
@@ -53,6 +55,7 @@ public final class TransactionClient {
     this.endpoint = endpoint;
     this.pool = new RpcPool(chain, List.of(endpoint), RpcLimits.DEFAULT, InstantSource.system());
     this.sender = new TransactionSender(pool, profile.fees(Long.MAX_VALUE), profile);
+    this.anvilQueue = new AnvilQueue(endpoint);
   }
 
   /** Returns the maximum fee per gas that a new transaction offers, in wei. */
@@ -75,10 +78,12 @@ public final class TransactionClient {
 
   /**
    * Broadcasts a transaction and returns its hash, without waiting for inclusion. This is meant for
-   * load generators; other callers use {@link #transact}.
+   * load generators; other callers use {@link #transact}. On anvil, calls for one account must not
+   * overlap, because freeing a stuck transaction clears that account's pool.
    *
    * @throws UnconfirmedException if the endpoint refused the transaction but it may still be mined:
-   *     the chain node may retry it, or an earlier version with other fees was broadcast
+   *     the chain node may retry it, or an earlier version with other fees was broadcast; or if it
+   *     was stuck in anvil's pool and could not be resubmitted
    */
   public Hash32 send(TransactionSigner signer, long nonce, TransactionTemplate template)
       throws IOException {
@@ -95,6 +100,7 @@ public final class TransactionClient {
     if (sent.verdict() != SendVerdict.ACCEPTED) {
       throw PendingTransaction.refusal(sent, versions);
     }
+    anvilQueue.resubmitIfStuck(signer.address(), sent.signed());
     return sent.signed().hash();
   }
 
