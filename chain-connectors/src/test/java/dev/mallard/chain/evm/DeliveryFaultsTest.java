@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("DLV-2")
 @Tag("G-2")
 @Tag("system")
+@Tag("daily")
 final class DeliveryFaultsTest {
   private static final int STEPS = 60;
   private static final int RECOVERY_BLOCKS_MAX = 60;

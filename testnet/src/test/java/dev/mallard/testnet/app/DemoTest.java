@@ -124,6 +124,7 @@ final class DemoTest {
   }
 
   @Test
+  @Tag("daily")
   void twoNetworksRunSideBySideAndAreControlledByCommands() throws IOException {
     List<String> dirs = List.of(temp.resolve("a").toString(), temp.resolve("b").toString());
     for (String dir : dirs) {

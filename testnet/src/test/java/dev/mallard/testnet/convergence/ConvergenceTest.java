@@ -51,6 +51,7 @@ final class ConvergenceTest {
 
   @Test
   @Tag("system")
+  @Tag("daily")
   void everyNodeAgreesWithTwoEvmChains() throws IOException {
     bridge.startAnvils();
     run();

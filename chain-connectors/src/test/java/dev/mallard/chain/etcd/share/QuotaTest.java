@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * compacts the history of the primary but not of the copy.
  */
 @Tag("system")
+@Tag("daily")
 @Tag("G-4")
 final class QuotaTest extends TwoClusters {
   private static final long QUOTA_BYTES = 32 << 20;
