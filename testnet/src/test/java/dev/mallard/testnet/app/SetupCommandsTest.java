@@ -38,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
  * has a second validator with a keystore, and its certificates need both signatures.
  */
 @Tag("system")
-@Tag("daily")
 final class SetupCommandsTest {
   private static final int NODES = 3;
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
