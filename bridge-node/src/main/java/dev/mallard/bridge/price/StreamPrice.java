@@ -56,8 +56,7 @@ public record StreamPrice(
   }
 
   private static boolean hasAnnounced(Deployment chain, RsmId remote) throws IOException {
-    return chain.inbox().stream(remote).epoch().signum() > 0
-        && chain.inbox().trust(remote).isAnnounced();
+    return chain.inbox().stream(remote).isConnected() && chain.inbox().trust(remote).isAnnounced();
   }
 
   public Price price() {

@@ -146,7 +146,7 @@ public final class ChainConnection {
     RsmId ledger = remote.table().rsm();
     Comparison.requireNoError(DeploymentCheck.run(local));
     ChainCapacity.requireConnectable(local, ledger, remote.table().size());
-    if (!ChainCapacity.isConnected(local, remoteId)
+    if (!local.receivesFrom(ledger)
         && ChainTime.now(local.chain()).longValueExact() > remote.endSeconds()) {
       throw new IOException(
           "the validator set in the file of chain "

@@ -5,7 +5,6 @@ import static dev.mallard.evm.client.ContractViews.callAddressView;
 import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.StakeRegistry;
-import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.price.PriceNotices;
@@ -45,9 +44,7 @@ final class EvmSummary {
         set.size(),
         hasLimits ? stake.subtract(callView(registry.slashed())) : stake,
         hasLimits ? Optional.of(callView(registry.stakeFloor())) : Optional.empty(),
-        Optional.of(callView(pinned.inbox().tableEnd(BigInteger.valueOf(remote.value()))))
-            .filter(end -> end.signum() != 0)
-            .map(ChainTime::instant),
+        pinned.trustedUntil(remote),
         roles(pinned, code),
         code,
         GovernanceReader.read(

@@ -128,13 +128,15 @@ public final class GovernanceReader {
   }
 
   private void readExpiry(RsmId remote) throws IOException {
-    BigInteger seconds = callView(pinned.inbox().tableEnd(BigInteger.valueOf(remote.value())));
-    Instant end = ChainTime.instant(seconds);
-    if (seconds.signum() != 0 && end.isBefore(now.plus(Notice.EXPIRY_WARNING))) {
+    Optional<Instant> trustedUntil = pinned.trustedUntil(remote);
+    if (trustedUntil.isEmpty()) {
+      return;
+    }
+    Instant end = trustedUntil.get();
+    if (end.isBefore(now.plus(Notice.EXPIRY_WARNING))) {
       notices.add(Notice.expiry(remote, end, end.isBefore(now)));
     }
-    // The expiry matters only once the Inbox has accepted the remote chain as a source.
-    if (seconds.signum() != 0 && pinned.version().has(OWN_SET_EXPIRY)) {
+    if (pinned.version().has(OWN_SET_EXPIRY)) {
       readOwnSetExpiry(remote);
     }
   }

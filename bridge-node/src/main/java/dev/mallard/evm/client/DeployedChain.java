@@ -19,12 +19,15 @@ import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.family.chain.Currency;
+import dev.mallard.family.model.stream.InboxStream;
+import dev.mallard.family.model.stream.StreamPosition;
 import dev.mallard.family.model.token.RateLimit;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -265,7 +268,29 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
 
   /** Returns whether the Inbox has registered a validator set for the given chain. */
   public boolean receivesFrom(DeployedChain source) throws IOException {
-    return callView(inbox.tableEnd(source.number())).signum() != 0;
+    return receivesFrom(source.id());
+  }
+
+  /** Returns whether the Inbox has registered a validator set for the chain with this id. */
+  public boolean receivesFrom(RsmId source) throws IOException {
+    return inboxStream(source).isConnected();
+  }
+
+  /** Returns how far the Inbox has accepted the stream from a chain. */
+  public InboxStream inboxStream(RsmId source) throws IOException {
+    var stream = ContractState.incoming(inbox, BigInteger.valueOf(source.value()));
+    return new InboxStream(new StreamPosition(stream.count(), stream.acc()), 0, stream.epoch());
+  }
+
+  /**
+   * Returns when the Inbox stops trusting a chain's validator set, or empty if it has none. The
+   * contract reports an expiry of zero both for an unknown chain and for a set that names it.
+   */
+  public Optional<Instant> trustedUntil(RsmId source) throws IOException {
+    BigInteger end = callView(inbox.tableEnd(BigInteger.valueOf(source.value())));
+    return end.signum() != 0 || receivesFrom(source)
+        ? Optional.of(ChainTime.instant(end))
+        : Optional.empty();
   }
 
   /**

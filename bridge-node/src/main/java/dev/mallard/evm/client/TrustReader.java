@@ -5,7 +5,6 @@ import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.chain.evm.ContractsFeature.OWN_SET_EXPIRY;
 import static dev.mallard.chain.evm.ContractsFeature.SHARED_NOTICE;
 import static dev.mallard.evm.client.ContractViews.callView;
-import static dev.mallard.evm.client.ContractViews.startView;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.family.model.IoFuture;
@@ -29,11 +28,11 @@ public final class TrustReader {
   public static SetTrust read(DeployedChain chain, RsmId remote) throws IOException {
     BigInteger number = BigInteger.valueOf(remote.value());
     IoFuture<BigInteger> pendingNow = IoFuture.start(() -> ChainTime.now(chain.chain()));
-    IoFuture<BigInteger> pendingEnd = startView(chain.inbox().tableEnd(number));
+    IoFuture<Optional<Instant>> pendingEnd = IoFuture.start(() -> chain.trustedUntil(remote));
     ContractsVersion version = chain.version();
     Instant now = ChainTime.instant(pendingNow.get());
     ReplacementNotice notice = notice(chain, version, remote, now);
-    Optional<Instant> end = timeIfSet(pendingEnd.get());
+    Optional<Instant> end = pendingEnd.get();
 
     // The own set's expiry matters only once the Inbox has accepted the remote chain as a source.
     Optional<Instant> ownEnd =

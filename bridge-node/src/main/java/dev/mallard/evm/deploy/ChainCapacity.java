@@ -115,7 +115,7 @@ public final class ChainCapacity {
    */
   public static void requireConnectable(WritableChain destination, RsmId ledger, int validators)
       throws IOException {
-    if (!isConnected(destination, BigInteger.valueOf(ledger.value()))) {
+    if (!destination.receivesFrom(ledger)) {
       requireVersion1(
           destination.chain(),
           new DeliveryBudget(Math.max(validators, LEDGER_VALIDATORS)),
@@ -131,7 +131,7 @@ public final class ChainCapacity {
    */
   public static Optional<Choice> chooseLimits(DeployedChain source, Deployment destination)
       throws IOException {
-    if (isConnected(source, BigInteger.valueOf(destination.id().value()))) {
+    if (source.receivesFrom(destination.id())) {
       return Optional.empty();
     }
     SourceLimits limits = limitsTo(source, destination.id());
@@ -198,15 +198,6 @@ public final class ChainCapacity {
             + " bytes in a transaction, and "
             + subject
             + " needs more: raise the chain's limit to 128 KiB, and transaction-bytes-max with it");
-  }
-
-  /**
-   * Returns whether the Inbox has registered the remote chain as a source. That registration also
-   * opens the local Outbox's stream to the remote chain, if it is not open yet.
-   */
-  public static boolean isConnected(DeployedChain deployment, BigInteger remote)
-      throws IOException {
-    return ContractState.incoming(deployment.inbox(), remote).epoch().signum() > 0;
   }
 
   private static void requireGas(ChainClient destination, long needed, String subject)

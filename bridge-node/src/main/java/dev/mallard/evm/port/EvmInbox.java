@@ -20,7 +20,6 @@ import dev.mallard.family.model.guide.Quote;
 import dev.mallard.family.model.guide.QuoteRequest;
 import dev.mallard.family.model.price.GasCosts;
 import dev.mallard.family.model.stream.InboxStream;
-import dev.mallard.family.model.stream.StreamPosition;
 import dev.mallard.family.model.trust.SetHistory;
 import dev.mallard.family.model.trust.SetTrust;
 import dev.mallard.family.model.trust.TrustedSet;
@@ -40,8 +39,7 @@ record EvmInbox(DeployedChain chain) implements InboxPort {
 
   @Override
   public InboxStream stream(RsmId source) throws IOException {
-    var stream = ContractState.incoming(chain.inbox(), number(source));
-    return new InboxStream(new StreamPosition(stream.count(), stream.acc()), 0, stream.epoch());
+    return chain.inboxStream(source);
   }
 
   @Override
@@ -49,10 +47,11 @@ record EvmInbox(DeployedChain chain) implements InboxPort {
     Inbox inbox = chain.inbox();
     BigInteger remote = number(source);
     for (int read = 0; read < TrustedSet.READS_MAX; read++) {
-      BigInteger epoch = ContractState.incoming(inbox, remote).epoch();
-      if (epoch.signum() == 0) {
+      InboxStream stream = stream(source);
+      if (!stream.isConnected()) {
         return Optional.empty();
       }
+      BigInteger epoch = stream.epoch();
       BigInteger end = callView(inbox.tableEnd(remote));
       // If the Inbox has adopted another set meanwhile, the expiry may belong to that one.
       if (ContractState.incoming(inbox, remote).epoch().equals(epoch)) {

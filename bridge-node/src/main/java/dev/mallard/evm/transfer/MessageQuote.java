@@ -15,6 +15,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -86,15 +87,12 @@ public final class MessageQuote {
     }
     boolean isSource = chain.id().equals(stream.source());
 
-    BigInteger end =
-        ContractViews.callView(chain.inbox().tableEnd(BigInteger.valueOf(other.id().value())));
+    Optional<Instant> end = chain.trustedUntil(other.id());
     StreamWarning warning = new StreamWarning(stream);
-    if (end.signum() == 0) {
+    if (end.isEmpty()) {
       return Optional.of(warning.notConnected());
     }
-    return ChainTime.now(chain.chain()).compareTo(end) > 0
-        ? Optional.of(ChainTime.instant(end))
-            .map(isSource ? warning::expiredAtSource : warning::expiredAtDestination)
-        : Optional.empty();
+    return end.filter(ChainTime.instant(ChainTime.now(chain.chain()))::isAfter)
+        .map(isSource ? warning::expiredAtSource : warning::expiredAtDestination);
   }
 }

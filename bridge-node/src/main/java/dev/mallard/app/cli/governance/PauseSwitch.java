@@ -19,7 +19,7 @@ record PauseSwitch(Deployment chain, Part part, BigInteger remote) {
     for (BigInteger remote : chain.outbox().destinations()) {
       if (chain.family().traits().capabilities().hasSeparateSwitches()) {
         parts.forEach(part -> switches.add(new PauseSwitch(chain, part, remote)));
-      } else if (chain.inbox().stream(new RsmId(remote.longValueExact())).epoch().signum() != 0) {
+      } else if (chain.inbox().stream(new RsmId(remote.longValueExact())).isConnected()) {
         // The single switch exists once the Inbox holds the remote validator set.
         switches.add(new PauseSwitch(chain, Part.TOKEN_BRIDGE, remote));
       }

@@ -11,4 +11,12 @@ import java.math.BigInteger;
 public record InboxStream(StreamPosition accepted, long pending, BigInteger epoch) {
   /** The state of a stream whose source is not registered. */
   public static final InboxStream NONE = new InboxStream(StreamPosition.START, 0, BigInteger.ZERO);
+
+  /**
+   * Returns whether the Inbox has registered the source. Only the epoch shows this: no Inbox adopts
+   * a set of epoch zero, whereas a forged set may have any expiry.
+   */
+  public boolean isConnected() {
+    return epoch.signum() != 0;
+  }
 }
