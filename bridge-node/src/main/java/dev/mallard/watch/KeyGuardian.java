@@ -54,7 +54,7 @@ record KeyGuardian(AccountKey key, List<ChainDescriptor> endpoints, RsmId source
   }
 
   @Override
-  public void pause(int endpoint) throws IOException {
+  public void pause(Part part, int endpoint) throws IOException {
     Unattended user = new Unattended();
     Invocation invocation =
         new Invocation(
@@ -68,7 +68,7 @@ record KeyGuardian(AccountKey key, List<ChainDescriptor> endpoints, RsmId source
         new Runner(records.resolve("rpc-" + (endpoint + 1)), invocation, InstantSource.system());
     try (Chains chains = new Chains(Access.COMMAND)) {
       runner.run(() -> {
-        List<Plan> plans = List.of(plan(chains.open(endpoints.get(endpoint))));
+        List<Plan> plans = List.of(plan(chains.open(endpoints.get(endpoint)), part));
         runner.prepare(plans);
         runner.announceBlockers(plans);
         runner.execute(plans, user::tell);
@@ -83,7 +83,7 @@ record KeyGuardian(AccountKey key, List<ChainDescriptor> endpoints, RsmId source
     Set<String> problems = new LinkedHashSet<>();
     for (ChainDescriptor file : endpoints) {
       try (Chains chains = new Chains(Access.COMMAND)) {
-        Plan.Estimate estimate = plan(chains.open(file)).estimate();
+        Plan.Estimate estimate = plan(chains.open(file), Part.TOKEN_BRIDGE).estimate();
         if (estimate.balance().compareTo(estimate.cost()) >= 0) {
           return;
         }
@@ -113,9 +113,7 @@ record KeyGuardian(AccountKey key, List<ChainDescriptor> endpoints, RsmId source
     }
   }
 
-  private Plan plan(Deployment chain) throws IOException {
-    return chain
-        .as(key)
-        .setPaused(Part.TOKEN_BRIDGE, BigInteger.valueOf(source.value()), /* pauses= */ true);
+  private Plan plan(Deployment chain, Part part) throws IOException {
+    return chain.as(key).setPaused(part, BigInteger.valueOf(source.value()), /* pauses= */ true);
   }
 }

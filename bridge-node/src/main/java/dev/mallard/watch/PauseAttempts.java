@@ -3,6 +3,7 @@ package dev.mallard.watch;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.Printable;
+import dev.mallard.family.model.pause.Part;
 import dev.mallard.stake.RsmId;
 import dev.mallard.watch.WatchedStream.Guardian;
 import java.io.IOException;
@@ -66,7 +67,7 @@ final class PauseAttempts {
 
   private void attempt(Guardian guardian, int endpoint) throws IOException {
     try {
-      guardian.pause(endpoint);
+      guardian.pause(Part.TOKEN_BRIDGE, endpoint);
       loggedErrors.clear();
     } catch (IOException | RuntimeException failure) {
       String error = Printable.of(String.valueOf(failure.getMessage()));

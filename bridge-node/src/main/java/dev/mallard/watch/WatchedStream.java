@@ -1,5 +1,7 @@
 package dev.mallard.watch;
 
+import dev.mallard.family.model.pause.CooldownException;
+import dev.mallard.family.model.pause.Part;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.util.List;
@@ -18,8 +20,12 @@ record WatchedStream(
     boolean hasRecovery) {
   /** The guardian's key on the destination of one stream. It cannot resume. Calls block. */
   interface Guardian {
-    /** Pauses the stream's payouts through the endpoint with this index, unless they are paused. */
-    void pause(int endpoint) throws IOException;
+    /**
+     * Pauses a contract for the stream through the endpoint with this index, unless it is paused.
+     *
+     * @throws CooldownException if that contract's last pause is too recent
+     */
+    void pause(Part part, int endpoint) throws IOException;
 
     /**
      * Fails with the reason if the chain would refuse a pause now, the account cannot pay, or its

@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.family.model.audit.WaitingPayout;
+import dev.mallard.family.model.pause.Part;
 import dev.mallard.family.model.trust.InboxTrust;
 import dev.mallard.net.LogLines;
 import dev.mallard.stake.RsmId;
@@ -45,7 +46,7 @@ final class StreamWatchTest extends WatchTestBase {
 
   private final class FakeGuardian implements Guardian {
     @Override
-    public void pause(int endpoint) throws IOException {
+    public void pause(Part part, int endpoint) throws IOException {
       pauses.add(endpoint);
       requireReady();
       inboxes.forEach(view -> view.isPaused = true);

@@ -9,6 +9,7 @@ import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.Step;
+import dev.mallard.family.model.pause.CooldownException;
 import dev.mallard.family.model.pause.NotGuardianException;
 import dev.mallard.family.model.pause.Pause;
 import dev.mallard.stake.RsmId;
@@ -78,7 +79,7 @@ public record AlgorandPauseSwitch(AlgorandChain chain, RsmId other) {
     SourceBox last = source();
     long allowed = nextPauseAt(last.pausedAt(), last.pausedUntil());
     if (now() < allowed) {
-      throw new IOException(
+      throw new CooldownException(
           (chain.file().label() + " cannot be paused for " + chainLabel(other))
               + (" before " + Instant.ofEpochSecond(allowed) + ": the last pause is too recent"));
     }

@@ -5,13 +5,16 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isSame;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.RefusedException;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.Step;
+import dev.mallard.family.model.pause.CooldownException;
 import dev.mallard.family.model.pause.NotGuardianException;
 import dev.mallard.family.model.pause.Part;
 import dev.mallard.family.model.pause.Pause;
@@ -122,7 +125,7 @@ public final class EvmPauseSwitch {
   /**
    * Returns the steps that start a pause; none if the contract is already paused.
    *
-   * @throws IOException if the contract rejects the pause
+   * @throws CooldownException if the last pause is too recent
    */
   private List<Step> planPause(Wallet wallet) throws IOException {
     ChainClient chain = deployment.chain();
@@ -135,7 +138,7 @@ public final class EvmPauseSwitch {
                 wallet.transaction(guarded, setPausedCall(true)).execute();
               }
             });
-    Optional<String> refusal = wallet.revertReason(guarded, setPausedCall(true));
+    Optional<RefusedException> refusal = simulatePause(wallet);
     if (refusal.isEmpty()) {
       return List.of(pause);
     }
@@ -147,7 +150,7 @@ public final class EvmPauseSwitch {
     if (isPaused()) {
       return List.of();
     }
-    throw new IOException(
+    String message =
         "the "
             + part
             + " of "
@@ -155,7 +158,29 @@ public final class EvmPauseSwitch {
             + " cannot be paused for "
             + chainLabel(remote)
             + ": "
-            + refusal.get());
+            + refusal.get().getMessage();
+    throw isCooldown(refusal.get()) ? new CooldownException(message) : new IOException(message);
+  }
+
+  private Optional<RefusedException> simulatePause(Wallet wallet) throws IOException {
+    try {
+      String _ =
+          deployment
+              .chain()
+              .call(
+                  wallet.address(),
+                  guarded.getContractAddress(),
+                  setPausedCall(true).encodeFunctionCall());
+      return Optional.empty();
+    } catch (RefusedException refused) {
+      return Optional.of(refused);
+    }
+  }
+
+  /** Some RPCs omit the revert data. The cooldown is the only rule that refuses a guardian. */
+  private static boolean isCooldown(RefusedException refusal) {
+    byte[] data = refusal.revertData();
+    return data.length == 0 || new ContractErrors().nameOf(data).equals("PausedTooRecently");
   }
 
   private boolean lastsBeyond(BigInteger time) throws IOException {
