@@ -54,6 +54,14 @@ public interface History {
   Optional<RawDelivery> delivery(RsmId source, StreamPosition end) throws IOException;
 
   /**
+   * Returns how often the administrator had replaced a source's validator set when the Inbox was
+   * last rewound. It is zero if there was no rewind, as on a family that has none.
+   */
+  default long replacementsAtLastRewind(RsmId source) throws IOException {
+    return 0;
+  }
+
+  /**
    * Finds where this chain sent a message.
    *
    * @param near where a chain without a log index begins its search; by default its newest block

@@ -2,6 +2,9 @@ package dev.mallard.watch;
 
 import dev.mallard.family.model.stream.RawDelivery;
 import dev.mallard.stake.StreamId;
+import dev.mallard.watch.evidence.Evidence;
+import dev.mallard.watch.evidence.Proof;
+import dev.mallard.watch.view.ChainView;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,13 +20,10 @@ final class EvidenceFile {
   private final Proof proof;
   private final String name;
   private final Poller<ChainView, RawDelivery> searches;
-  private Content content;
-
-  /** The file's content. It has each different delivery that an endpoint has returned. */
-  record Content(String stream, Proof proof, List<RawDelivery> deliveries) {}
+  private Evidence content;
 
   private EvidenceFile(
-      WatchContext context, List<ChainView> destination, String name, Content content) {
+      WatchContext context, List<ChainView> destination, String name, Evidence content) {
     this.context = context;
     this.proof = content.proof();
     this.name = name;
@@ -37,7 +37,7 @@ final class EvidenceFile {
         context,
         destination,
         name(stream, proof),
-        new Content(stream.toString(), proof, List.of()));
+        new Evidence(stream.toString(), proof, List.of()));
   }
 
   /** Continues the file of a proof from an earlier run. */
@@ -47,7 +47,7 @@ final class EvidenceFile {
     String name = name(stream, proof);
     return context
         .store()
-        .read(name, Content.class)
+        .read(name, Evidence.class)
         .map(stored -> new EvidenceFile(context, destination, name, stored))
         .orElseGet(() -> create(context, stream, destination, proof));
   }
@@ -71,7 +71,7 @@ final class EvidenceFile {
       searches.start(RETRY_INTERVAL, this::search);
     }
     content =
-        new Content(
+        new Evidence(
             content.stream(),
             proof,
             Stream.concat(content.deliveries().stream(), searches.values().stream())

@@ -3,6 +3,10 @@ package dev.mallard.watch;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.stake.StreamId;
+import dev.mallard.watch.evidence.Proof;
+import dev.mallard.watch.evidence.Sighting;
+import dev.mallard.watch.view.ChainView;
+import dev.mallard.watch.view.InboxTrack;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

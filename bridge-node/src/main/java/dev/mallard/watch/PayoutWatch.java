@@ -2,6 +2,7 @@ package dev.mallard.watch;
 
 import dev.mallard.family.model.audit.WaitingPayout;
 import dev.mallard.stake.Hash32;
+import dev.mallard.watch.view.ChainView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

@@ -1,6 +1,9 @@
 package dev.mallard.watch;
 
 import dev.mallard.bridge.audit.SourceCheck;
+import dev.mallard.watch.evidence.Proof;
+import dev.mallard.watch.evidence.Sighting;
+import dev.mallard.watch.view.ChainView;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

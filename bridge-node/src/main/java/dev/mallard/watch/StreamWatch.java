@@ -1,5 +1,7 @@
 package dev.mallard.watch;
 
+import dev.mallard.watch.evidence.Proof;
+import dev.mallard.watch.view.InboxTrack;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

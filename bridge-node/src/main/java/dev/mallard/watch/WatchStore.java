@@ -1,10 +1,9 @@
 package dev.mallard.watch;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
-import com.fasterxml.jackson.annotation.JsonValue;
 import dev.mallard.config.FileErrors;
 import dev.mallard.config.SecretFile;
-import dev.mallard.stake.Hash32;
+import dev.mallard.watch.evidence.DataFolder;
+import dev.mallard.watch.evidence.DataFolder.Identity;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -14,8 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -23,35 +20,12 @@ import tools.jackson.databind.json.JsonMapper;
  * writer at a time. A failed write only raises an alert, because it must not prevent a pause.
  */
 final class WatchStore implements AutoCloseable {
-  static final JsonMapper JSON =
-      JsonMapper.builder()
-          .enable(
-              DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
-              DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-          .addMixIn(Hash32.class, HexHash.class)
-          .build();
-
-  private static final int FORMAT = 1;
-  private static final String IDENTITY = "watcher";
+  static final JsonMapper JSON = DataFolder.JSON;
 
   private final Path folder;
   private final FileChannel lock;
   private final Map<String, Object> written = new ConcurrentHashMap<>();
   private final Map<String, String> failures = new ConcurrentHashMap<>();
-
-  /** The folder's format, and the Inboxes that it belongs to. */
-  record Identity(int format, Set<String> inboxes) {}
-
-  /** Tells Jackson to write a hash in hex. */
-  abstract static class HexHash {
-    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
-    static Hash32 fromHex(String hex) {
-      return Hash32.fromHex(hex);
-    }
-
-    @JsonValue
-    abstract String toHex();
-  }
 
   private WatchStore(Path folder, FileChannel lock) {
     this.folder = folder;
@@ -70,7 +44,7 @@ final class WatchStore implements AutoCloseable {
             FileChannel.open(
                 absolute.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE));
     try {
-      store.claim(new Identity(FORMAT, inboxes));
+      store.claim(new Identity(DataFolder.FORMAT, inboxes));
       return store;
     } catch (IOException refused) {
       store.close();
@@ -82,36 +56,27 @@ final class WatchStore implements AutoCloseable {
     if (lock.tryLock() == null) {
       throw new IOException("another watcher is using " + folder + ": choose another --data-dir");
     }
-    Identity stored = read(IDENTITY, Identity.class).orElse(own);
-    if (stored.format() != FORMAT) {
-      throw new IOException("a newer release has written " + folder + ": upgrade Mallard");
-    }
-    if (!stored.equals(own)) {
+    if (!files().identity().orElse(own).equals(own)) {
       throw new IOException(
           folder + " belongs to the watcher of another bridge: choose another --data-dir");
     }
-    replace(IDENTITY, own);
+    replace(DataFolder.IDENTITY, own);
   }
 
   Path folder() {
     return folder;
   }
 
+  DataFolder files() {
+    return new DataFolder(folder);
+  }
+
   Path path(String name) {
-    return folder.resolve(name + ".json");
+    return files().path(name);
   }
 
   <T> Optional<T> read(String name, Class<T> type) throws IOException {
-    Path file = path(name);
-    try {
-      return Files.notExists(file)
-          ? Optional.empty()
-          : Optional.ofNullable(JSON.readValue(Files.readAllBytes(file), type));
-    } catch (JacksonException damaged) {
-      throw new IOException(
-          file + " is damaged: restore it, or keep the folder and start with another --data-dir",
-          damaged);
-    }
+    return files().read(name, type);
   }
 
   /** Stores an immutable value, unless it is stored already. */

@@ -5,6 +5,9 @@ import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.watch.evidence.DataFolder;
+import dev.mallard.watch.view.ChainView;
+import dev.mallard.watch.view.RpcView;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,7 +33,7 @@ public record WatchedEndpoints(List<ChainDescriptor> files, Optional<AccountKey>
 
   /** Identifies the deployment. */
   String inbox() {
-    return id() + ":" + files.getFirst().inbox().toHex();
+    return DataFolder.inboxOf(files.getFirst());
   }
 
   /** Returns the stream from this chain to another. Transaction records go below {@code folder}. */

@@ -3,6 +3,7 @@ package dev.mallard.watch;
 import dev.mallard.family.model.pause.CooldownException;
 import dev.mallard.family.model.pause.Part;
 import dev.mallard.stake.StreamId;
+import dev.mallard.watch.view.ChainView;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

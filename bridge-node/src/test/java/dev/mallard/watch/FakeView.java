@@ -7,6 +7,7 @@ import dev.mallard.family.model.stream.RawDelivery;
 import dev.mallard.family.model.stream.StreamPosition;
 import dev.mallard.family.model.trust.InboxTrust;
 import dev.mallard.stake.Hash32;
+import dev.mallard.watch.view.ChainView;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;

@@ -91,6 +91,18 @@ record EvmHistory(DeployedChain chain, PolledChain polled) implements History {
   }
 
   @Override
+  public long replacementsAtLastRewind(RsmId source) throws IOException {
+    var rewind = chain.events(chain.inbox(), Inbox.UNWOUND_EVENT, number(source)).newest();
+    if (rewind.isEmpty()) {
+      return 0;
+    }
+    return chain
+        .events(chain.inbox(), Inbox.TABLEREPLACED_EVENT, number(source))
+        .upTo(rewind.get().getBlockNumber().longValueExact())
+        .size();
+  }
+
+  @Override
   public Lookup<ChainLocation> departure(MessageId id, Optional<Instant> near) throws IOException {
     return new MessageLogs(chain).departure(id);
   }

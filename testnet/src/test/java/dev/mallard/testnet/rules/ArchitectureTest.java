@@ -377,7 +377,7 @@ final class ArchitectureTest {
             "dev.mallard.family..",
             "dev.mallard.bridge..",
             "dev.mallard.setup..",
-            "dev.mallard.watch",
+            "dev.mallard.watch..",
             "dev.mallard.app.cli.audit",
             "dev.mallard.app.cli.check",
             "dev.mallard.app.cli.node",

@@ -1,7 +1,8 @@
-package dev.mallard.watch;
+package dev.mallard.watch.view;
 
 import dev.mallard.bridge.audit.SourceCheck;
 import dev.mallard.family.model.stream.StreamPosition;
+import dev.mallard.watch.evidence.Sighting;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -13,32 +14,36 @@ import java.util.stream.Stream;
  * accumulator covers all entries before it, so two suffice: the newest, and an older one whose
  * first sight forgers cannot postpone by delivering more.
  */
-final class InboxTrack {
+public final class InboxTrack {
   private StreamPosition verified;
   private Optional<Sighting> oldest;
   private Optional<Sighting> newest;
   private Optional<Instant> uncheckedSince;
 
   /** The part of a track that survives a restart. */
-  record Saved(
+  public record Saved(
       StreamPosition verified, Optional<Sighting> oldest, Optional<Instant> uncheckedSince) {
-    static final Saved NONE = new Saved(StreamPosition.START, Optional.empty(), Optional.empty());
+    public static final Saved NONE =
+        new Saved(StreamPosition.START, Optional.empty(), Optional.empty());
   }
 
-  InboxTrack(Saved saved) {
+  public InboxTrack(Saved saved) {
     verified = saved.verified();
     oldest = saved.oldest();
     newest = oldest;
     uncheckedSince = saved.uncheckedSince();
   }
 
-  Saved save() {
+  public Saved save() {
     return new Saved(verified, oldest, uncheckedSince);
   }
 
-  void see(ChainView.Observation seen, Instant now) {
+  public void see(ChainView.Observation seen, Instant now) {
     StreamPosition accepted = seen.accepted();
-    if (oldest.filter(one -> one.isNewerThan(seen)).isPresent()) {
+    // A lagging RPC can return a block from before the sighting.
+    if (oldest
+        .filter(one -> seen.block() < one.block() && seen.time().isBefore(one.seenAt()))
+        .isPresent()) {
       return;
     }
     // After a rewind, the Inbox may have passed a forged position with genuine entries.
@@ -66,7 +71,7 @@ final class InboxTrack {
   }
 
   /** Moves past the positions that the source has confirmed, or will never be able to decide. */
-  void apply(Function<Sighting, SourceCheck.Outcome> outcomes) {
+  public void apply(Function<Sighting, SourceCheck.Outcome> outcomes) {
     if (oldest.isEmpty() || newest.isEmpty()) {
       return;
     }
@@ -90,16 +95,16 @@ final class InboxTrack {
   }
 
   /** Returns the positions to check, oldest first. */
-  List<Sighting> unverified() {
+  public List<Sighting> unverified() {
     return Stream.concat(oldest.stream(), newest.stream()).distinct().toList();
   }
 
   /** Returns the number of entries that are known to be genuine. */
-  long verified() {
+  public long verified() {
     return verified.last();
   }
 
-  Optional<Instant> uncheckedSince() {
+  public Optional<Instant> uncheckedSince() {
     return uncheckedSince;
   }
 }

@@ -1,4 +1,4 @@
-package dev.mallard.watch;
+package dev.mallard.watch.view;
 
 import dev.mallard.bridge.audit.SnapshotSeries;
 import dev.mallard.bridge.audit.SourceCheck;
@@ -20,13 +20,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a chain of any family through one RPC endpoint, which it opens at the first use. */
-final class RpcView implements ChainView {
+public final class RpcView implements ChainView {
   private final Chains chains;
   private final ChainDescriptor file;
   private final RsmId remote;
   private @Nullable SnapshotSeries payoutSnapshots;
 
-  RpcView(Chains chains, ChainDescriptor file, RsmId remote) {
+  public RpcView(Chains chains, ChainDescriptor file, RsmId remote) {
     this.chains = chains;
     this.file = file;
     this.remote = remote;

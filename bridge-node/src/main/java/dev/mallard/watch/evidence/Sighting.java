@@ -1,4 +1,4 @@
-package dev.mallard.watch;
+package dev.mallard.watch.evidence;
 
 import dev.mallard.family.model.stream.StreamPosition;
 import dev.mallard.family.model.trust.InboxTrust;
@@ -11,18 +11,13 @@ import java.time.Instant;
  * @param block the endpoint's newest block then, whose timestamp is {@code blockTime}
  * @param seenAt by the watcher's clock, after the response had arrived
  */
-record Sighting(
+public record Sighting(
     StreamPosition accepted, long block, Instant blockTime, InboxTrust trust, Instant seenAt) {
   /**
    * Returns the time after which every finalized source block has these entries, if they are
    * genuine. The destination's clock counts too, in case the watcher's is slow.
    */
-  Instant sentBy(Duration clockMargin) {
+  public Instant sentBy(Duration clockMargin) {
     return (blockTime.isAfter(seenAt) ? blockTime : seenAt).plus(clockMargin);
-  }
-
-  /** Returns whether an observation comes from before this sighting, as from a lagging RPC. */
-  boolean isNewerThan(ChainView.Observation other) {
-    return other.block() < block && other.time().isBefore(seenAt);
   }
 }

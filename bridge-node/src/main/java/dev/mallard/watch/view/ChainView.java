@@ -1,4 +1,4 @@
-package dev.mallard.watch;
+package dev.mallard.watch.view;
 
 import dev.mallard.bridge.audit.SourceCheck;
 import dev.mallard.family.model.audit.WaitingPayout;
@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 
 /** One chain of the watched connection, as one RPC endpoint serves it. All reads block. */
-interface ChainView {
+public interface ChainView {
   /**
    * The incoming stream at the newest block.
    *

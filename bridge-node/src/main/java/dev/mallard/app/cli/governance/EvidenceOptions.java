@@ -1,0 +1,80 @@
+package dev.mallard.app.cli.governance;
+
+import dev.mallard.family.Deployment;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.model.stream.StandingProof;
+import dev.mallard.stake.StreamId;
+import dev.mallard.watch.evidence.DataFolder;
+import dev.mallard.watch.evidence.Evidence;
+import dev.mallard.watch.evidence.Sighting;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** The option that names the watchers' data folders, whose proofs of forgery a command reads. */
+public final class EvidenceOptions {
+  private static final Path DEFAULT_FOLDER = Path.of("watch-data");
+
+  @Option(
+      names = "--evidence",
+      paramLabel = "FOLDER",
+      description =
+          "A watcher's data folder, or a copy of it, with its proofs of forgery. Repeat for each"
+              + " watcher (default: watch-data, if it exists).")
+  private List<Path> folders = List.of();
+
+  /** Returns the given folders, or else the default one if it exists. */
+  public List<Path> folders() {
+    return folders.isEmpty() && !Files.notExists(DEFAULT_FOLDER)
+        ? List.of(DEFAULT_FOLDER)
+        : folders.stream().distinct().toList();
+  }
+
+  /**
+   * Returns a stream's proofs that are neither dismissed nor ended by a completed rewind, oldest
+   * first. It sends requests only to the destination.
+   *
+   * @throws IOException if a folder is missing, is damaged or belongs to another bridge
+   */
+  public List<StandingProof> standing(Deployment source, Deployment destination)
+      throws IOException {
+    return standing(source.file(), destination);
+  }
+
+  /** Like {@link #standing(Deployment, Deployment)}, for a source that may be unreachable. */
+  public List<StandingProof> standing(ChainDescriptor source, Deployment destination)
+      throws IOException {
+    StreamId stream = new StreamId(source.id(), destination.id());
+    List<StandingProof> proofs = new ArrayList<>();
+    for (DataFolder folder : covering(source, destination.file())) {
+      for (Evidence one : folder.standing(source.id(), destination)) {
+        Sighting seen = one.proof().findings().getFirst().sighting();
+        proofs.add(
+            new StandingProof(
+                stream,
+                seen.accepted(),
+                seen.block(),
+                one.proof().provenAt(),
+                folder.path(one.name())));
+      }
+    }
+    proofs.sort(Comparator.comparing(StandingProof::provenAt));
+    return proofs;
+  }
+
+  /** Returns the folders of the connection between two chains. */
+  List<DataFolder> covering(ChainDescriptor first, ChainDescriptor second) throws IOException {
+    List<DataFolder> covering = new ArrayList<>();
+    for (Path path : folders()) {
+      DataFolder folder = new DataFolder(path);
+      if (folder.covers(first, second)) {
+        covering.add(folder);
+      }
+    }
+    return covering;
+  }
+}
