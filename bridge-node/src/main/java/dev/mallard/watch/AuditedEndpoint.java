@@ -72,7 +72,9 @@ final class AuditedEndpoint {
 
   private AuditReport auditOnce(AuditedEndpoint other) throws IOException {
     Instant start = context.now();
-    AuditReport report = Audit.run(series(other), other.series(this), Optional.empty());
+    AuditReport report =
+        Audit.run(
+            series(other), other.series(this), Optional.empty(), context.settings().acknowledged());
     requireRecent(report.chains().getFirst(), start);
     other.requireRecent(report.chains().getLast(), start);
     return report;

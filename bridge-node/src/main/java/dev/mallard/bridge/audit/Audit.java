@@ -3,6 +3,7 @@ package dev.mallard.bridge.audit;
 import dev.mallard.bridge.connect.Comparison;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.model.Finding;
+import dev.mallard.family.model.audit.Acknowledgement;
 import dev.mallard.family.model.audit.AuditReport;
 import dev.mallard.family.model.audit.CodeCheck;
 import dev.mallard.family.model.connect.Administrator;
@@ -23,9 +24,11 @@ public final class Audit {
 
   private final Findings findings = new Findings();
   private final Optional<BigDecimal> coinValue;
+  private final List<Acknowledgement> acknowledged;
 
-  private Audit(Optional<BigDecimal> coinValue) {
+  private Audit(Optional<BigDecimal> coinValue, List<Acknowledgement> acknowledged) {
     this.coinValue = coinValue;
+    this.acknowledged = acknowledged;
   }
 
   /**
@@ -39,18 +42,36 @@ public final class Audit {
    */
   public static AuditReport run(Deployment first, Deployment second, Optional<BigDecimal> coinValue)
       throws IOException {
+    return run(first, second, coinValue, List.of());
+  }
+
+  /**
+   * Runs the audit, and expects exactly the acknowledged shortfalls, at most one for each token.
+   */
+  public static AuditReport run(
+      Deployment first,
+      Deployment second,
+      Optional<BigDecimal> coinValue,
+      List<Acknowledgement> acknowledged)
+      throws IOException {
     return run(
-        new SnapshotSeries(first, second.id()), new SnapshotSeries(second, first.id()), coinValue);
+        new SnapshotSeries(first, second.id()),
+        new SnapshotSeries(second, first.id()),
+        coinValue,
+        acknowledged);
   }
 
   /** Runs the audit without reading the logs again that an earlier one has read. */
   public static AuditReport run(
-      SnapshotSeries first, SnapshotSeries second, Optional<BigDecimal> coinValue)
+      SnapshotSeries first,
+      SnapshotSeries second,
+      Optional<BigDecimal> coinValue,
+      List<Acknowledgement> acknowledged)
       throws IOException {
     Comparison.requireNoError(first.chain().check());
     Comparison.requireNoError(second.chain().check());
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      Optional<AuditReport> report = new Audit(coinValue).attempt(first, second);
+      Optional<AuditReport> report = new Audit(coinValue, acknowledged).attempt(first, second);
       if (report.isPresent()) {
         return report.get();
       }
@@ -87,7 +108,7 @@ public final class Audit {
     }
     checkAdministrator(a, b);
     checkAdministrator(b, a);
-    Solvency solvency = Solvency.read(cut);
+    Solvency solvency = Solvency.read(cut, acknowledged);
     List<EscrowCover> covers = readCovers(cut, solvency.tokens());
     solvency.check(findings);
     chains.forEach(this::checkCode);
@@ -98,7 +119,7 @@ public final class Audit {
     Exposure.warning(covers.getLast(), b.label(), chains.getFirst())
         .ifPresent(findings.warnings()::add);
     Comparison.compareBindings(a, b).forEach(this::addFinding);
-    if (chains.stream().anyMatch(chain -> !chain.governance().of(Kind.WEAKNESS).isEmpty())) {
+    if (hasNotice(chains, Kind.WEAKNESS)) {
       findings
           .warnings()
           .add(
@@ -115,9 +136,14 @@ public final class Audit {
             solvency.streams(),
             solvency.tokens(),
             covers,
+            solvency.shortfalls(findings, hasNotice(chains, Kind.REWIND)),
             findings.mismatches(),
             findings.unverified(),
             findings.warnings()));
+  }
+
+  private static boolean hasNotice(List<AuditReport.Chain> chains, Kind kind) {
+    return chains.stream().anyMatch(chain -> !chain.governance().of(kind).isEmpty());
   }
 
   private List<EscrowCover> readCovers(ConsistentCut cut, List<AuditReport.Token> tokens)

@@ -1,13 +1,16 @@
 package dev.mallard.bridge.audit;
 
 import dev.mallard.family.Snapshot;
+import dev.mallard.family.model.audit.Acknowledgement;
 import dev.mallard.family.model.audit.AuditReport;
+import dev.mallard.family.model.audit.Shortfall;
 import dev.mallard.family.model.audit.StreamFault;
 import dev.mallard.family.model.audit.StreamProgress;
 import dev.mallard.family.model.message.Lookup;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The streams and the tokens of a connection at a {@link ConsistentCut}, and what is wrong with
@@ -17,14 +20,24 @@ record Solvency(
     ConsistentCut cut,
     List<StreamProgress> streams,
     List<AuditReport.Token> tokens,
+    List<Acknowledgement> acknowledged,
     Findings tokenFindings) {
   /** Reads all that is needed of the state at the two blocks. */
-  static Solvency read(ConsistentCut cut) throws IOException {
+  static Solvency read(ConsistentCut cut, List<Acknowledgement> acknowledged) throws IOException {
     Obligations obligations = Obligations.read(cut);
     Findings findings = new Findings();
     List<AuditReport.Token> tokens = new ArrayList<>();
-    tokens.addAll(new TokenAudit(cut.first(), cut.second(), obligations, findings).run());
-    tokens.addAll(new TokenAudit(cut.second(), cut.first(), obligations, findings).run());
+    tokens.addAll(
+        new TokenAudit(cut.first(), cut.second(), obligations, acknowledged, findings).run());
+    tokens.addAll(
+        new TokenAudit(cut.second(), cut.first(), obligations, acknowledged, findings).run());
+    for (Acknowledgement one : acknowledged) {
+      if (tokens.stream().noneMatch(token -> token.id().equals(one.token()))) {
+        findings
+            .mismatches()
+            .add(Acknowledgement.OPTION + " " + one.value() + " names no token of this bridge");
+      }
+    }
     // Without a forgery, no deficit can hide an unread amount: it would show as an excess.
     if (obligations.isHistoryGenuine()
         && tokens.stream().allMatch(token -> token.difference().signum() == 0)) {
@@ -34,7 +47,7 @@ record Solvency(
     } else {
       findings.unverified().addAll(obligations.gaps());
     }
-    return new Solvency(cut, obligations.streams(), tokens, findings);
+    return new Solvency(cut, obligations.streams(), tokens, acknowledged, findings);
   }
 
   /**
@@ -45,6 +58,36 @@ record Solvency(
     checkStream(streams.getFirst(), cut.first(), cut.second(), findings);
     checkStream(streams.getLast(), cut.second(), cut.first(), findings);
     findings.addAll(tokenFindings);
+  }
+
+  /**
+   * Returns the shortfalls. It offers an acknowledgement only if the amount is final: the audit is
+   * complete, no rewind is running, and all mismatches concern tokens, not streams, validator sets
+   * or code.
+   *
+   * @param all the findings of the whole audit
+   */
+  List<Shortfall> shortfalls(Findings all, boolean isRewinding) {
+    boolean isFinal =
+        !isRewinding
+            && all.unverified().isEmpty()
+            && all.mismatches().size() == tokenFindings.mismatches().size();
+    List<Shortfall> found = new ArrayList<>();
+    for (AuditReport.Token token : tokens) {
+      if (token.unbacked().signum() > 0) {
+        Acknowledgement exact = new Acknowledgement(token.id(), token.unbacked());
+        boolean isAcknowledged = acknowledged.contains(exact);
+        found.add(
+            new Shortfall(
+                token.symbol(),
+                token.origin().chain(),
+                token.origin().address(),
+                exact.amount(),
+                isAcknowledged,
+                isFinal || isAcknowledged ? Optional.of(exact.value()) : Optional.empty()));
+      }
+    }
+    return found;
   }
 
   private static void checkStream(

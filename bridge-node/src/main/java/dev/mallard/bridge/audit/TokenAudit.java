@@ -1,6 +1,7 @@
 package dev.mallard.bridge.audit;
 
 import dev.mallard.family.Snapshot;
+import dev.mallard.family.model.audit.Acknowledgement;
 import dev.mallard.family.model.audit.AuditReport;
 import dev.mallard.family.model.audit.AuditReport.InFlight;
 import dev.mallard.family.model.audit.AuditReport.Token;
@@ -20,7 +21,12 @@ import java.util.Optional;
 /**
  * Computes and checks the balance sheet of each token that originates on one chain of a connection.
  */
-record TokenAudit(Snapshot origin, Snapshot remote, Obligations obligations, Findings findings) {
+record TokenAudit(
+    Snapshot origin,
+    Snapshot remote,
+    Obligations obligations,
+    List<Acknowledgement> acknowledged,
+    Findings findings) {
   List<Token> run() throws IOException {
     List<Token> tokens = new ArrayList<>();
     for (BridgeAddress address : obligations.tokensOf(origin.streams().outgoing().source())) {
@@ -28,8 +34,7 @@ record TokenAudit(Snapshot origin, Snapshot remote, Obligations obligations, Fin
       Optional<Supply> supply = remote.supply(address);
       Token token = balanceSheet(address, escrow, supply);
       String name = token.symbol() + " of " + origin.deployment().label() + ": ";
-      checkDifference(name, token);
-      checkBalance(name, token);
+      checkBacking(name, token);
       for (String controller : supply.map(Supply::controllers).orElse(List.of())) {
         findings.mismatches().add(name + "its wrapped token has " + controller);
       }
@@ -37,6 +42,68 @@ record TokenAudit(Snapshot origin, Snapshot remote, Obligations obligations, Fin
       tokens.add(token);
     }
     return tokens;
+  }
+
+  private void checkBacking(String name, Token token) {
+    Optional<Acknowledgement> known =
+        acknowledged.stream().filter(one -> one.token().equals(token.id())).findFirst();
+    known.ifPresent(one -> checkAcknowledged(name, token, one.amount()));
+    // An acknowledgement explains neither an excess, nor an escrow that can pay no holder at all.
+    if (known.isEmpty() || token.difference().signum() > 0) {
+      checkDifference(name, token);
+    }
+    boolean isUnusable =
+        token
+            .origin()
+            .issuerAction()
+            .filter(action -> action != TokenAccounts.IssuerAction.CLAWED_BACK)
+            .isPresent();
+    if (known.isEmpty() || isUnusable) {
+      checkBalance(name, token);
+    }
+  }
+
+  /**
+   * A smaller shortfall fails too, because the rest of the acknowledgement could hide a later loss.
+   */
+  private void checkAcknowledged(String name, Token token, BigInteger expected) {
+    BigInteger further = token.unbacked().subtract(expected);
+    String amount = token.format(expected);
+    String found = name + "the shortfall is " + token.format(token.unbacked());
+    if (further.signum() == 0) {
+      findings
+          .warnings()
+          .add(
+              name
+                  + "a shortfall of "
+                  + amount
+                  + " is acknowledged; unless a donor has covered it, the last holders cannot redeem that amount");
+    } else if (further.signum() > 0) {
+      findings
+          .mismatches()
+          .add(
+              found
+                  + ", a further "
+                  + token.format(further)
+                  + " beyond the acknowledged "
+                  + amount);
+    } else if (obligations.gaps().isEmpty()) {
+      findings
+          .mismatches()
+          .add(
+              found
+                  + ", less than the acknowledged "
+                  + amount
+                  + ", which suggests a wrong acknowledgement, a repayment or a destroyed transfer");
+    } else {
+      findings
+          .unverified()
+          .add(
+              found
+                  + "; the rest of the acknowledged "
+                  + amount
+                  + " may be in entries that could not be read");
+    }
   }
 
   /** Entries that could not be read can explain an excess, but never a deficit. */

@@ -3,6 +3,7 @@ package dev.mallard.bridge.audit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.family.model.audit.Acknowledgement;
 import dev.mallard.family.model.audit.AuditReport.InFlight;
 import dev.mallard.family.model.audit.OpenItem;
 import dev.mallard.family.model.audit.TokenAccounts;
@@ -15,12 +16,15 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests what an audit concludes when the origin chain's node has pruned its blocks. */
 final class SolvencyTest {
   private final FakeSnapshot origin = new FakeSnapshot(1, 2);
   private final FakeSnapshot remote = new FakeSnapshot(2, 1);
   private final Findings findings = new Findings();
+  private List<Acknowledgement> acknowledged = List.of();
 
   @BeforeEach
   void prune() {
@@ -143,13 +147,69 @@ final class SolvencyTest {
     assertFound(findings.mismatches(), "not match what chain 2 sent");
   }
 
+  @ParameterizedTest
+  @CsvSource({"8, a further 1 T", "6, less than the acknowledged 7 T", "0, the shortfall is 0 T"})
+  void anyOtherAmountThanTheAcknowledgedIsAMismatch(long unbacked, String text) throws IOException {
+    acknowledge("1:native:7");
+    remote.amount += unbacked;
+    check();
+    assertFound(findings.mismatches(), text);
+  }
+
+  @Test
+  void anAcknowledgementCoversOnlyItsOwnToken() throws IOException {
+    acknowledge("2:native:7");
+    remote.amount += 7;
+    check();
+    assertFound(findings.mismatches(), "7 T short", "2:native:7 names no token");
+  }
+
+  @Test
+  void anAcknowledgementHidesNeitherAForgeryNorAFreeze() throws IOException {
+    acknowledge("1:native:7");
+    remote.amount += 7;
+    remote.accepted = new StreamPosition(BigInteger.ONE, Hash32.ZERO);
+    origin.issuerAction = Optional.of(TokenAccounts.IssuerAction.FROZEN);
+    check();
+    assertFound(findings.mismatches(), "not match what chain 1 sent", "has frozen");
+    assertFound(findings.warnings(), "7 T is acknowledged");
+  }
+
+  @Test
+  void aGapLeavesASmallerShortfallUndecided() throws IOException {
+    acknowledge("1:native:7");
+    remote.amount += 5;
+    origin.open.add(new OpenItem.Unreadable("a gap"));
+    assertEquals(
+        Optional.empty(),
+        check().shortfalls(findings, /* isRewinding= */ false).getFirst().value());
+    assertFound(findings.mismatches());
+    assertFound(findings.unverified(), "the rest of the acknowledged 7 T", "a gap");
+  }
+
+  @Test
+  void noAcknowledgementIsOfferedDuringARewind() throws IOException {
+    remote.amount += 7;
+    Solvency solvency = check();
+    assertEquals(
+        Optional.empty(),
+        solvency.shortfalls(findings, /* isRewinding= */ true).getFirst().value());
+    assertEquals(
+        Optional.of("1:native:7"),
+        solvency.shortfalls(findings, /* isRewinding= */ false).getFirst().value());
+  }
+
+  private void acknowledge(String value) {
+    acknowledged = List.of(Acknowledgement.parse(value));
+  }
+
   private void deliver() {
     origin.accepted = remote.sent();
     remote.accepted = origin.sent();
   }
 
   private Solvency check() throws IOException {
-    Solvency solvency = Solvency.read(new ConsistentCut(origin, remote));
+    Solvency solvency = Solvency.read(new ConsistentCut(origin, remote), acknowledged);
     solvency.check(findings);
     return solvency;
   }

@@ -169,6 +169,89 @@ final class AuditCommandTest {
   }
 
   @Test
+  void anAcknowledgedTheftStaysExactWhileHoldersRedeemAndADonorDeposits() throws Exception {
+    bridge.transfer(a, 5_000, HOLDER);
+    bridge.relay(a);
+    bridge.relay(b);
+    forgeAndRewind(b, 700);
+    assertAuditPrints(1, "--acknowledge-shortfall 31451:native:700");
+    assertAcknowledged(700);
+
+    bridge.transfer(b, 4_300, HOLDER);
+    assertAcknowledged(700);
+    bridge.relay(b);
+    assertEquals(ZERO, a.bridge().escrowed(AuditedBridge.NATIVE, b.id).send());
+    bridge.transfer(b, 200, HOLDER); // The escrow is empty, so this fails and is refunded.
+    bridge.relay(b);
+    assertAcknowledged(700);
+
+    bridge.relay(a);
+    bridge.transfer(a, 700, "0x000000000000000000000000000000000000dead");
+    bridge.relay(a);
+    bridge.transfer(b, 500, HOLDER);
+    bridge.relay(b);
+    assertEquals(BigInteger.valueOf(200), a.bridge().escrowed(AuditedBridge.NATIVE, b.id).send());
+    assertAcknowledged(700);
+  }
+
+  @Test
+  void aFurtherForgedMintIsAMismatchDespiteAnAcknowledgement() throws Exception {
+    forgeAndRewind(a, 700);
+    assertAcknowledged(700);
+
+    forgeAndRewind(a, 1);
+    String[] audit = bridge.auditCommand("--acknowledge-shortfall=31451:native:700");
+    assertEquals(1, TestCli.execute(audit));
+    TestCli.assertContains(TestCli.output(audit), "a further", "shortfall 31451:native:701");
+  }
+
+  @Test
+  void anInvalidAcknowledgementIsAUsageError() {
+    String option = "--acknowledge-shortfall=";
+    for (String value :
+        List.of(
+            "",
+            "31452:native:0",
+            "31452:native:1.5",
+            "31452:ETH:1",
+            "0:native:1",
+            "7:native:1",
+            "31451:native:2")) {
+      assertEquals(
+          2,
+          TestCli.execute(bridge.auditCommand(option + "31451:native:1", option + value)),
+          value);
+    }
+  }
+
+  /** Has a forged transfer paid, and rewinds the Inbox. */
+  private void forgeAndRewind(SetupChain from, long amount) throws Exception {
+    SetupChain to = bridge.other(from);
+    var before = to.inbox().stream(from.id).send();
+    List<Inbox.Entry> forged =
+        List.of(bridge.forged(from, before.component1().longValueExact() + 1, amount));
+    bridge.deliver(from, forged);
+    assertFalse(TestCli.output(bridge.auditCommand()).contains("--acknowledge-shortfall"));
+    to.send(to.outbox(), to.outbox().announceReplacement(from.id));
+    to.advanceTime(Duration.ofHours(25));
+    byte[] set = from.registry().tableUpdate(ONE).send();
+    to.send(
+        to.inbox(), to.inbox().reanchor(from.id, set, before.component1(), before.component2()));
+    to.send(
+        to.inbox(), to.inbox().unwind(from.id, before.component4(), bridge.hashes(from, forged)));
+  }
+
+  private void assertAcknowledged(long amount) {
+    String output =
+        TestCli.run(bridge.auditCommand("--acknowledge-shortfall=31451:native:" + amount));
+    TestCli.assertContains(
+        output,
+        "Warning: C31451 of chain 31451: a shortfall of",
+        "beyond the acknowledged shortfall");
+    assertFalse(output.contains("fully backed"), output);
+  }
+
+  @Test
   void anEntryBeyondTheOutboxIsAForgeryAndMissingFundsAreAMismatch() throws Exception {
     bridge.transfer(a, 5_000, HOLDER);
     bridge.relay(a);

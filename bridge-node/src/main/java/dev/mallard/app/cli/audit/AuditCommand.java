@@ -10,6 +10,7 @@ import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.NodeUrlOptions;
 import dev.mallard.bridge.audit.Audit;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.model.audit.Acknowledgement;
 import dev.mallard.family.model.audit.AuditReport;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -51,6 +52,7 @@ public final class AuditCommand extends BaseCommand {
               + " compare escrow and stake (default: the ratio of the two chains' message prices).")
   private @Nullable BigDecimal coinValue;
 
+  @Mixin private ShortfallOptions shortfalls = new ShortfallOptions();
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private NodeUrlOptions nodes = new NodeUrlOptions();
   @Mixin private JsonOption json = new JsonOption();
@@ -64,6 +66,7 @@ public final class AuditCommand extends BaseCommand {
     List<RsmId> chainsWithoutStatus;
     try {
       List<ChainDescriptor> chains = files.descriptors(bridge);
+      List<Acknowledgement> acknowledged = shortfalls.acknowledged(chains);
       ChainDescriptor first = chains.getFirst();
       ChainDescriptor second = chains.getLast();
       StreamId stream = new StreamId(first.id(), second.id());
@@ -73,7 +76,8 @@ public final class AuditCommand extends BaseCommand {
           Audit.run(
                   openChains().openUnchecked(first),
                   openChains().openUnchecked(second),
-                  Optional.ofNullable(coinValue))
+                  Optional.ofNullable(coinValue),
+                  acknowledged)
               .with(halts.reorgs(), halts.warnings());
       chainsWithoutStatus =
           Stream.of(stream, stream.reverse())

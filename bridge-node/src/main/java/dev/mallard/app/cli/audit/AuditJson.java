@@ -4,6 +4,7 @@ import dev.mallard.api.json.GovernanceJson;
 import dev.mallard.bridge.audit.Exposure;
 import dev.mallard.family.model.audit.AuditReport;
 import dev.mallard.family.model.audit.CodeCheck;
+import dev.mallard.family.model.audit.Shortfall;
 import dev.mallard.family.model.audit.StreamProgress;
 import dev.mallard.family.model.guide.EscrowCover;
 import dev.mallard.stake.RsmId;
@@ -26,7 +27,8 @@ public record AuditJson(
     List<Token> tokens,
     List<RsmId> chainsWithoutNodeStatus,
     List<Exposure.MissingLimit> missingLimits,
-    List<EscrowCover> connections) {
+    List<EscrowCover> connections,
+    List<Shortfall> shortfalls) {
 
   record Chain(
       RsmId chain,
@@ -71,7 +73,8 @@ public record AuditJson(
         report.tokens().stream().map(AuditJson::token).toList(),
         chainsWithoutStatus,
         Exposure.missingLimits(report.tokens()),
-        report.covers());
+        report.covers(),
+        report.shortfalls());
   }
 
   private static Chain chain(AuditReport.Chain chain) {

@@ -5,9 +5,11 @@ import static dev.mallard.family.chain.ChainNames.nameOrId;
 
 import dev.mallard.bridge.register.TokenSetup;
 import dev.mallard.config.input.Amounts;
+import dev.mallard.family.model.audit.Acknowledgement;
 import dev.mallard.family.model.audit.AuditReport;
 import dev.mallard.family.model.audit.AuditReport.InFlight;
 import dev.mallard.family.model.audit.AuditReport.Token;
+import dev.mallard.family.model.audit.Shortfall;
 import dev.mallard.family.model.audit.StreamProgress;
 import dev.mallard.family.model.guide.Governance;
 import dev.mallard.family.model.token.RateLimit;
@@ -191,12 +193,29 @@ final class AuditText {
     report.warnings().forEach(warning -> lines.add("Warning: " + warning + "."));
     report.unverified().forEach(open -> lines.add("UNVERIFIED: " + open + "."));
     report.mismatches().forEach(mismatch -> lines.add("MISMATCH: " + mismatch + "."));
+    report.shortfalls().stream().filter(one -> !one.isAcknowledged()).forEach(this::offer);
     lines.add("Verdict: " + conclusion(report) + ".");
+  }
+
+  private void offer(Shortfall shortfall) {
+    String token = shortfall.symbol() + " of " + report.label(shortfall.chain());
+    shortfall
+        .value()
+        .ifPresent(value -> {
+          lines.add(
+              "Once you have explained the shortfall of "
+                  + token
+                  + ", give `audit` and `watch` this option:");
+          lines.add("  " + Acknowledgement.OPTION + " " + value);
+        });
   }
 
   private static String conclusion(AuditReport report) {
     if (report.isOk()) {
-      return "every token is fully backed, and both streams are genuine";
+      return report.shortfalls().isEmpty()
+          ? "every token is fully backed, and both streams are genuine"
+          : "both streams are genuine, and nothing is missing beyond the acknowledged shortfall of "
+              + String.join(", ", report.shortfalls().stream().map(Shortfall::symbol).toList());
     }
     if (report.mismatches().isEmpty()) {
       return "none. No mismatch was found, but the audit is incomplete";
@@ -208,7 +227,9 @@ final class AuditText {
                     && token.origin().shortfall().signum() > 0)
             .map(Token::symbol)
             .toList();
-    return seized.size() == report.mismatches().size() && report.unverified().isEmpty()
+    return seized.size() == report.mismatches().size()
+            && report.unverified().isEmpty()
+            && report.shortfalls().stream().noneMatch(Shortfall::isAcknowledged)
         ? "the audit failed for "
             + String.join(", ", seized)
             + ". Every other token is fully backed, and both streams are genuine"

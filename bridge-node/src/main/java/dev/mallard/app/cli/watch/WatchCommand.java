@@ -8,6 +8,7 @@ import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.app.cli.TransactionOptions.AccountOptions;
+import dev.mallard.app.cli.audit.ShortfallOptions;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.TrustedProxies;
 import dev.mallard.family.Families;
@@ -58,6 +59,7 @@ public final class WatchCommand extends BaseCommand {
   private @Nullable Long at;
 
   @Mixin private WatchTimes times = new WatchTimes();
+  @Mixin private ShortfallOptions shortfalls = new ShortfallOptions();
 
   @Option(
       names = "--data-dir",
@@ -100,7 +102,7 @@ public final class WatchCommand extends BaseCommand {
 
   @Override
   public Integer call() throws IOException {
-    WatchSettings settings = times.settings(rpcs.quorum(), guardian.isChosen());
+    WatchSettings timing = times.settings(rpcs.quorum(), guardian.isChosen());
     NodeConfig.Api api =
         new NodeConfig.Api(host, port, Optional.ofNullable(tokenFile))
             .withTrustedProxies(trustedProxies());
@@ -111,6 +113,7 @@ public final class WatchCommand extends BaseCommand {
         "--api-host " + host + " is not a loopback address: add --api-token-file");
     List<ChainDescriptor> chains = files.descriptors(bridge);
     require(chains.stream().anyMatch(this::isGuarded), "--at " + at + " is not a watched chain");
+    WatchSettings settings = timing.withAcknowledged(shortfalls.acknowledged(chains));
     Optional<AccountKey> key = openGuardian();
     WatchedEndpoints first = endpoints(chains.getFirst(), chains, key);
     WatchedEndpoints second = endpoints(chains.getLast(), chains, key);

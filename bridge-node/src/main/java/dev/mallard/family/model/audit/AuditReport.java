@@ -5,6 +5,7 @@ import dev.mallard.family.model.guide.EscrowCover;
 import dev.mallard.family.model.guide.Governance;
 import dev.mallard.family.model.guide.StakeCoverage;
 import dev.mallard.family.model.token.RateLimit;
+import dev.mallard.family.model.token.TokenId;
 import dev.mallard.family.model.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  * origin chain.
  *
  * @param covers the escrow on each chain, compared with the stake that can be slashed for it
+ * @param shortfalls the tokens that are not fully backed; an acknowledged one is no mismatch
  * @param mismatches one sentence for each inconsistency; empty if the bridge is solvent and its
  *     streams are genuine
  * @param unverified one sentence for each check that could not be decided, or for what it needs
@@ -31,6 +33,7 @@ public record AuditReport(
     List<StreamProgress> streams,
     List<Token> tokens,
     List<EscrowCover> covers,
+    List<Shortfall> shortfalls,
     List<String> mismatches,
     List<String> unverified,
     List<String> warnings) {
@@ -39,6 +42,7 @@ public record AuditReport(
     streams = List.copyOf(streams);
     tokens = List.copyOf(tokens);
     covers = List.copyOf(covers);
+    shortfalls = List.copyOf(shortfalls);
     mismatches = List.copyOf(mismatches);
     unverified = List.copyOf(unverified);
     warnings = List.copyOf(warnings);
@@ -69,6 +73,7 @@ public record AuditReport(
         streams,
         tokens,
         covers,
+        shortfalls,
         Stream.concat(mismatches.stream(), faults.stream().map(StreamFault::text)).toList(),
         unverified,
         Stream.concat(warnings.stream(), moreWarnings.stream()).toList());
@@ -245,6 +250,20 @@ public record AuditReport(
           .add(origin.voidPayouts())
           .subtract(wrapped.supply())
           .subtract(inFlightTotal());
+    }
+
+    /**
+     * Returns how much of the claims on this token has no backing: a negative {@link #difference},
+     * plus what is missing from the TokenBridge's balance. Deposits and redemptions do not change
+     * it. A frozen balance is not missing.
+     */
+    public BigInteger unbacked() {
+      BigInteger missing = origin.owed().subtract(origin.balance()).max(BigInteger.ZERO);
+      return missing.add(difference().negate().max(BigInteger.ZERO));
+    }
+
+    public TokenId id() {
+      return new TokenId(origin.chain(), origin.address());
     }
 
     /** Formats an amount in whole tokens, without rounding. */

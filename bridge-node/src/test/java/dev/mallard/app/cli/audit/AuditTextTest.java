@@ -41,7 +41,14 @@ final class AuditTextTest {
             "zkSync (chain 1)");
     var report =
         new AuditReport(
-            List.of(chain), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+            List.of(chain),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of());
     String text = String.join("\n", AuditText.lines(report, List.of()));
     assertTrue(text.contains("total voting weight " + shown + ", floor " + shown + ";"), text);
     assertTrue(text.startsWith("zkSync (chain 1) at block 7"), text);

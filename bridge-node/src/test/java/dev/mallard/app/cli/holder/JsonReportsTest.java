@@ -11,6 +11,7 @@ import dev.mallard.app.cli.audit.AuditJson;
 import dev.mallard.client.MessageLifecycle;
 import dev.mallard.family.model.audit.AuditReport;
 import dev.mallard.family.model.audit.CodeCheck;
+import dev.mallard.family.model.audit.Shortfall;
 import dev.mallard.family.model.audit.StreamProgress;
 import dev.mallard.family.model.guide.EscrowCover;
 import dev.mallard.family.model.guide.Governance;
@@ -94,7 +95,9 @@ final class JsonReportsTest {
          'missingLimits': [{'symbol': 'T', 'origin': 1, 'address': '@', 'from': 1, 'to': 2}],
          'connections': [{'chain': 1, 'remote': 2,
            'escrow': [{'address': '@', 'symbol': 'T', 'decimals': 6, 'amount': '10'}],
-           'basis': 'staking_module', 'slashableStake': '0'}]}
+           'basis': 'staking_module', 'slashableStake': '0'}],
+         'shortfalls': [{'symbol': 'T', 'chain': 1, 'token': '@', 'amount': '2',
+           'isAcknowledged': true, 'value': 'v'}]}
         """,
         AuditJson.of(
             new AuditReport(
@@ -102,6 +105,7 @@ final class JsonReportsTest {
                 streams,
                 List.of(token),
                 List.of(cover),
+                List.of(new Shortfall("T", A, ACCOUNT, TWO, true, Optional.of("v"))),
                 List.of("m"),
                 List.of(),
                 List.of()),
