@@ -48,6 +48,12 @@ public interface InboxPort {
 
   SetHistory setHistory(RsmId source) throws IOException;
 
+  /**
+   * Returns whether stored entries can cause payouts while their source's validator set is expired,
+   * as they can in older contracts.
+   */
+  boolean paysAfterExpiry() throws IOException;
+
   /** Reads this chain's trust in the validator set of a connected chain. */
   SetTrust trust(RsmId remote) throws IOException;
 

@@ -217,18 +217,18 @@ public final class AlgorandSnapshot implements Snapshot {
     read.kept().forEach(hash -> open.add(new OpenItem.KeptEntry(hash)));
     for (TransferBox payout : read.payouts()) {
       boolean isFromRemote = payout.chain().equals(remote);
+      WaitingPayout waiting =
+          new WaitingPayout(
+              payout.id(chain.id()).toString(),
+              payout.cause(),
+              Instant.ofEpochSecond(payout.readyAt()));
       if (payout.state() != State.UNFUNDED_REFUND) {
         BridgeAddress token = ShortAddresses.ofApplication(payout.asset());
-        WaitingPayout waiting =
-            new WaitingPayout(
-                payout.id(chain.id()).toString(),
-                payout.cause(),
-                Instant.ofEpochSecond(payout.readyAt()));
         delayed.add(
             new Payout(
                 token, read.amountOf(payout).units(), isFromRemote, Optional.empty(), waiting));
       } else if (isFromRemote) {
-        open.add(new OpenItem.UnfundedRefund(read.amountOf(payout)));
+        open.add(new OpenItem.UnfundedRefund(read.amountOf(payout), waiting));
       }
     }
     return new TokenAccounts(

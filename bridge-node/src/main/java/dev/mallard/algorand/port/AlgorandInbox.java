@@ -10,6 +10,7 @@ import dev.mallard.algorand.node.MessageTerms;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
+import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.app.SourceBox;
 import dev.mallard.chain.algorand.internal.app.StoredTable;
 import dev.mallard.family.Deployment;
@@ -113,6 +114,16 @@ record AlgorandInbox(AlgorandDeployment deployment) implements InboxPort {
 
   private Optional<SourceBox> box(RsmId source) throws IOException {
     return deployment.chain().reader().source(source).map(At::value);
+  }
+
+  @Override
+  public boolean paysAfterExpiry() throws IOException {
+    return deployment
+        .chain()
+        .reader()
+        .globals()
+        .generation()
+        .equals(Optional.of(Generation.V0_3_0));
   }
 
   @Override

@@ -227,7 +227,7 @@ final class Obligations {
       }
       case OpenItem.DeferredCancellation(Hash32 cause) ->
           add(InFlight.CLAIMS, cancelledRefund(side, cause));
-      case OpenItem.UnfundedRefund(Amount amount) -> add(InFlight.RETRIES, amount);
+      case OpenItem.UnfundedRefund refund -> add(InFlight.RETRIES, refund.amount());
       case OpenItem.Unreadable(String why) -> gaps.add(why);
     }
   }

@@ -104,6 +104,30 @@ public record SourceCheck(Deployment source, RsmId destination) {
         && log(finalized, logged, (_, _) -> {}).compare().isGenuine();
   }
 
+  /**
+   * Returns whether the source's newest block has exactly the entries up to a position. The caller
+   * must have read the position before this call. False is no proof, because the RPC may lag.
+   *
+   * @throws IOException if the RPC fails, is known to lag, or has pruned the entry
+   */
+  boolean hasSent(StreamPosition accepted) throws IOException {
+    StreamEnds newest = source.pin(destination, Snapshot.Scope.STREAMS).streams();
+    if (newest.sent().last() < accepted.last()) {
+      if (newest.isCatchingUp()) {
+        throw new IOException("the node of " + source.label() + " is still catching up");
+      }
+      return false;
+    }
+    return accepted.equals(StreamPosition.START)
+        || source
+            .history()
+            .positionAt(destination, accepted.count(), newest.sent())
+            .orElseThrow(() ->
+                new IOException(
+                    "the RPC of " + source.label() + " has pruned entry " + accepted.count()))
+            .equals(accepted);
+  }
+
   /** Returns those of the entry hashes that are among the newest entries that the RPC serves. */
   public Set<Hash32> findSent(Set<Hash32> hashes) throws IOException {
     Snapshot finalized = source.pinFinalized(destination);

@@ -117,6 +117,11 @@ record EvmInbox(DeployedChain chain) implements InboxPort {
   }
 
   @Override
+  public boolean paysAfterExpiry() throws IOException {
+    return !chain.version().has(ContractsFeature.EXPIRY_STOPS_RETRIES);
+  }
+
+  @Override
   public SetTrust trust(RsmId remote) throws IOException {
     return TrustReader.read(chain, remote);
   }

@@ -22,6 +22,6 @@ public final class PauseCommand extends BaseCommand {
 
   @Override
   public Integer call() throws IOException {
-    return switches.apply(/* pauses= */ true);
+    return switches.pause();
   }
 }

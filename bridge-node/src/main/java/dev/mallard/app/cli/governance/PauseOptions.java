@@ -19,10 +19,15 @@ import dev.mallard.family.model.claim.Payout;
 import dev.mallard.family.model.pause.NotGuardianException;
 import dev.mallard.family.model.pause.Part;
 import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.RsmId;
 import dev.mallard.text.Plural;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
@@ -66,6 +71,7 @@ final class PauseOptions extends CommandSupport {
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private TransactionOptions options = new TransactionOptions();
 
+  private Optional<ResumeGuard> guard = Optional.empty();
   private boolean isAnyGuarded;
   private boolean hasOtherGuardian;
   private boolean hasFailed;
@@ -82,11 +88,20 @@ final class PauseOptions extends CommandSupport {
     }
   }
 
+  int pause() throws IOException {
+    return apply(/* pauses= */ true);
+  }
+
+  int resume(ResumeGuard check) throws IOException {
+    guard = Optional.of(check);
+    return apply(/* pauses= */ false);
+  }
+
   /**
    * Pauses or resumes the selected contracts, and returns the exit code. If one chain fails, the
    * remaining chains are processed anyway, so that an emergency pause takes effect wherever it can.
    */
-  int apply(boolean pauses) throws IOException {
+  private int apply(boolean pauses) throws IOException {
     require(at == null || !at.equals(with), "--at and --with name the same chain");
     List<ChainDescriptor> files =
         bridge.descriptorsAt(at).stream()
@@ -137,8 +152,7 @@ final class PauseOptions extends CommandSupport {
 
   private void apply(boolean pauses, Planner planner) throws IOException {
     ChainDescriptor file = planner.deployment().file();
-    List<Plan> plans = new ArrayList<>();
-    List<PauseSwitch> changed = new ArrayList<>();
+    Map<PauseSwitch, Plan> plans = new LinkedHashMap<>();
     List<PauseSwitch> selected = new ArrayList<>();
     for (PauseSwitch pauseSwitch : switches(pauses, planner.deployment())) {
       if (!pauses && !pauseSwitch.read().isActive()) {
@@ -146,8 +160,7 @@ final class PauseOptions extends CommandSupport {
       }
       selected.add(pauseSwitch);
       try {
-        plans.add(planner.setPaused(pauseSwitch.part(), pauseSwitch.remote(), pauses));
-        changed.add(pauseSwitch);
+        plans.put(pauseSwitch, planner.setPaused(pauseSwitch.part(), pauseSwitch.remote(), pauses));
         isAnyGuarded = true;
       } catch (NotGuardianException other) {
         hasOtherGuardian = true;
@@ -168,12 +181,15 @@ final class PauseOptions extends CommandSupport {
       println("There is no pause to end on " + file.label() + ".");
     }
     if (!pauses) {
+      List<PauseSwitch> refused = refused(planner.deployment(), List.copyOf(plans.keySet()));
+      refused.forEach(plans::remove);
+      selected.removeAll(refused);
       warnOfPayouts(file, selected.stream().filter(PauseSwitch::holdsPayouts).toList());
     }
     if (plans.isEmpty()) {
       return;
     }
-    Plan plan = plans.stream().reduce(Plan::and).orElseThrow();
+    Plan plan = plans.values().stream().reduce(Plan::and).orElseThrow();
     if (pauses && !plan.descriptions().isEmpty()) {
       println(
           "A pause ends within 7 days. The next must wait nine times its length, and at least 9"
@@ -182,10 +198,36 @@ final class PauseOptions extends CommandSupport {
     TransactionOptions.Result result = options.execute(plan);
     hasFailed |= result == TransactionOptions.Result.REFUSED;
     if (result.isDone()) {
-      for (PauseSwitch element : changed) {
+      for (PauseSwitch element : plans.keySet()) {
         println(element.state());
       }
     }
+  }
+
+  /** Reports and returns the pauses that must not end. Those for one remote chain stay together. */
+  private List<PauseSwitch> refused(Deployment chain, List<PauseSwitch> ending) throws IOException {
+    List<PauseSwitch> refused = new ArrayList<>();
+    for (BigInteger remote : ending.stream().map(PauseSwitch::remote).distinct().toList()) {
+      // An Outbox can be opened to any 64-bit id, but no chain file or watcher can name such a
+      // chain.
+      if (remote.longValue() <= 0) {
+        continue;
+      }
+      List<PauseSwitch> group = ending.stream().filter(one -> one.remote().equals(remote)).toList();
+      Optional<String> refusal =
+          guard
+              .orElseThrow()
+              .refusal(
+                  chain,
+                  new RsmId(remote.longValueExact()),
+                  group.stream().map(PauseSwitch::part).toList(),
+                  bridge.findDescriptors());
+      if (refusal.isPresent()) {
+        fail(refusal.get());
+        refused.addAll(group);
+      }
+    }
+    return refused;
   }
 
   /**

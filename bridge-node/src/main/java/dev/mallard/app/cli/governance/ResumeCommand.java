@@ -11,14 +11,17 @@ import picocli.CommandLine.Mixin;
     description = "As guardian, end a pause.",
     footer = {
       "",
+      "It refuses while it finds a forgery that is not contained: the forgers' validator set",
+      "is still trusted, or a forged payout waits. If it cannot read the source, it warns.",
       "Payouts that arrived during the pause still wait: pay them with `mallard release`."
     })
 public final class ResumeCommand extends BaseCommand {
 
   @Mixin private PauseOptions switches = new PauseOptions();
+  @Mixin private ResumeGuard guard = new ResumeGuard();
 
   @Override
   public Integer call() throws IOException {
-    return switches.apply(/* pauses= */ false);
+    return switches.resume(guard);
   }
 }

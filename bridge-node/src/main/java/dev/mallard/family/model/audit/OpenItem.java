@@ -24,7 +24,7 @@ public sealed interface OpenItem {
   record DeferredCancellation(Hash32 cause) implements OpenItem {}
 
   /** A refund for which the escrow or the reserve had too little. */
-  record UnfundedRefund(TokenEntry.Amount amount) implements OpenItem {}
+  record UnfundedRefund(TokenEntry.Amount amount, WaitingPayout waiting) implements OpenItem {}
 
   /** Further items that exist, but cannot be listed. */
   record Unreadable(String why) implements OpenItem {}

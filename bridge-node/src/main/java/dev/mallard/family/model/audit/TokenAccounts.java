@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -41,6 +42,19 @@ public record TokenAccounts(
     PayloadHash payloadHash,
     boolean checksRefunds,
     long voidUntil) {
+  /**
+   * Returns the waiting payouts that the remote chain has caused. They include unfunded refunds,
+   * which become payable when the cancellation of another payout refills the escrow.
+   */
+  public List<WaitingPayout> waitingFromRemote() {
+    return Stream.concat(
+            delayedPayouts.stream().filter(Payout::isFromRemote).map(Payout::waiting),
+            openItems.stream()
+                .filter(OpenItem.UnfundedRefund.class::isInstance)
+                .map(item -> ((OpenItem.UnfundedRefund) item).waiting()))
+        .toList();
+  }
+
   /** Returns the id by which this bridge knows the refund of a transfer that it sent. */
   public Hash32 refundId(long index, Bytes payload) {
     return refundId(index, payloadHash.digest(payload));

@@ -1,0 +1,117 @@
+package dev.mallard.app.cli.governance;
+
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.app.cli.CommandSupport;
+import dev.mallard.bridge.audit.Containment;
+import dev.mallard.family.Deployment;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.model.pause.Part;
+import dev.mallard.family.model.stream.StandingProof;
+import dev.mallard.stake.RsmId;
+import dev.mallard.watch.evidence.DataFolder;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Keeps {@code mallard resume} from ending a pause that holds back a forgery. */
+final class ResumeGuard extends CommandSupport {
+  private static final String OVERRIDE = "--despite-forgery";
+
+  @Option(
+      names = OVERRIDE,
+      description =
+          "Resume even if a forgery is not contained. The forgers may then take the whole escrow.")
+  private boolean isOverridden;
+
+  @Mixin private EvidenceOptions evidence = new EvidenceOptions();
+
+  /**
+   * Returns why a chain's pauses for one remote chain must not end, or empty if they may.
+   *
+   * @param parts the contracts whose pauses would end
+   * @param files all known chain files
+   */
+  Optional<String> refusal(
+      Deployment chain, RsmId remote, List<Part> parts, List<ChainDescriptor> files) {
+    Optional<ChainDescriptor> file = ChainDescriptor.find(files, remote);
+    String stream = "from " + chainLabel(remote) + " on " + chain.label();
+    String problem;
+    try {
+      List<String> reasons =
+          freesPayouts(chain, remote, parts) ? reasons(chain, remote, file) : List.of();
+      if (reasons.isEmpty()) {
+        return Optional.empty();
+      }
+      problem = "a forgery " + stream + " is not contained:\n  " + String.join("\n  ", reasons);
+    } catch (IOException failure) {
+      problem = "the check for a forgery " + stream + " failed: " + failure.getMessage();
+    }
+    if (isOverridden) {
+      warn(problem);
+      return Optional.empty();
+    }
+    boolean hasRecovery =
+        Stream.concat(Stream.of(chain.file()), file.stream())
+            .allMatch(one -> one.family().equals(ChainDescriptor.DEFAULT_FAMILY));
+    String runbook =
+        hasRecovery
+            ? "`mallard recover status --from " + remote + "`"
+            : "\"After a forgery\" in docs/operate/ALGORAND.md";
+    return Optional.of(
+        ("not resumed, because " + problem + "\nFollow " + runbook)
+            + (". To resume anyway and risk the escrow, add " + OVERRIDE + "."));
+  }
+
+  /** An Inbox's pause holds back payouts only while the TokenBridge has no pause of its own. */
+  private static boolean freesPayouts(Deployment chain, RsmId remote, List<Part> parts)
+      throws IOException {
+    return parts.contains(Part.TOKEN_BRIDGE)
+        || (parts.contains(Part.INBOX)
+            && !chain.pause(Part.TOKEN_BRIDGE, BigInteger.valueOf(remote.value())).isActive());
+  }
+
+  private List<String> reasons(Deployment chain, RsmId remote, Optional<ChainDescriptor> file)
+      throws IOException {
+    List<Path> evidenceFiles =
+        file.isPresent()
+            ? evidence.standing(file.get(), chain).stream().map(StandingProof::file).toList()
+            : evidenceWithoutSource(chain, remote);
+    List<String> proofs =
+        evidenceFiles.stream().map(path -> "a watcher's proof stands in " + path).toList();
+    return new Containment(chain, remote, open(remote, file), this::warn)
+        .reasonsToStayPaused(proofs);
+  }
+
+  /**
+   * Without the source's chain file, only the destination's Inbox can identify a folder's bridge.
+   */
+  private List<Path> evidenceWithoutSource(Deployment chain, RsmId remote) throws IOException {
+    List<Path> files = new ArrayList<>();
+    for (DataFolder folder : evidence.covering(chain.file(), chain.file())) {
+      folder.standing(remote, chain).forEach(one -> files.add(folder.path(one.name())));
+    }
+    return files;
+  }
+
+  private Optional<Deployment> open(RsmId remote, Optional<ChainDescriptor> file) {
+    String unchecked =
+        "the stream from " + chainLabel(remote) + " could not be checked for a forgery: ";
+    if (file.isEmpty()) {
+      warn(unchecked + "give that chain's file with --chain");
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(openChains().open(file.get()));
+    } catch (IOException unreachable) {
+      warn(unchecked + unreachable.getMessage());
+      return Optional.empty();
+    }
+  }
+}

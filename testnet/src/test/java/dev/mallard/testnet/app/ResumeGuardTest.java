@@ -1,0 +1,221 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.HolderBridge.NATIVE;
+import static dev.mallard.testnet.app.HolderChains.tokens;
+import static dev.mallard.testnet.app.TestCli.assertContains;
+import static java.math.BigInteger.ONE;
+import static java.math.BigInteger.TWO;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.bridge.audit.SourceCheck;
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.family.model.stream.StreamPosition;
+import dev.mallard.family.model.trust.InboxTrust;
+import dev.mallard.stake.Hash32;
+import dev.mallard.testnet.localnet.ReleasedContracts;
+import dev.mallard.watch.evidence.DataFolder;
+import dev.mallard.watch.evidence.Evidence;
+import dev.mallard.watch.evidence.Proof;
+import dev.mallard.watch.evidence.Sighting;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests when {@code mallard resume} ends the pause of chain 71 for chain 72. */
+@Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class ResumeGuardTest {
+  private static final String UNCHECKED = "could not be checked for a forgery";
+
+  @AutoClose private HolderChains chains;
+  @AutoClose private HolderBridge bridge;
+  @AutoClose private RecoveryChain origin;
+  @AutoClose private RecoveryChain source;
+  private Forger forger;
+  private String guardian;
+
+  /** Leaves the genuine payout 1 waiting in a paused TokenBridge, after two accepted entries. */
+  @BeforeAll
+  void pause(@TempDir Path temp) throws Exception {
+    chains = new HolderChains(temp, 0);
+    bridge = new HolderBridge(chains, /* isReleased= */ false);
+    origin = new RecoveryChain(bridge.a.file());
+    source = new RecoveryChain(bridge.b.file());
+    forger = new Forger(source, origin, List.of(HolderBridge.VALIDATOR));
+    guardian = TestCli.account(temp, "guardian", HolderChains.ADMIN);
+    bridge.deliver(bridge.transfer("--from 71 --amount 10")).expect(0);
+    bridge.transfer("--from 72 --amount 1 --token " + bridge.b.wrapped(bridge.a, NATIVE));
+    chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, true));
+    forger.deliver(forger.pending(), 2);
+    chains.save();
+  }
+
+  @AfterEach
+  void restore() throws IOException {
+    chains.restore();
+  }
+
+  @Test
+  void resumesOnlyAfterTheSetHasExpiredAndTheForgedPayoutsAreCancelled() throws Exception {
+    assertFalse(TestCli.run(resume("--dry-run")).contains(UNCHECKED));
+    forger.deliver(List.of(forger.payout(3, tokens(9))), 3);
+    chains.a.asAdmin(origin.bridge, origin.bridge.cancel(TWO));
+    assertRefused(resume(""), "did not send", "can cause more payouts", "mallard recover status");
+
+    forger.deliver(List.of(forger.payout(4, tokens(9)), forger.validatorSet(5, set(0))), 4);
+    assertRefused(resume(""), "1 payout that chain 72 does not confirm could be released: 3");
+
+    chains.a.asAdmin(origin.bridge, origin.bridge.cancel(TWO.add(ONE)));
+    TestCli.run(resume(""));
+    assertFalse(origin.bridge.isPaused(source.id).send());
+  }
+
+  @Test
+  void anInboxPauseMayEndOnlyWhilePayoutsStayPaused() throws Exception {
+    forger.deliver(List.of(forger.noOpMessage(3)), 3);
+    // The source now has as many entries, so only the accumulator shows the forgery.
+    chains.b.asAdmin(source.outbox, source.outbox.setPaused(origin.id, true));
+    chains.a.asAdmin(origin.inbox, origin.inbox.setPaused(source.id, true));
+    assertRefused(resume(""), "did not send");
+    assertTrue(origin.inbox.isPaused(source.id).send());
+    TestCli.run(resume("--contract Inbox --dry-run"));
+
+    assertContains(
+        TestCli.run(resume("--contract TokenBridge --despite-forgery")), "warning: a forgery");
+    assertFalse(origin.bridge.isPaused(source.id).send());
+    assertContains(TestCli.runFailing(resume("--contract Inbox")), "is not contained");
+  }
+
+  @Test
+  void aFalseBundleNumberIsAForgery() throws Exception {
+    chains.b.asAdmin(source.outbox, source.outbox.setPaused(origin.id, true));
+    forger.deliver(forger.pending(), 4);
+    assertRefused(resume(""), "bundle number");
+  }
+
+  @Test
+  void aFalseSetIsAForgeryWithoutAnyForgedEntry() throws Exception {
+    passNotice();
+    chains.a.asAdmin(origin.inbox, origin.inbox.renewTable(source.id, set(Long.MAX_VALUE)));
+    chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, true));
+    assertRefused(resume(""), "a validator set that chain 72 never had");
+  }
+
+  @Test
+  void aRewindContainsAForgeryAndItsWaitingPayouts(@TempDir Path folder) throws Exception {
+    forger.deliver(List.of(forger.payout(3, tokens(9))), 3);
+    writeProof(folder);
+    passNotice();
+    chains.b.advanceTime(Duration.ofDays(31));
+    source.send(HolderBridge.VALIDATOR, source.registry, source.registry.awake());
+    chains.b.asAdmin(source.registry, source.registry.endEpoch());
+    byte[] genuine = source.registry.tableUpdate(TWO).send();
+    chains.a.asAdmin(origin.inbox, origin.inbox.reanchor(source.id, genuine, TWO, TWO));
+    chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, true));
+
+    TestCli.run(resume("--dry-run --evidence " + folder));
+    Forger.Step last = forger.lastEntry();
+    chains.a.asAdmin(
+        origin.inbox,
+        origin.inbox.unwind(source.id, last.accBefore().toBytes(), List.of(last.hash().toBytes())));
+    TestCli.run(resume("--evidence " + folder));
+  }
+
+  @Test
+  void anUnreadableSourceOnlyWarnsButAStandingProofStillCounts(@TempDir Path folder)
+      throws Exception {
+    writeProof(folder);
+    assertRefused(resume("--evidence " + folder), "a watcher's proof stands");
+    assertRefused(resume("--evidence " + folder.resolve("missing")), "is not a folder");
+
+    forger.deliver(List.of(forger.payout(3, tokens(9))), 3);
+    Path wrongRpc = folder.resolve("wrong-rpc.toml");
+    ChainFile.read(bridge.b.file()).withRpc(chains.a.anvil.rpcUrl()).write(wrongRpc);
+    for (String other : List.of("", " --chain " + wrongRpc)) {
+      String files = "--chain " + bridge.a.file() + other;
+      assertContains(TestCli.run(command(files + " --dry-run")), UNCHECKED);
+      assertRefused(command(files + " --evidence " + folder), UNCHECKED, "a watcher's proof");
+    }
+  }
+
+  @Test
+  void olderContractsAlsoNeedTinyLimits() throws Exception {
+    try (HolderBridge old =
+            new HolderBridge(
+                chains,
+                ReleasedContracts.VERSION_2_1,
+                ContractsVersion.CURRENT,
+                HolderBridge.GWEI);
+        RecoveryChain to = new RecoveryChain(old.a.file());
+        RecoveryChain from = new RecoveryChain(old.b.file())) {
+      old.transfer("--from 71 --amount 1");
+      Forger signers = new Forger(from, to, List.of(HolderBridge.VALIDATOR));
+      signers.deliver(List.of(signers.validatorSet(1, set(0))), 1);
+      chains.a.asAdmin(to.bridge, to.bridge.setPaused(from.id, true));
+      String[] resume = command(String.join(" ", old.files("--chain")));
+
+      assertContains(TestCli.runFailing(resume), "pay stored forgeries");
+      chains.a.asAdmin(to.bridge, to.bridge.setLimit(NATIVE, from.id, ONE, ONE));
+      TestCli.run(resume);
+    }
+  }
+
+  private void passNotice() throws IOException {
+    chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, false));
+    chains.a.asAdmin(origin.outbox, origin.outbox.announceReplacement(source.id));
+    chains.a.advanceTime(Duration.ofDays(31));
+  }
+
+  /** Returns the source's validators as a set of epoch 2 with the given expiry. */
+  private byte[] set(long expiry) throws Exception {
+    return ByteBuffer.wrap(source.registry.tableUpdate(ONE).send())
+        .putLong(1, 2)
+        .putLong(9, expiry)
+        .array();
+  }
+
+  private void writeProof(Path root) throws IOException {
+    Instant time = Instant.EPOCH;
+    InboxTrust trust = new InboxTrust(time, 0, /* isRewinding= */ false);
+    Sighting seen = new Sighting(new StreamPosition(ONE, Hash32.ZERO), 1, time, trust, time);
+    var absent = new SourceCheck.Result(SourceCheck.Outcome.ABSENT, 1, time, StreamPosition.START);
+    var finding = new Proof.Finding("a", seen, List.of(new Proof.Response("b", absent)));
+    Evidence evidence = new Evidence("72-71", new Proof(time, 1, List.of(finding)), List.of());
+    Set<String> inboxes =
+        Set.of(
+            DataFolder.inboxOf(ChainFile.read(bridge.a.file())),
+            DataFolder.inboxOf(ChainFile.read(bridge.b.file())));
+    DataFolder folder = new DataFolder(root);
+    Files.writeString(folder.path(evidence.name()), DataFolder.JSON.writeValueAsString(evidence));
+    Files.writeString(
+        folder.path(DataFolder.IDENTITY),
+        DataFolder.JSON.writeValueAsString(new DataFolder.Identity(DataFolder.FORMAT, inboxes)));
+  }
+
+  private void assertRefused(String[] command, String... reasons) throws Exception {
+    assertContains(TestCli.runFailing(command), reasons);
+    assertTrue(origin.bridge.isPaused(source.id).send());
+  }
+
+  private String[] resume(String options) {
+    return command((String.join(" ", bridge.files("--chain")) + " " + options).strip());
+  }
+
+  private String[] command(String options) {
+    return ("resume --at 71 --yes --key " + guardian + " " + options).split(" ", -1);
+  }
+}
