@@ -1,7 +1,6 @@
 package dev.mallard.watch;
 
 import dev.mallard.family.model.stream.RawDelivery;
-import dev.mallard.stake.StreamId;
 import dev.mallard.watch.evidence.Evidence;
 import dev.mallard.watch.evidence.Proof;
 import dev.mallard.watch.view.ChainView;
@@ -22,38 +21,20 @@ final class EvidenceFile {
   private final Poller<ChainView, RawDelivery> searches;
   private Evidence content;
 
-  private EvidenceFile(
-      WatchContext context, List<ChainView> destination, String name, Evidence content) {
+  EvidenceFile(WatchContext context, List<ChainView> destination, Evidence content) {
     this.context = context;
     this.proof = content.proof();
-    this.name = name;
+    this.name = content.name();
     this.searches = new Poller<>(context, destination, TIMEOUT);
     this.content = content;
   }
 
-  static EvidenceFile create(
-      WatchContext context, StreamId stream, List<ChainView> destination, Proof proof) {
-    return new EvidenceFile(
-        context,
-        destination,
-        name(stream, proof),
-        new Evidence(stream.toString(), proof, List.of()));
+  String name() {
+    return name;
   }
 
-  /** Continues the file of a proof from an earlier run. */
-  static EvidenceFile reopen(
-      WatchContext context, StreamId stream, List<ChainView> destination, Proof proof)
-      throws IOException {
-    String name = name(stream, proof);
-    return context
-        .store()
-        .read(name, Evidence.class)
-        .map(stored -> new EvidenceFile(context, destination, name, stored))
-        .orElseGet(() -> create(context, stream, destination, proof));
-  }
-
-  private static String name(StreamId stream, Proof proof) {
-    return "evidence-" + stream + "-" + proof.provenAt().getEpochSecond();
+  boolean isDismissed() {
+    return context.store().files().isDismissed(content);
   }
 
   Proof proof() {

@@ -7,6 +7,7 @@ import dev.mallard.watch.evidence.Proof;
 import dev.mallard.watch.evidence.Sighting;
 import dev.mallard.watch.view.ChainView;
 import dev.mallard.watch.view.InboxTrack;
+import dev.mallard.watch.view.Witnesses;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -64,6 +65,12 @@ final class InboxQuorum {
   }
 
   private record Current(Member member, InboxTrack track, ChainView.Observation seen) {
+    /** Returns whether the Inbox still holds the set of a proof, or one that its signers chose. */
+    boolean showsSignersOf(Proof proof) {
+      return seen.trust().hasSameHistory(proof.trust())
+          && (seen.block() >= proof.block() || seen.time().isAfter(proof.provenAt()));
+    }
+
     Optional<Sighting> refuted() {
       return track.unverified().stream()
           .filter(sighting -> member.source.outcome(sighting).isProof())
@@ -176,14 +183,15 @@ final class InboxQuorum {
         : Optional.of(new Proof(context.now(), reached(one -> one.seen().block()), findings));
   }
 
-  /**
-   * Returns whether a quorum shows only genuine entries, in blocks that are no older than a proof.
-   */
-  boolean isGenuineSince(Proof proof) {
-    return count(one ->
-        one.track().unverified().isEmpty()
-            && (one.seen().block() >= proof.block() || one.seen().time().isAfter(proof.provenAt())))
+  /** Returns whether a quorum still has a proof's entries among its unverified ones. */
+  boolean stillShows(Proof proof) {
+    return count(one -> one.track().unverified().stream().anyMatch(proof::refutes))
         >= context.quorum();
+  }
+
+  /** Returns whether a quorum shows a replacement since a proof, which may have been a rewind. */
+  boolean mayBeRewound(Proof proof) {
+    return count(one -> proof.mayBeRewound(one.seen().trust())) >= context.quorum();
   }
 
   /** Returns since when a quorum has shown entries that are not verified. */
@@ -195,25 +203,25 @@ final class InboxQuorum {
         .findFirst();
   }
 
-  /** Returns whether a quorum shows a pause, and no quorum denies it in blocks that are as new. */
   boolean isPaused() {
-    return reached(one -> one.seen().isPaused() ? one.seen().block() : 0)
-        > reached(one -> one.seen().isPaused() ? 0 : one.seen().block());
+    return shows(ChainView.Observation::isPaused);
   }
 
-  /**
-   * Returns whether a quorum shows unverified entries in an Inbox that still executes entries, or
-   * did so {@code recently}. It does not during a rewind, or once its validator set has expired.
-   */
-  boolean isOpen(Duration recently) {
-    return inDoubt()
-            .filter(one ->
-                !one.seen().trust().isRewinding()
-                    && Duration.between(one.seen().trust().trustedUntil(), one.seen().time())
-                            .compareTo(recently)
-                        <= 0)
-            .count()
-        >= context.quorum();
+  boolean isInboxPaused() {
+    return shows(ChainView.Observation::isInboxPaused);
+  }
+
+  /** Returns whether a quorum shows a state, and no quorum denies it in blocks that are as new. */
+  private boolean shows(Predicate<ChainView.Observation> state) {
+    return reached(one -> state.test(one.seen()) ? one.seen().block() : 0)
+        > reached(one -> state.test(one.seen()) ? 0 : one.seen().block());
+  }
+
+  /** Returns the time of a block whose validator set has expired, if a quorum shows one. */
+  Optional<Instant> expiredBlockTime() {
+    return shows(seen -> seen.time().isAfter(seen.trust().trustedUntil()))
+        ? Optional.of(Instant.ofEpochSecond(reached(one -> one.seen().time().getEpochSecond())))
+        : Optional.empty();
   }
 
   /**
@@ -267,9 +275,28 @@ final class InboxQuorum {
             context.now().getEpochSecond(), reached(one -> one.seen().time().getEpochSecond())));
   }
 
-  /** Returns the indexes of the endpoints that show unverified entries, and so are up to date. */
-  List<Integer> witnesses() {
-    return inDoubt().map(one -> members.indexOf(one.member())).toList();
+  /** Returns the endpoints that show unverified entries. */
+  Witnesses witnessesOfUnverified() {
+    return witnesses(inDoubt());
+  }
+
+  /**
+   * Returns the endpoints that show refuted entries. If they are no quorum, it adds those that
+   * still show the signers of one of the proofs.
+   */
+  Witnesses witnessesOf(List<Proof> proofs) {
+    List<Proof> stored = isRefuted() ? List.of() : proofs;
+    return witnesses(
+        current.stream()
+            .filter(one -> !isStale(one))
+            .filter(
+                one -> one.refuted().isPresent() || stored.stream().anyMatch(one::showsSignersOf)));
+  }
+
+  private Witnesses witnesses(Stream<Current> endpoints) {
+    return new Witnesses(
+        endpoints.collect(Collectors.toMap(one -> members.indexOf(one.member()), Current::seen)),
+        context.quorum());
   }
 
   /** Returns the highest value that a quorum has reached, or zero without a quorum. */

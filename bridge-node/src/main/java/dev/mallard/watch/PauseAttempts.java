@@ -3,6 +3,7 @@ package dev.mallard.watch;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.Printable;
+import dev.mallard.family.model.pause.CooldownException;
 import dev.mallard.family.model.pause.Part;
 import dev.mallard.stake.RsmId;
 import dev.mallard.watch.WatchedStream.Guardian;
@@ -30,6 +31,7 @@ final class PauseAttempts {
   private final Map<Integer, String> loggedErrors = new ConcurrentHashMap<>();
   private Instant lastAttempt = Instant.EPOCH;
   private int turn;
+  private volatile boolean isCoolingDown;
 
   PauseAttempts(WatchContext context, WatchedStream stream) {
     this.context = context;
@@ -46,8 +48,10 @@ final class PauseAttempts {
   /**
    * Starts an attempt through the next idle endpoint, unless one is recent. It does not wait for
    * another endpoint's attempt, which may have been swallowed: the chain refuses a second pause.
+   *
+   * @param fallsBackToInbox whether to pause the Inbox if the TokenBridge is in its cooldown
    */
-  void pause(List<Integer> endpoints) {
+  void pause(List<Integer> endpoints, boolean fallsBackToInbox) {
     if (!hasGuardian
         || Duration.between(lastAttempt, context.now()).abs().compareTo(RETRY_INTERVAL) < 0) {
       return;
@@ -57,7 +61,7 @@ final class PauseAttempts {
         attempts.startOne(
             endpoint,
             guardian -> {
-              attempt(guardian, endpoint);
+              attempt(guardian, endpoint, fallsBackToInbox);
               return true;
             });
     if (hasStarted) {
@@ -65,9 +69,10 @@ final class PauseAttempts {
     }
   }
 
-  private void attempt(Guardian guardian, int endpoint) throws IOException {
+  private void attempt(Guardian guardian, int endpoint, boolean fallsBackToInbox)
+      throws IOException {
     try {
-      guardian.pause(Part.TOKEN_BRIDGE, endpoint);
+      send(guardian, endpoint, fallsBackToInbox);
       loggedErrors.clear();
     } catch (IOException | RuntimeException failure) {
       String error = Printable.of(String.valueOf(failure.getMessage()));
@@ -80,6 +85,35 @@ final class PauseAttempts {
       }
       throw failure;
     }
+  }
+
+  /**
+   * A cooldown is a failure even if the Inbox was paused, because waiting payouts are still paid.
+   */
+  private void send(Guardian guardian, int endpoint, boolean fallsBackToInbox) throws IOException {
+    try {
+      guardian.pause(Part.TOKEN_BRIDGE, endpoint);
+      isCoolingDown = false;
+    } catch (CooldownException cooldown) {
+      isCoolingDown = true;
+      if (fallsBackToInbox) {
+        try {
+          guardian.pause(Part.INBOX, endpoint);
+        } catch (IOException failure) {
+          throw new IOException(cooldown.getMessage() + "; " + failure.getMessage(), failure);
+        }
+      }
+      throw cooldown;
+    }
+  }
+
+  /** Returns whether the TokenBridge's cooldown has refused the pause that is needed now. */
+  boolean isCoolingDown() {
+    return isCoolingDown;
+  }
+
+  void onNoPauseNeeded() {
+    isCoolingDown = false;
   }
 
   /** Returns why an attempt has failed, if one has. */

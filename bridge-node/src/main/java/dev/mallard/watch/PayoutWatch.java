@@ -130,6 +130,11 @@ final class PayoutWatch {
     return context.hasPassed(context.settings().grace(), lastKnown);
   }
 
+  /** Returns whether listings keep failing, and none has covered the block of this time. */
+  boolean isUnlistedSince(Instant time) {
+    return isUnknown() && error().isPresent() && state.time().isBefore(time);
+  }
+
   /** Returns why the payouts cannot be listed, if no quorum has listed them. */
   Optional<String> error() {
     return listings.error().filter(_ -> listings.values().size() < context.quorum());

@@ -3,32 +3,57 @@ package dev.mallard.watch;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.family.model.audit.WaitingPayout;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Words the alerts about one stream. */
-record StreamAlerts(WatchedStream stream) {
+/**
+ * Words the alerts about one stream.
+ *
+ * @param folder the watcher's data folder
+ */
+record StreamAlerts(WatchedStream stream, Path folder) {
   private static final int NAMES_MAX = 10;
 
-  Alert forgery(EvidenceFile evidence) {
-    String from = " --from " + stream.id().source();
-    return alert(
-        AlertKind.FORGERY,
-        evidence.proof().describe(stream.id()) + "; the evidence is in " + evidence.path(),
+  Alert forgery(StandingProofs.Standing proof) {
+    EvidenceFile evidence = proof.file();
+    String recovery =
         stream.hasRecovery()
-            ? ("follow `mallard recover status"
-                    + from
-                    + "`. Unless "
-                    + source()
-                    + " has lost finalized blocks,")
-                + (" slash the signers with `mallard recover report" + from + "`")
-            : "follow \"After a forgery\" in docs/operate/ALGORAND.md at once");
+            ? "recover with "
+                + recover("run")
+                + ", as docs/operate/RECOVERY.md describes. Unless "
+                + source()
+                + " has lost finalized blocks, slash the signers with `mallard recover report --from "
+                + stream.id().source()
+                + "`"
+            : "follow \"After a forgery\" in docs/operate/ALGORAND.md at once";
+    return new Alert(
+        AlertKind.FORGERY,
+        stream.id().destination().toString(),
+        proof.subject(),
+        evidence.proof().describe(stream.id()) + "; the evidence is in " + evidence.path(),
+        recovery
+            + ". The proof stands even if the source sends these entries later."
+            + " Only if an RPC or a clock was faulty, run "
+            + recover("dismiss"));
   }
 
-  Alert forgedPayouts(List<WaitingPayout> payouts) {
+  private String recover(String verb) {
+    String path = folder.toString();
+    String quoted = path.matches("[\\w./-]+") ? path : "'" + path.replace("'", "'\\''") + "'";
+    return "`mallard recover "
+        + verb
+        + " --from "
+        + stream.id().source()
+        + " --evidence "
+        + quoted
+        + "`";
+  }
+
+  Alert forgedPayouts(List<WaitingPayout> payouts, boolean isPaused) {
     String names =
         payouts.stream()
             .limit(NAMES_MAX)
@@ -41,15 +66,17 @@ record StreamAlerts(WatchedStream stream) {
             + source()
             + ": "
             + names
-            + (payouts.size() > NAMES_MAX ? " and " + (payouts.size() - NAMES_MAX) + " more" : ""));
+            + (payouts.size() > NAMES_MAX ? " and " + (payouts.size() - NAMES_MAX) + " more" : ""),
+        isPaused);
   }
 
-  Alert unlistedPayouts(String error) {
+  Alert unlistedPayouts(String error, boolean isPaused) {
     return cancel(
-        "forged payouts may wait on " + destination() + ", but could not be listed: " + error);
+        "forged payouts may wait on " + destination() + ", but could not be listed: " + error,
+        isPaused);
   }
 
-  private Alert cancel(String detail) {
+  private Alert cancel(String detail, boolean isPaused) {
     if (!stream.hasRecovery()) {
       return alert(
           AlertKind.FORGED_PAYOUTS,
@@ -57,33 +84,70 @@ record StreamAlerts(WatchedStream stream) {
           "the administrator holds and cancels them as \"After a forgery\" in docs/operate/ALGORAND.md describes."
               + " On Algorand, cancel a refund only if its transfer was paid on the other chain");
     }
-    String at = " --at " + stream.id().destination();
     return alert(
         AlertKind.FORGED_PAYOUTS,
         detail,
-        ("before the pause ends, the administrator runs `mallard council call TokenBridge.prolongPause "
-                + stream.id().source()
-                + at)
-            + ("`, and `mallard council call TokenBridge.cancel PAYOUT"
-                + at
-                + "` for each; a council proposes these calls"));
+        (isPaused
+                ? "before the pause ends, the administrator prolongs it and cancels them with "
+                : "before they are due, the administrator cancels them with ")
+            + recover("run"));
   }
 
-  Alert notPaused(Optional<String> error) {
+  Alert notPaused(Optional<String> error, boolean isCoolingDown, boolean isInboxPaused) {
+    String reason =
+        stream.guardian().isEmpty()
+            ? ", and this watcher has no guardian's key there"
+            : error.map(why -> ": " + why).orElse(" yet");
+    String inbox =
+        isInboxPaused
+            ? ". The Inbox is paused, but payouts that already wait are still paid when due"
+            : "";
+    String remedy =
+        isCoolingDown
+            ? cooldownRemedy() + ". The watcher pauses payouts as soon as the cooldown allows"
+            : "the guardian runs "
+                + command("pause")
+                + ". If a cooldown refuses that, "
+                + (stream.hasInboxSwitch() ? "the guardian adds `--contract Inbox`, and " : "")
+                + cooldownRemedy();
+    return alert(AlertKind.NOT_PAUSED, payouts() + " are not paused" + reason + inbox, remedy);
+  }
+
+  private String cooldownRemedy() {
+    if (!stream.hasInboxSwitch()) {
+      return "the administrator holds payouts at once with "
+          + call("prolongPause " + stream.id().source())
+          + ", which needs no pause, and then cancels the forged ones";
+    }
+    return "the administrator must next cancel each forged payout before it is due, with "
+        + (stream.hasRecovery() ? recover("run") : call("cancel PAYOUT"));
+  }
+
+  private String call(String function) {
+    return "`mallard council call TokenBridge."
+        + function
+        + " --at "
+        + stream.id().destination()
+        + "`";
+  }
+
+  Alert notPausedForOlderProof() {
     return alert(
         AlertKind.NOT_PAUSED,
-        "payouts from "
-            + source()
-            + " on "
-            + destination()
-            + " are not paused"
-            + (stream.guardian().isEmpty()
-                ? ", and this watcher has no guardian's key there"
-                : error.map(why -> ": " + why).orElse(" yet")),
-        "the guardian runs " + command("pause"));
+        payouts()
+            + " are not paused. The watcher does not pause for this proof, because only an older"
+            + " release or a stale RPC has shown it",
+        "check the evidence. Then the guardian runs "
+            + command("pause")
+            + ", or the operator runs "
+            + recover("dismiss"));
   }
 
-  Alert unchecked(long verified, Instant since, String responses) {
+  private String payouts() {
+    return "payouts from " + source() + " on " + destination();
+  }
+
+  Alert unchecked(long verified, Instant since, String responses, boolean hasReadBothChains) {
     return alert(
         AlertKind.UNCHECKED,
         ("the entries from " + (verified + 1) + " on that " + destination() + " has accepted")
@@ -93,14 +157,17 @@ record StreamAlerts(WatchedStream stream) {
                 + since.truncatedTo(ChronoUnit.SECONDS)
                 + ": "
                 + responses),
-        "repair those RPCs. If the chain itself has halted, this may be a forgery: consider "
+        (hasReadBothChains
+                ? "repair those RPCs"
+                : "check their URLs: this watcher has never read that chain, so it pauses only on proof")
+            + ". If the chain itself has halted, this may be a forgery: consider "
             + command("pause"));
   }
 
-  Alert paused(boolean isVerified) {
+  Alert paused(boolean isVerified, boolean stopsPayouts) {
     return alert(
         AlertKind.PAUSED,
-        "payouts from "
+        (stopsPayouts ? "payouts from " : "deliveries from ")
             + source()
             + " on "
             + destination()

@@ -1,7 +1,9 @@
 package dev.mallard.watch;
 
+import dev.mallard.stake.StreamId;
 import dev.mallard.watch.evidence.Proof;
 import dev.mallard.watch.view.InboxTrack;
+import dev.mallard.watch.view.Witnesses;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,10 +39,14 @@ final class StreamWatch {
   private final InboxQuorum inbox;
   private final PayoutWatch payouts;
   private final PauseAttempts pauses;
-  private Optional<EvidenceFile> evidence = Optional.empty();
+  private final StandingProofs proofs;
+  private final StreamMemory memory;
   private Optional<Alert> unchecked;
 
-  /** Whether payouts were paused since the stream became forged or unchecked. */
+  /**
+   * Whether the watcher has seen a pause or its cooldown since the stream became forged or
+   * unchecked.
+   */
   private boolean wasPaused;
 
   /** The last hour in which the watcher knew that no recovery had begun. */
@@ -49,7 +55,9 @@ final class StreamWatch {
   private Instant lastProtected;
   private Instant lastPaused;
 
-  /** When the watcher last could not see the Inbox, which includes the time before its start. */
+  /**
+   * When the watcher last could not see the Inbox, had not started, or had never read the source.
+   */
   private Instant lastBlind;
 
   private volatile Optional<Status> status = Optional.empty();
@@ -63,7 +71,7 @@ final class StreamWatch {
       boolean guarded,
       Instant checkedAt) {}
 
-  /** The state that survives a restart. */
+  /** The state that survives a restart, in the form that release 0.4.0 also reads. */
   record Saved(
       Map<String, InboxTrack.Saved> endpoints,
       PayoutWatch.Saved payouts,
@@ -79,14 +87,22 @@ final class StreamWatch {
             Optional.empty(),
             Optional.empty(),
             /* wasPaused= */ false);
+
+    static Saved read(WatchStore store, StreamId stream) throws IOException {
+      return store.read(name(stream), Saved.class).orElse(NONE);
+    }
+
+    static String name(StreamId stream) {
+      return "stream-" + stream;
+    }
   }
 
   StreamWatch(WatchContext context, WatchedStream stream) throws IOException {
     this.context = context;
     this.stream = stream;
-    this.name = "stream-" + stream.id();
-    Saved saved = context.store().read(name, Saved.class).orElse(Saved.NONE);
-    this.texts = new StreamAlerts(stream);
+    this.name = Saved.name(stream.id());
+    Saved saved = Saved.read(context.store(), stream.id());
+    this.texts = new StreamAlerts(stream, context.store().folder());
     this.inbox = new InboxQuorum(context, stream, saved.endpoints());
     this.payouts = new PayoutWatch(context, stream.source(), stream.destination(), saved.payouts());
     this.pauses = new PauseAttempts(context, stream);
@@ -96,11 +112,8 @@ final class StreamWatch {
     this.lastProtected = context.now();
     this.lastPaused = context.now();
     this.lastBlind = context.now();
-    if (saved.proof().isPresent()) {
-      evidence =
-          Optional.of(
-              EvidenceFile.reopen(context, stream.id(), stream.destination(), saved.proof().get()));
-    }
+    this.proofs = new StandingProofs(context, stream, saved.proof());
+    this.memory = new StreamMemory(context, stream);
   }
 
   /** Returns empty until a quorum has responded. Thread-safe. */
@@ -115,23 +128,22 @@ final class StreamWatch {
 
   void poll() {
     inbox.poll();
-    Optional<Proof> proof =
-        inbox.verify(evidence.isPresent() && !isExposed() ? RECHECK_INTERVAL : Duration.ZERO);
+    proofs.removeDismissed();
+    boolean isContained =
+        !proofs.isEmpty() && inbox.isRefuted() && !isExposed(inbox.witnessesOf(proofs.all()));
+    Optional<Proof> proof = inbox.verify(isContained ? RECHECK_INTERVAL : Duration.ZERO);
     boolean needsPause = false;
-    if (status
-        .filter(last ->
-            !context.hasPassed(
-                context.settings().grace().plus(context.settings().poll()), last.checkedAt()))
-        .isEmpty()) {
+    if (!memory.hasReadBothChains()
+        || status
+            .filter(last ->
+                !context.hasPassed(
+                    context.settings().grace().plus(context.settings().poll()), last.checkedAt()))
+            .isEmpty()) {
       lastBlind = context.now();
     }
     if (inbox.hasQuorum()) {
       update(proof);
-      // A stored proof does not count: the RPC that gave it may have been replaced as faulty.
-      needsPause =
-          isExposed()
-              && (!wasPaused || context.hasPassed(CONFIRMATION_TIME, lastProtected))
-              && (inbox.isRefuted() || isUncheckedTooLong());
+      needsPause = pauseIfNeeded();
       status =
           Optional.of(
               new Status(
@@ -142,10 +154,8 @@ final class StreamWatch {
                   stream.guardian().isPresent(),
                   context.now()));
     }
-    if (needsPause) {
-      pauses.pause(inbox.witnesses());
-    }
-    evidence.ifPresent(EvidenceFile::poll);
+    proofs.save();
+    memory.save();
     context
         .store()
         .write(
@@ -153,7 +163,7 @@ final class StreamWatch {
             new Saved(
                 inbox.save(),
                 payouts.save(),
-                evidence.map(EvidenceFile::proof),
+                proofs.all().stream().findFirst(),
                 unchecked,
                 lastBeforeRecovery,
                 wasPaused));
@@ -161,20 +171,21 @@ final class StreamWatch {
   }
 
   private void update(Optional<Proof> proof) {
-    if (proof.isEmpty()) {
-      evidence = evidence.filter(file -> !inbox.isGenuineSince(file.proof()));
-    } else if (evidence.isEmpty()) {
-      evidence =
-          Optional.of(EvidenceFile.create(context, stream.id(), stream.destination(), proof.get()));
-    }
+    proofs.update(inbox, proof);
+    memory.update(inbox);
+    boolean isProven = proof.isPresent() || proofs.all().stream().anyMatch(inbox::stillShows);
     unchecked =
         inbox
             .uncheckedSince()
-            .filter(
-                since -> evidence.isEmpty() && context.hasPassed(context.settings().grace(), since))
-            .map(since -> texts.unchecked(inbox.verified(), since, inbox.describeResponses()));
-    boolean isInDoubt = evidence.isPresent() || unchecked.isPresent();
-    wasPaused = isInDoubt && (wasPaused || inbox.isPaused());
+            .filter(since -> !isProven && context.hasPassed(context.settings().grace(), since))
+            .map(since ->
+                texts.unchecked(
+                    inbox.verified(),
+                    since,
+                    inbox.describeResponses(),
+                    memory.hasReadBothChains()));
+    boolean isInDoubt = !proofs.isEmpty() || unchecked.isPresent();
+    wasPaused = isInDoubt && (wasPaused || inbox.isPaused() || pauses.isCoolingDown());
     if (inbox.isPaused()) {
       lastPaused = context.now();
     }
@@ -183,21 +194,48 @@ final class StreamWatch {
       lastBeforeRecovery = Optional.of(context.now().truncatedTo(ChronoUnit.HOURS));
     }
     payouts.poll(inbox.verified(), isInDoubt);
-    if (!isExposed()) {
-      lastProtected = context.now();
+  }
+
+  /** Starts an attempt to pause if one is needed, and returns whether it is. */
+  private boolean pauseIfNeeded() {
+    Witnesses witnesses = inbox.witnessesOf(proofs.causingPauses());
+    if (!witnesses.isQuorum() && isUncheckedTooLong()) {
+      witnesses = inbox.witnessesOfUnverified();
     }
+    if (!isExposed(witnesses)) {
+      lastProtected = context.now();
+      pauses.onNoPauseNeeded();
+      return false;
+    }
+    if (wasPaused
+        && !pauses.isCoolingDown()
+        && !context.hasPassed(CONFIRMATION_TIME, lastProtected)) {
+      return false;
+    }
+    // An Inbox pause restarts the notice too, so it must have new payouts to prevent.
+    pauses.pause(
+        witnesses.endpoints(),
+        stream.hasInboxSwitch() && !inbox.isInboxPaused() && witnesses.allowsNewPayouts());
+    return true;
   }
 
   /**
    * Returns whether a pause would protect anything. A recovery needs 30 days without one, which
    * begin once the forgers' set has expired and their payouts are cancelled.
    */
-  private boolean isExposed() {
-    return !inbox.isPaused()
-        && (inbox.isOpen(wasPaused ? Duration.ZERO : RECENT_EXPIRY)
-            || (isBeforeRecovery() && inbox.isOpen(ChronoUnit.FOREVER.getDuration()))
-            || payouts.hasSuspectsSince(lastPaused)
-            || (payouts.isUnknown() && !payouts.suspects().isEmpty()));
+  private boolean isExposed(Witnesses witnesses) {
+    return witnesses.isQuorum()
+        && !inbox.isPaused()
+        && (witnesses.allowsNewPayouts()
+            || (!wasPaused && witnesses.isOpen(RECENT_EXPIRY))
+            || (isBeforeRecovery() && witnesses.isOpen(ChronoUnit.FOREVER.getDuration()))
+            || mayHaveForgedPayouts());
+  }
+
+  private boolean mayHaveForgedPayouts() {
+    return payouts.hasSuspectsSince(lastPaused)
+        || (payouts.isUnknown() && !payouts.suspects().isEmpty())
+        || memory.expirySeenAt().filter(payouts::isUnlistedSince).isPresent();
   }
 
   /** A recovery begins with a pause, which a watcher without a long outage would have seen. */
@@ -211,7 +249,10 @@ final class StreamWatch {
     Duration grace = context.settings().grace();
     Optional<Duration> limit = context.settings().pauseUnchecked();
     Optional<Instant> since = inbox.uncheckedSince().filter(time -> context.hasPassed(grace, time));
-    if (limit.isEmpty() || since.isEmpty() || !context.hasPassed(grace, lastBlind)) {
+    if (!memory.hasReadBothChains()
+        || limit.isEmpty()
+        || since.isEmpty()
+        || !context.hasPassed(grace, lastBlind)) {
       return false;
     }
     Instant now = inbox.time();
@@ -228,31 +269,38 @@ final class StreamWatch {
     if (!inbox.hasQuorum()) {
       return earlier;
     }
-    if (!inbox.isPaused()) {
+    if (!inbox.isPaused() && !inbox.isInboxPaused()) {
       return Optional.empty();
     }
-    if (evidence.isPresent()) {
-      return earlier.map(_ -> texts.paused(/* isVerified= */ false));
+    if (!proofs.isEmpty()) {
+      return earlier.map(_ -> texts.paused(/* isVerified= */ false, inbox.isPaused()));
     }
     if (unchecked.isPresent()) {
-      return Optional.of(texts.paused(/* isVerified= */ false));
+      return Optional.of(texts.paused(/* isVerified= */ false, inbox.isPaused()));
     }
     return earlier.map(alert ->
-        inbox.verified() < inbox.accepted() ? alert : texts.paused(/* isVerified= */ true));
+        inbox.verified() < inbox.accepted()
+            ? alert
+            : texts.paused(/* isVerified= */ true, inbox.isPaused()));
   }
 
   private List<Alert> alerts(boolean needsPause) {
     List<Alert> alerts = new ArrayList<>();
-    if (evidence.isPresent()) {
-      alerts.add(texts.forgery(evidence.get()));
+    proofs.standing().forEach(one -> alerts.add(texts.forgery(one)));
+    if (!proofs.isEmpty()) {
       if (payouts.suspects().isEmpty()) {
-        payouts.error().map(texts::unlistedPayouts).ifPresent(alerts::add);
+        payouts
+            .error()
+            .map(error -> texts.unlistedPayouts(error, inbox.isPaused()))
+            .ifPresent(alerts::add);
       } else {
-        alerts.add(texts.forgedPayouts(payouts.suspects()));
+        alerts.add(texts.forgedPayouts(payouts.suspects(), inbox.isPaused()));
       }
     }
-    if (needsPause || (evidence.isPresent() && isExposed())) {
-      alerts.add(texts.notPaused(pauses.error()));
+    if (needsPause || isExposed(inbox.witnessesOf(proofs.causingPauses()))) {
+      alerts.add(texts.notPaused(pauses.error(), pauses.isCoolingDown(), inbox.isInboxPaused()));
+    } else if (isExposed(inbox.witnessesOf(proofs.all()))) {
+      alerts.add(texts.notPausedForOlderProof());
     } else if (!inbox.hasQuorum()) {
       context
           .alerts()

@@ -19,6 +19,10 @@ record WatchedStream(
     List<ChainView> destination,
     Optional<Guardian> guardian,
     boolean hasRecovery) {
+  boolean hasInboxSwitch() {
+    return destination.getFirst().hasInboxSwitch();
+  }
+
   /** The guardian's key on the destination of one stream. It cannot resume. Calls block. */
   interface Guardian {
     /**

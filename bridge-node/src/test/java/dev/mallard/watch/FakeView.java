@@ -7,6 +7,7 @@ import dev.mallard.family.model.stream.RawDelivery;
 import dev.mallard.family.model.stream.StreamPosition;
 import dev.mallard.family.model.trust.InboxTrust;
 import dev.mallard.stake.Hash32;
+import dev.mallard.watch.evidence.Proof;
 import dev.mallard.watch.view.ChainView;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -21,6 +22,10 @@ final class FakeView implements ChainView {
   StreamPosition accepted = StreamPosition.START;
   List<WaitingPayout> waiting = List.of();
   boolean isPaused;
+  boolean isInboxPaused;
+  boolean hasInboxSwitch = true;
+  boolean paysAfterExpiry;
+  boolean isRewound;
   boolean isDown;
   boolean failsToList;
   boolean lacksFinality;
@@ -49,6 +54,13 @@ final class FakeView implements ChainView {
     return Hash32.of(ByteBuffer.allocate(32).putLong(seed).array());
   }
 
+  /** Completes a rewind, which also installs a trusted validator set. */
+  void rewind(StreamPosition anchor) {
+    accepted = anchor;
+    trust = new InboxTrust(Instant.MAX, trust.replacements() + 1, false);
+    isRewound = true;
+  }
+
   void freeze() {
     clock = InstantSource.fixed(clock.instant());
   }
@@ -69,7 +81,23 @@ final class FakeView implements ChainView {
   public Observation observe() throws IOException {
     return respond(
         new Observation(
-            accepted, clock.instant().getEpochSecond(), clock.instant(), isPaused, trust));
+            accepted,
+            clock.instant().getEpochSecond(),
+            clock.instant(),
+            isPaused,
+            isInboxPaused,
+            trust,
+            paysAfterExpiry));
+  }
+
+  @Override
+  public boolean hasInboxSwitch() {
+    return hasInboxSwitch;
+  }
+
+  @Override
+  public boolean isRewound(Proof proof) throws IOException {
+    return respond(isRewound && proof.mayBeRewound(trust));
   }
 
   @Override

@@ -13,12 +13,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.family.model.audit.WaitingPayout;
-import dev.mallard.family.model.pause.Part;
 import dev.mallard.family.model.trust.InboxTrust;
 import dev.mallard.net.LogLines;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
-import dev.mallard.watch.WatchedStream.Guardian;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,80 +29,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests when a stream's watcher alerts and pauses. */
-final class StreamWatchTest extends WatchTestBase {
-  private final FakeView source = new FakeView(clock);
-  private final FakeView inbox = new FakeView(clock);
-  private final List<FakeView> sources = new ArrayList<>(List.of(source));
-  private final List<FakeView> inboxes = new ArrayList<>(List.of(inbox));
-  private final List<Integer> pauses = new ArrayList<>();
-  private boolean refuses;
-  private StreamWatch watch;
-
-  private final class FakeGuardian implements Guardian {
-    @Override
-    public void pause(Part part, int endpoint) throws IOException {
-      pauses.add(endpoint);
-      requireReady();
-      inboxes.forEach(view -> view.isPaused = true);
-    }
-
-    @Override
-    public void requireReady() throws IOException {
-      if (refuses) {
-        throw new IOException("no funds");
-      }
-    }
-  }
-
-  @BeforeEach
-  void restart() throws IOException {
-    reopen();
-    watch =
-        new StreamWatch(
-            context(Runnable::run),
-            new WatchedStream(
-                new StreamId(new RsmId(1), new RsmId(2)),
-                List.copyOf(sources),
-                List.copyOf(inboxes),
-                Optional.of(new FakeGuardian()),
-                true));
-  }
-
-  private void useThreeEndpoints(int needed) throws IOException {
-    quorum = needed;
-    sources.addAll(List.of(new FakeView(clock), new FakeView(clock)));
-    inboxes.addAll(List.of(new FakeView(clock), new FakeView(clock)));
-    sources.forEach(view -> view.sent = 9);
-    restart();
-  }
-
-  private void pauseUncheckedAfterAnHour() throws IOException {
-    pauseUnchecked = Optional.of(Duration.ofHours(1));
-    restart();
-  }
-
-  /** Polls every ten seconds, and asserts the number of attempts to pause since the test began. */
-  private void run(int seconds, int attempts) {
-    for (int passed = 0; passed < seconds; passed += 10) {
-      now = now.plusSeconds(10);
-      watch.poll();
-    }
-    assertEquals(attempts, pauses.size(), () -> alerts.active().toString());
-  }
-
-  private WaitingPayout payout(int number, int dueInSeconds) {
-    return new WaitingPayout("p" + number, FakeView.hash(number), now.plusSeconds(dueInSeconds));
-  }
-
-  private void forgeConflict() {
-    source.sent = 9;
-    inbox.accepted = forged(5);
-  }
-
+final class StreamWatchTest extends StreamWatchTestBase {
   @Test
   void aConflictPausesAtOnceAndKeepsTheEvidence() throws IOException {
     forgeConflict();
@@ -491,7 +419,7 @@ final class StreamWatchTest extends WatchTestBase {
                 true));
     for (int poll = 0; poll < 5; poll++) {
       now = now.plusSeconds(10);
-      attempts.pause(List.of(0, 1));
+      attempts.pause(List.of(0, 1), /* fallsBackToInbox= */ false);
     }
     tasks.reversed().forEach(Runnable::run);
     assertEquals(List.of(1, 0), pauses);
@@ -507,6 +435,7 @@ final class StreamWatchTest extends WatchTestBase {
     run(60, 1);
     assertAlerts(FORGERY);
     inbox.clock = clock;
+    inbox.rewind(genuine(4));
     run(60, 1);
     assertAlerts();
   }

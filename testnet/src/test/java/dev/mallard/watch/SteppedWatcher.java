@@ -28,17 +28,25 @@ public final class SteppedWatcher implements AutoCloseable {
       Duration headAgeMax,
       Instant start)
       throws IOException {
+    this(folder, chains, sides, quorum, headAgeMax, Optional.empty(), start);
+  }
+
+  /** Creates a watcher that also pauses once entries were unchecked for the given time. */
+  public SteppedWatcher(
+      Path folder,
+      Chains chains,
+      List<WatchedEndpoints> sides,
+      int quorum,
+      Duration headAgeMax,
+      Optional<Duration> pauseUnchecked,
+      Instant start)
+      throws IOException {
     now = start;
-    WatchStore store = WatchStore.open(folder, Set.of());
+    WatchStore store =
+        WatchStore.open(folder, Set.of(sides.getFirst().inbox(), sides.getLast().inbox()));
     WatchSettings settings =
         new WatchSettings(
-            quorum,
-            Duration.ZERO,
-            Duration.ofHours(1),
-            MARGIN,
-            MARGIN,
-            Optional.empty(),
-            headAgeMax);
+            quorum, Duration.ZERO, Duration.ofHours(1), MARGIN, MARGIN, pauseUnchecked, headAgeMax);
     context =
         new WatchContext(
             settings,

@@ -50,12 +50,25 @@ public record Proof(Instant provenAt, long block, List<Finding> findings) {
   public boolean isRewound(Deployment destination, RsmId source) throws IOException {
     InboxTrust then = trust();
     InboxTrust now = destination.pin(source, Snapshot.Scope.STREAMS).trust();
-    if (now.isRewinding() || now.replacements() < then.replacements()) {
-      return false;
-    }
-    return then.isRewinding()
-        || (now.replacements() > then.replacements()
-            && destination.history().replacementsAtLastRewind(source) > then.replacements());
+    return mayBeRewound(now)
+        && (then.isRewinding()
+            || destination.history().replacementsAtLastRewind(source) > then.replacements());
+  }
+
+  /** Returns false if the Inbox's state alone shows that {@link #isRewound} is false. */
+  public boolean mayBeRewound(InboxTrust now) {
+    InboxTrust then = trust();
+    return !now.isRewinding()
+        && !now.hasSameHistory(then)
+        && now.replacements() >= then.replacements();
+  }
+
+  /** Returns whether this proof is about a sighting's position, with no replacement in between. */
+  public boolean refutes(Sighting other) {
+    return findings.stream()
+        .map(Finding::sighting)
+        .anyMatch(own ->
+            own.accepted().equals(other.accepted()) && own.trust().hasSameHistory(other.trust()));
   }
 
   public String describe(StreamId stream) {

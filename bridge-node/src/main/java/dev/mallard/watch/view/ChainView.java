@@ -6,6 +6,7 @@ import dev.mallard.family.model.stream.RawDelivery;
 import dev.mallard.family.model.stream.StreamPosition;
 import dev.mallard.family.model.trust.InboxTrust;
 import dev.mallard.stake.Hash32;
+import dev.mallard.watch.evidence.Proof;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -17,9 +18,18 @@ public interface ChainView {
    * The incoming stream at the newest block.
    *
    * @param isPaused whether a pause or a hold stops its payouts
+   * @param isInboxPaused whether the Inbox has a switch of its own, which is paused
+   * @param paysAfterExpiry whether the set has expired on contracts that still pay the transfers
+   *     and claims that forgers have stored, and the administrator has announced no replacement
    */
   record Observation(
-      StreamPosition accepted, long block, Instant time, boolean isPaused, InboxTrust trust) {
+      StreamPosition accepted,
+      long block,
+      Instant time,
+      boolean isPaused,
+      boolean isInboxPaused,
+      InboxTrust trust,
+      boolean paysAfterExpiry) {
     private static final Instant TIME_MAX = Instant.parse("9999-01-01T00:00:00Z");
 
     /** Rejects values that would overflow later, outside the endpoint's own task. */
@@ -41,7 +51,13 @@ public interface ChainView {
   /** Names the endpoint, without its secrets. */
   String name();
 
+  /** Returns whether the Inbox can be paused separately from payouts. It sends no request. */
+  boolean hasInboxSwitch();
+
   Observation observe() throws IOException;
+
+  /** Runs {@link Proof#isRewound} for a proof about the incoming stream. */
+  boolean isRewound(Proof proof) throws IOException;
 
   /** Returns the number of the finalized block, and fails unless its state can be read. */
   long finalizedBlock() throws IOException;

@@ -4,15 +4,18 @@ import dev.mallard.bridge.audit.SnapshotSeries;
 import dev.mallard.bridge.audit.SourceCheck;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.family.Chains;
+import dev.mallard.family.Families;
 import dev.mallard.family.Snapshot;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.audit.TokenAccounts;
 import dev.mallard.family.model.pause.Part;
-import dev.mallard.family.model.pause.Pause;
 import dev.mallard.family.model.stream.RawDelivery;
 import dev.mallard.family.model.stream.StreamPosition;
+import dev.mallard.family.model.trust.InboxTrust;
+import dev.mallard.family.model.trust.SetTrust;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
+import dev.mallard.watch.evidence.Proof;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -45,9 +48,33 @@ public final class RpcView implements ChainView {
     if (!newest.readAccepted().position().equals(accepted)) {
       throw new IOException("it returned an inconsistent Inbox for block " + newest.block());
     }
-    Pause pause = newest.deployment().pause(Part.TOKEN_BRIDGE, BigInteger.valueOf(remote.value()));
+    BigInteger source = BigInteger.valueOf(remote.value());
+    InboxTrust trust = newest.trust();
+    Instant time = newest.time();
     return new Observation(
-        accepted, newest.block(), newest.time(), pause.isActive(), newest.trust());
+        accepted,
+        newest.block(),
+        time,
+        newest.deployment().pause(Part.TOKEN_BRIDGE, source).isActive(),
+        hasInboxSwitch() && newest.deployment().pause(Part.INBOX, source).isPaused(),
+        trust,
+        accepted.last() > 0 && time.isAfter(trust.trustedUntil()) && paysAfterExpiry());
+  }
+
+  /** Every older version of either family has this weakness. */
+  private boolean paysAfterExpiry() throws IOException {
+    SetTrust set = chains.open(file).inbox().trust(remote);
+    return set.oldContracts().isPresent() && (!set.isAnnounced() || set.notice().isLapsed());
+  }
+
+  @Override
+  public boolean hasInboxSwitch() {
+    return Families.of(file).traits().capabilities().hasSeparateSwitches();
+  }
+
+  @Override
+  public boolean isRewound(Proof proof) throws IOException {
+    return proof.isRewound(chains.open(file), remote);
   }
 
   @Override

@@ -1,0 +1,110 @@
+package dev.mallard.watch;
+
+import static dev.mallard.watch.FakeView.forged;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.mallard.family.model.audit.WaitingPayout;
+import dev.mallard.family.model.pause.CooldownException;
+import dev.mallard.family.model.pause.Part;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import dev.mallard.watch.WatchedStream.Guardian;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+
+/** A stream's watcher, with fake endpoints and a fake guardian. */
+abstract class StreamWatchTestBase extends WatchTestBase {
+  final FakeView source = new FakeView(clock);
+  final FakeView inbox = new FakeView(clock);
+  final List<FakeView> sources = new ArrayList<>(List.of(source));
+  final List<FakeView> inboxes = new ArrayList<>(List.of(inbox));
+  final List<Integer> pauses = new ArrayList<>();
+  final Set<Part> coolingDown = EnumSet.noneOf(Part.class);
+  boolean refuses;
+  StreamWatch watch;
+
+  final class FakeGuardian implements Guardian {
+    @Override
+    public void pause(Part part, int endpoint) throws IOException {
+      if (coolingDown.contains(part)) {
+        throw new CooldownException("the " + part + " is cooling down");
+      }
+      pauses.add(endpoint);
+      requireReady();
+      inboxes.forEach(view -> {
+        view.isPaused |= part == Part.TOKEN_BRIDGE;
+        view.isInboxPaused |= part == Part.INBOX;
+      });
+    }
+
+    @Override
+    public void requireReady() throws IOException {
+      if (refuses) {
+        throw new IOException("no funds");
+      }
+    }
+  }
+
+  @BeforeEach
+  void restart() throws IOException {
+    reopen();
+    watch =
+        new StreamWatch(
+            context(Runnable::run),
+            new WatchedStream(
+                new StreamId(new RsmId(1), new RsmId(2)),
+                List.copyOf(sources),
+                List.copyOf(inboxes),
+                Optional.of(new FakeGuardian()),
+                true));
+  }
+
+  void useThreeEndpoints(int needed) throws IOException {
+    quorum = needed;
+    sources.addAll(List.of(new FakeView(clock), new FakeView(clock)));
+    inboxes.addAll(List.of(new FakeView(clock), new FakeView(clock)));
+    sources.forEach(view -> view.sent = 9);
+    restart();
+  }
+
+  /** The watcher reads both chains once, if they are reachable. */
+  void pauseUncheckedAfterAnHour() throws IOException {
+    pauseUnchecked = Optional.of(Duration.ofHours(1));
+    watch.poll();
+    restart();
+  }
+
+  /**
+   * Polls every ten seconds, and asserts the number of attempts to pause outside a cooldown since
+   * the test began.
+   */
+  void run(int seconds, int attempts) {
+    for (int passed = 0; passed < seconds; passed += 10) {
+      now = now.plusSeconds(10);
+      watch.poll();
+    }
+    assertEquals(attempts, pauses.size(), () -> alerts.active().toString());
+  }
+
+  WaitingPayout payout(int number, int dueInSeconds) {
+    return new WaitingPayout("p" + number, FakeView.hash(number), now.plusSeconds(dueInSeconds));
+  }
+
+  Alert alert(AlertKind kind) {
+    return alerts.active().stream()
+        .filter(one -> one.kind() == kind)
+        .findFirst()
+        .orElseThrow(() -> new AssertionError(kind + " is not in " + alerts.active()));
+  }
+
+  void forgeConflict() {
+    source.sent = 9;
+    inbox.accepted = forged(5);
+  }
+}
