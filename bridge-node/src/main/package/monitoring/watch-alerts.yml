@@ -18,7 +18,7 @@ groups:
           remedy: "Check its RPC endpoints and its disk."
 
       - alert: MallardWatcherCritical
-        expr: mallard_watch_alerts{level="critical"} > 0
+        expr: mallard_watch_alerts{level="critical", kind!="webhook"} > 0
         labels: { severity: page }
         annotations:
           summary: "The watcher {{ $labels.instance }} reports: {{ $labels.kind }}."
@@ -32,9 +32,16 @@ groups:
           remedy: "Its log and /v1/watch give the details and the next step."
 
       - alert: MallardWatcherWebhookFailing
+        expr: mallard_watch_alerts{kind="webhook"} > 0
+        labels: { severity: page }
+        annotations:
+          summary: "The webhook of the watcher {{ $labels.instance }} does not accept its alerts."
+          remedy: "Read its alerts at /v1/watch. Its log gives the error; check the repair with `mallard watch --test-alert`."
+
+      - alert: MallardWatcherWebhookBacklog
         expr: mallard_watch_webhook_queued > 0
         for: 5m
         labels: { severity: ticket }
         annotations:
-          summary: "The webhook of the watcher {{ $labels.instance }} does not accept its alerts."
-          remedy: "Its log gives the error."
+          summary: "Notifications of the watcher {{ $labels.instance }} are waiting for its webhook."
+          remedy: "Check its log, and the receiver's rate limit."

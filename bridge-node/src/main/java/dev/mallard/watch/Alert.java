@@ -15,7 +15,8 @@ record Alert(AlertKind kind, String chain, String subject, String detail, String
 
   Alert {
     subject = Printable.of(subject);
-    detail = Printable.cut(Printable.of(detail), DETAIL_CHARS_MAX);
+    // The cut can split a surrogate pair, whose half could not be stored as UTF-8.
+    detail = Printable.cut(Printable.of(detail), DETAIL_CHARS_MAX).replaceAll("\\p{Cs}", "?");
   }
 
   static Alert at(AlertKind kind, RsmId chain, String detail, String remedy) {
@@ -24,6 +25,16 @@ record Alert(AlertKind kind, String chain, String subject, String detail, String
 
   static Alert general(AlertKind kind, String detail, String remedy) {
     return new Alert(kind, "", "", detail, remedy);
+  }
+
+  /**
+   * Returns a value that changes when the alert must be announced again: the guardian must hear at
+   * once that it can resume, or that there is a further mismatch. It is empty for other kinds.
+   */
+  String revision() {
+    return kind == AlertKind.PAUSED || kind == AlertKind.MISMATCH
+        ? Integer.toHexString(remedy.hashCode())
+        : "";
   }
 
   /** Identifies the alert while its texts change. */

@@ -1,6 +1,7 @@
 package dev.mallard.watch;
 
 import dev.mallard.stake.RsmId;
+import dev.mallard.watch.webhook.Receiver;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +34,7 @@ final class Alerts {
 
   private final WatchStore store;
   private final InstantSource clock;
-  private final boolean hasWebhook;
+  private final Optional<Receiver.Format> webhook;
   private final Map<String, Active> active = new LinkedHashMap<>();
   private final List<Notification> queue = new ArrayList<>();
 
@@ -44,22 +45,33 @@ final class Alerts {
   record Active(String owner, Alert alert, Instant announcedAt) {}
 
   /** The start, repetition or end of an alert. Its id stays the same if it is sent again. */
-  record Notification(String id, boolean firing, Instant time, Alert alert) {}
+  record Notification(String id, boolean firing, Instant time, Alert alert) {
+    static Notification of(Alert alert, boolean firing, Instant time) {
+      return new Notification(UUID.randomUUID().toString(), firing, time, alert);
+    }
+  }
 
   record Saved(List<Active> active, List<Notification> queue) {}
 
   Alerts(WatchStore store, InstantSource clock, boolean hasWebhook) throws IOException {
+    this(store, clock, hasWebhook ? Optional.of(Receiver.Format.MALLARD) : Optional.empty());
+  }
+
+  Alerts(WatchStore store, InstantSource clock, Optional<Receiver.Format> webhook)
+      throws IOException {
     this.store = store;
     this.clock = clock;
-    this.hasWebhook = hasWebhook;
+    this.webhook = webhook;
     this.published = store.read(FILE, Saved.class).orElse(new Saved(List.of(), List.of()));
     for (Active stored : published.active()) {
       active.put(stored.alert().key(), stored);
       LOG.warn(
           "Before this start: [{}] {}", stored.alert().kind().label(), stored.alert().detail());
     }
-    if (hasWebhook) {
+    if (webhook.isPresent()) {
       queue.addAll(published.queue());
+    } else {
+      active.values().removeIf(stored -> stored.alert().kind() == AlertKind.WEBHOOK);
     }
   }
 
@@ -71,7 +83,7 @@ final class Alerts {
       keys.add(alert.key());
       Optional<Instant> announced =
           Optional.ofNullable(active.get(alert.key()))
-              .filter(old -> !hasNewRemedy(old.alert(), alert))
+              .filter(old -> old.alert().revision().equals(alert.revision()))
               .map(Active::announcedAt)
               .filter(
                   time -> !alert.kind().isCritical() || now.isBefore(time.plus(REPEAT_INTERVAL)));
@@ -80,7 +92,10 @@ final class Alerts {
             .log("[{}] {}. To do: {}", alert.kind().label(), alert.detail(), alert.remedy());
         enqueue(alert, /* firing= */ true);
       }
-      active.put(alert.key(), new Active(owner, alert, announced.orElse(now)));
+      Active previous = active.put(alert.key(), new Active(owner, alert, announced.orElse(now)));
+      if (previous != null && isReplaced(previous.alert(), alert)) {
+        enqueue(previous.alert(), /* firing= */ false);
+      }
     }
     for (Active old : List.copyOf(active.values())) {
       if (old.owner().equals(owner) && !keys.contains(old.alert().key())) {
@@ -95,36 +110,37 @@ final class Alerts {
     save();
   }
 
-  /** The guardian must hear at once that it can resume, or that there is a further mismatch. */
-  private static boolean hasNewRemedy(Alert old, Alert alert) {
-    return (alert.kind() == AlertKind.PAUSED || alert.kind() == AlertKind.MISMATCH)
-        && !old.remedy().equals(alert.remedy());
+  /** A paging service treats each revision as an alert of its own, so the earlier one must end. */
+  private boolean isReplaced(Alert old, Alert alert) {
+    return !old.revision().equals(alert.revision())
+        && webhook.filter(format -> format != Receiver.Format.MALLARD).isPresent();
   }
 
   /** A full queue drops its oldest warning, or else its oldest notification. */
   private void enqueue(Alert alert, boolean firing) {
-    if (hasWebhook) {
-      queue.add(new Notification(UUID.randomUUID().toString(), firing, clock.instant(), alert));
+    if (webhook.isPresent()) {
+      queue.add(Notification.of(alert, firing, clock.instant()));
     }
     if (queue.size() > QUEUED_MAX) {
-      queue.remove(first(/* isCritical= */ false).orElseThrow());
+      queue.remove(
+          queue.stream()
+              .filter(one -> !one.alert().kind().isCritical())
+              .findFirst()
+              .orElseGet(queue::getFirst));
     }
   }
 
-  /** Returns the notification to send next. Critical ones go before warnings. */
-  synchronized Optional<Notification> next() {
-    return first(/* isCritical= */ true);
+  /** Returns the oldest notification of each alert, with critical ones before warnings. */
+  synchronized List<Notification> sendable() {
+    Map<String, Notification> oldest = new LinkedHashMap<>();
+    queue.forEach(one -> oldest.putIfAbsent(one.alert().key(), one));
+    return oldest.values().stream()
+        .sorted(Comparator.comparing(one -> !one.alert().kind().isCritical()))
+        .toList();
   }
 
-  private Optional<Notification> first(boolean isCritical) {
-    return queue.stream()
-        .filter(one -> one.alert().kind().isCritical() == isCritical)
-        .findFirst()
-        .or(() -> queue.stream().findFirst());
-  }
-
-  synchronized void onSent(Notification sent) {
-    queue.remove(sent);
+  synchronized void remove(Notification finished) {
+    queue.remove(finished);
     save();
   }
 

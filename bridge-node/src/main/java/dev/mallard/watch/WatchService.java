@@ -7,8 +7,8 @@ import dev.mallard.api.http.WebUi;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.family.Access;
 import dev.mallard.family.Chains;
+import dev.mallard.watch.webhook.Receiver;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +49,7 @@ public final class WatchService implements AutoCloseable {
   }
 
   /** Where a watcher keeps its state and reports. */
-  public record Outputs(Path folder, NodeConfig.Api api, Optional<URI> webhook) {}
+  public record Outputs(Path folder, NodeConfig.Api api, Optional<Receiver> webhook) {}
 
   /** Starts watching. An unreachable chain is an alert, not a failure. */
   public static WatchService start(
@@ -66,11 +66,16 @@ public final class WatchService implements AutoCloseable {
     }
   }
 
+  /** Posts a test alert as a watcher would, and fails unless the receiver accepts it. */
+  public static void sendTestAlert(Receiver receiver) throws IOException {
+    Webhook.sendTest(receiver, InstantSource.system().instant());
+  }
+
   private void run(
       WatchSettings settings, WatchedEndpoints first, WatchedEndpoints second, Outputs outputs)
       throws IOException {
     InstantSource clock = InstantSource.system();
-    Alerts alerts = new Alerts(store, clock, outputs.webhook().isPresent());
+    Alerts alerts = new Alerts(store, clock, outputs.webhook().map(Receiver::format));
     WatchContext context = new WatchContext(settings, clock, threads, store, alerts);
     BridgeWatch watch = BridgeWatch.open(context, chains, first, second);
     List<StreamWatch> streams = watch.streams();
@@ -85,9 +90,11 @@ public final class WatchService implements AutoCloseable {
           auditedAt = audit.auditedAt();
           alerts.update("store", store.alert().stream().toList());
         });
-    outputs
-        .webhook()
-        .ifPresent(url -> repeat(HOUSEKEEPING_INTERVAL, new Webhook(url, alerts)::send));
+    if (outputs.webhook().isPresent()) {
+      Webhook webhook =
+          new Webhook(context, outputs.webhook().get(), first.id() + "-" + second.id());
+      repeat(HOUSEKEEPING_INTERVAL, webhook::send);
+    }
   }
 
   private void listen(NodeConfig.Api api, WatchRoutes routes) throws IOException {

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.fixture.StubHttpServer;
+import dev.mallard.watch.webhook.Receiver;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -35,14 +37,16 @@ final class AlertsTest extends WatchTestBase {
               }
             })) {
       alerts.update("test", List.of(FORGERY));
-      new Webhook(URI.create(server.url()), alerts).send();
+      Receiver receiver =
+          new Receiver(URI.create(server.url()), Receiver.Format.MALLARD, Optional.empty());
+      new Webhook(context(Runnable::run), receiver, "1-2").send();
       reopen();
       alerts.update("test", List.of(FORGERY));
       now = now.plus(Alerts.REPEAT_INTERVAL);
       alerts.update("test", List.of(FORGERY));
       alerts.update("test", List.of());
       status.set(204);
-      new Webhook(URI.create(server.url()), alerts).send();
+      new Webhook(context(Runnable::run), receiver, "1-2").send();
     }
     assertEquals(
         List.of("firing", "firing", "firing", "resolved"),
@@ -70,10 +74,17 @@ final class AlertsTest extends WatchTestBase {
             .toList();
     alerts.update("audit", flood);
     alerts.update("test", List.of(FORGERY));
-    assertEquals(FORGERY, alerts.next().orElseThrow().alert());
+    assertEquals(FORGERY, alerts.sendable().getFirst().alert());
     alerts.update("audit", List.of());
     assertEquals(Alerts.QUEUED_MAX, alerts.queued());
-    assertEquals(FORGERY, alerts.next().orElseThrow().alert());
+    assertEquals(FORGERY, alerts.sendable().getFirst().alert());
+  }
+
+  @Test
+  void aDetailThatIsCutInsideACharacterIsStored() {
+    String detail = "x" + Character.toString(0x1F986).repeat(1_500);
+    alerts.update("test", List.of(Alert.general(AlertKind.NOTICE, detail, "look")));
+    assertEquals(Optional.empty(), store.alert());
   }
 
   @Test

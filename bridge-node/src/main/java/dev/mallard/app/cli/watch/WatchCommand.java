@@ -4,7 +4,6 @@ import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.ChainPairParameters;
-import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.app.cli.TransactionOptions.AccountOptions;
@@ -18,8 +17,8 @@ import dev.mallard.keys.AccountKey;
 import dev.mallard.watch.WatchService;
 import dev.mallard.watch.WatchSettings;
 import dev.mallard.watch.WatchedEndpoints;
+import dev.mallard.watch.webhook.Receiver;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -67,12 +66,13 @@ public final class WatchCommand extends BaseCommand {
       description = "The folder for state and evidence (default: ${DEFAULT-VALUE}).")
   private Path folder = Path.of("watch-data");
 
+  @Mixin private WebhookOptions webhook = new WebhookOptions();
+
   @Option(
-      names = "--webhook",
-      paramLabel = "URL",
-      converter = Converters.Url.class,
-      description = "Post each alert to this URL as JSON.")
-  private @Nullable URI webhook;
+      names = "--test-alert",
+      description =
+          "Only post a critical test alert to the webhook, and exit: with 0 if it was accepted, and with 1 if not.")
+  private boolean isTest;
 
   @Option(
       names = "--api-host",
@@ -102,6 +102,10 @@ public final class WatchCommand extends BaseCommand {
 
   @Override
   public Integer call() throws IOException {
+    Optional<Receiver> receiver = webhook.receiver();
+    if (isTest) {
+      return sendTest(receiver.orElseThrow(() -> usageError("--test-alert needs --webhook URL")));
+    }
     WatchSettings timing = times.settings(rpcs.quorum(), guardian.isChosen());
     NodeConfig.Api api =
         new NodeConfig.Api(host, port, Optional.ofNullable(tokenFile))
@@ -117,7 +121,7 @@ public final class WatchCommand extends BaseCommand {
     Optional<AccountKey> key = openGuardian();
     WatchedEndpoints first = endpoints(chains.getFirst(), chains, key);
     WatchedEndpoints second = endpoints(chains.getLast(), chains, key);
-    var outputs = new WatchService.Outputs(folder, api, Optional.ofNullable(webhook));
+    var outputs = new WatchService.Outputs(folder, api, receiver);
     return ChainNames.shareWithProcess(() -> {
       try (WatchService service = WatchService.start(settings, first, second, outputs)) {
         LOG.info(
@@ -130,6 +134,22 @@ public final class WatchCommand extends BaseCommand {
         return ExitCode.FAILED;
       }
     });
+  }
+
+  private int sendTest(Receiver receiver) {
+    try {
+      WatchService.sendTestAlert(receiver);
+    } catch (IOException failure) {
+      err()
+          .println(
+              "mallard: "
+                  + receiver.name()
+                  + " did not accept the test alert: "
+                  + Receiver.describe(failure)
+                  + "; check --webhook and --webhook-format");
+      return ExitCode.FAILED;
+    }
+    return done(receiver.name() + " accepted the test alert. Check that it reaches a person.");
   }
 
   private TrustedProxies trustedProxies() {
