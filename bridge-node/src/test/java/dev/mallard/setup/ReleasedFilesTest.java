@@ -35,15 +35,20 @@ class ReleasedFilesTest {
   private static final Path FIXTURES = Path.of("src/test/fixtures").toAbsolutePath();
   private static final Path WITH_CHAIN_SETTINGS = FIXTURES.resolve("46f7d67f");
   private static final Path WITH_ALGORAND = FIXTURES.resolve("01c387d3");
+  private static final Path RELEASE_040 = FIXTURES.resolve("f25eae4b4");
 
   @TempDir Path folder;
 
   static List<Path> releases() {
-    return List.of(FIXTURES.resolve("1b2c32ae"), WITH_CHAIN_SETTINGS, WITH_ALGORAND);
+    return List.of(FIXTURES.resolve("1b2c32ae"), WITH_CHAIN_SETTINGS, WITH_ALGORAND, RELEASE_040);
+  }
+
+  static List<Path> releasesWithAlgorand() {
+    return List.of(WITH_ALGORAND, RELEASE_040);
   }
 
   static List<Path> releasesWithChainSettings() {
-    return List.of(WITH_CHAIN_SETTINGS, WITH_ALGORAND);
+    return List.of(WITH_CHAIN_SETTINGS, WITH_ALGORAND, RELEASE_040);
   }
 
   @ParameterizedTest
@@ -76,16 +81,19 @@ class ReleasedFilesTest {
     assertEquals(List.of(), ConfiguredChains.errors(config));
   }
 
-  @Test
-  void anAlgorandChainFileIsReadInFullAndWrittenWithTheReleasedKeys() throws IOException {
-    Path file = WITH_ALGORAND.resolve("chain-6.toml");
+  @ParameterizedTest
+  @MethodSource("releasesWithAlgorand")
+  void anAlgorandChainFileIsReadInFullAndWrittenWithTheReleasedKeys(Path release)
+      throws IOException {
+    Path file = release.resolve("chain-6.toml");
     assertEquals(AlgorandSample.chain(), Families.read(file));
     assertEquals(settings(Files.readString(file)), settings(AlgorandSample.chain().toToml()));
   }
 
-  @Test
-  void theAlgorandNodeConfigurationIsReadInFull() throws IOException {
-    NodeConfig config = config(WITH_ALGORAND, "algorand-node.toml");
+  @ParameterizedTest
+  @MethodSource("releasesWithAlgorand")
+  void theAlgorandNodeConfigurationIsReadInFull(Path release) throws IOException {
+    NodeConfig config = config(release, "algorand-node.toml");
     AlgorandChainFile own = AlgorandSample.chain();
     assertEquals(
         List.of(
@@ -101,9 +109,10 @@ class ReleasedFilesTest {
     assertEquals(List.of(), ConfiguredChains.errors(config));
   }
 
-  @Test
-  void theConfigurationWithAnAlgorandRemoteIsReadInFull() throws IOException {
-    NodeConfig config = config(WITH_ALGORAND, "algorand-remote-node.toml");
+  @ParameterizedTest
+  @MethodSource("releasesWithAlgorand")
+  void theConfigurationWithAnAlgorandRemoteIsReadInFull(Path release) throws IOException {
+    NodeConfig config = config(release, "algorand-remote-node.toml");
     AlgorandChainFile other = AlgorandSample.chain();
     NodeConfig.Remote remote = config.remotes().getFirst();
     assertEquals(other.id(), remote.id());

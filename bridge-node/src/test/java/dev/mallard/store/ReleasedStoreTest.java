@@ -4,6 +4,7 @@ import static dev.mallard.store.FinalizedStateSample.REMOTE;
 import static dev.mallard.store.ReleasedStores.INDEXED_BY_BUNDLE;
 import static dev.mallard.store.ReleasedStores.JOURNAL_2;
 import static dev.mallard.store.ReleasedStores.WITH_FINALIZED_STATE;
+import static dev.mallard.store.ReleasedStores.WITH_HISTORY;
 import static dev.mallard.store.ReleasedStores.assertComplete;
 import static dev.mallard.store.ReleasedStores.files;
 import static dev.mallard.store.ReleasedStores.open;
@@ -15,11 +16,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.TokenTransfer;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.stake.Hash32;
 import dev.mallard.store.index.IndexColumns;
+import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.index.coverage.Ranges;
 import dev.mallard.store.index.rows.RowKind;
 import dev.mallard.store.journal.FinalizedState;
 import dev.mallard.store.journal.JournalColumns;
@@ -30,6 +34,7 @@ import dev.mallard.store.kv.StoreDatabase.Mode;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.store.kv.StoreLimits;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,11 +53,11 @@ class ReleasedStoreTest {
   @TempDir Path folder;
 
   static List<Path> releases() {
-    return List.of(JOURNAL_2, WITH_FINALIZED_STATE, INDEXED_BY_BUNDLE);
+    return List.of(JOURNAL_2, WITH_FINALIZED_STATE, INDEXED_BY_BUNDLE, WITH_HISTORY);
   }
 
   static List<Path> releasesWithFinalizedState() {
-    return List.of(WITH_FINALIZED_STATE, INDEXED_BY_BUNDLE);
+    return List.of(WITH_FINALIZED_STATE, INDEXED_BY_BUNDLE, WITH_HISTORY);
   }
 
   @ParameterizedTest
@@ -116,6 +121,36 @@ class ReleasedStoreTest {
       database.write(batch, false);
     }
     assertSameRecords(released, fresh, BridgeStore.FAMILIES);
+  }
+
+  @Test
+  void theIndexWithLookUpsIsEncodedAsTheReleaseEncodedIt() throws Exception {
+    Path fresh = folder.resolve("fresh");
+    FinalizedStateSample.main(
+        new String[] {fresh.toString(), folder.resolve("messages.txt").toString()});
+    assertSameRecords(
+        unpack(WITH_HISTORY, folder.resolve("released")), fresh, BridgeStore.FAMILIES);
+  }
+
+  @Test
+  void theReleasedHistoryIsReadInFull() throws Exception {
+    Path release = WITH_HISTORY.resolve("history");
+    try (BridgeStore store = open(unpack(release, folder))) {
+      MessageIndex index = store.messages();
+      assertEquals(
+          Files.readAllLines(release.resolve("messages.txt")), StoreSample.messages(store));
+      assertEquals(Ranges.of(3, 3), index.coverage(OUT).missingEntries(4));
+      assertEquals(Ranges.of(10, 20).with(30, 40), index.coverage(OUT).blocks());
+      assertEquals(Optional.of(HistorySample.PROGRESS), index.progress(OUT, HistorySample.READER));
+      assertEquals(EntryFact.Refund.PAID, index.refund(OUT, 1));
+      assertEquals(Map.of(2L, HistorySample.DELAY), index.delayed(OUT, true));
+
+      long id = HistorySample.DELAY.id();
+      assertTrue(
+          index.write(facts ->
+              facts.inBlock(41).onDelayEnded(OUT, id, TransferDelay.State.RELEASED, true)));
+      assertEquals(Map.of(), index.delayed(OUT, true), "the stored delay is found by its ID");
+    }
   }
 
   /** Compares the index's messages after their conversion, and all other records before it too. */

@@ -33,7 +33,10 @@ class ReleasedLedgerTest {
   @TempDir Path folder;
 
   static List<Path> releasesWithDigests() {
-    return List.of(Path.of("src/test/fixtures/46f7d67f"), Path.of("src/test/fixtures/01c387d3"));
+    return List.of(
+        Path.of("src/test/fixtures/46f7d67f"),
+        Path.of("src/test/fixtures/01c387d3"),
+        Path.of("src/test/fixtures/f25eae4b4"));
   }
 
   @Test

@@ -1,0 +1,72 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.fixture.Waiter.waitForProcess;
+
+import dev.mallard.fixture.StubHttpServer;
+import dev.mallard.testnet.demo.forgery.WatcherProcess;
+import dev.mallard.testnet.localnet.process.ChildProcess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+
+/**
+ * Writes the folder of a real watcher that has seen a changed limit, proven a forgery and paused
+ * its payout, while its webhook was failing.
+ */
+final class WatcherSample {
+  private WatcherSample() {}
+
+  /** Writes two chain files and the watcher's folder {@code data} into the given empty folder. */
+  public static void main(String[] args) throws Exception {
+    Path folder = Path.of(args[0]);
+    try (AuditedBridge bridge = new AuditedBridge(folder, 2);
+        StubHttpServer webhook = unavailableServer()) {
+      bridge.transfer(bridge.a, 5_000, AuditedBridge.HOLDER);
+      bridge.relay(bridge.a);
+      try (WatcherProcess watcher =
+          start(
+              folder,
+              "--webhook=" + webhook.url(),
+              "--key=" + bridge.b.key,
+              "--at=" + bridge.b.id,
+              "--pause-unchecked=never",
+              "--head-age-max=0",
+              "--audit-interval=2")) {
+        await(watcher, watcher::isUpToDate);
+        bridge.limitPayouts(bridge.b);
+        await(watcher, () -> watcher.alert("change").isPresent());
+        bridge.transfer(bridge.a, 1, AuditedBridge.HOLDER);
+        bridge.deliver(bridge.a, List.of(bridge.forged(bridge.a, 2, 9_000)));
+        await(watcher, () -> watcher.alert("forged_payouts").isPresent());
+        await(
+            watcher,
+            () -> watcher.alert("mismatch").isPresent() && watcher.lacksAlert("not_paused"));
+        watcher.process().killNow();
+      }
+    }
+  }
+
+  static WatcherProcess start(Path folder, String... options) throws IOException {
+    return WatcherProcess.start(
+        folder,
+        Stream.concat(Stream.of("31451.toml", "31452.toml"), Stream.of(options)).toList(),
+        command -> ChildProcess.start("watcher", command, folder, folder.resolve("log")));
+  }
+
+  static StubHttpServer unavailableServer() throws IOException {
+    return StubHttpServer.start(
+        "/",
+        exchange -> {
+          try (exchange) {
+            exchange.sendResponseHeaders(503, -1);
+          }
+        });
+  }
+
+  static void await(WatcherProcess watcher, Callable<Boolean> condition) {
+    waitForProcess(watcher.process()::logTail, Duration.ofMinutes(2), condition);
+  }
+}
