@@ -30,6 +30,10 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          # The upgrade tests build past releases from the history.
+          fetch-depth: 0
+      # The workspace belongs to the runner's user, not to the container's.
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -50,6 +54,10 @@ jobs:
           path: /root/.m2/repository
           key: maven-${{ hashFiles('**/pom.xml') }}
           restore-keys: maven-
+      - uses: actions/cache@v4
+        with:
+          path: ~/.cache/mallard/releases
+          key: releases-${{ hashFiles('.mvn/build-release.sh', 'testnet/src/test/**/ReleasedProgram.java') }}
       - run: .ci/run ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag') && '--all' || '' }}
       - if: failure()
         uses: actions/upload-artifact@v4

@@ -17,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param target solc's name of the EVM version
  */
 public record Compilation(String release, String target) {
-  /** The release that deploys the contracts of this source tree. */
+  /** The first release that deploys the contracts of this source tree. */
   public static final String CURRENT_RELEASE = "0.4.0";
 
   /** All compilations, the newest release first. */

@@ -27,6 +27,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.web3j.crypto.Hash;
 import org.web3j.utils.Numeric;
 
@@ -52,16 +54,22 @@ final class ReleasedNodesTest {
 
   @Test
   void aNoticeArrivesAndAFreeBacklogIsReleased(@TempDir Path temp) throws Exception {
-    relayWith(ReleasedProgram.V0_3_0, temp);
+    relayWith(ReleasedProgram.NEWEST, temp);
   }
 
-  @Test
+  static List<ReleasedProgram> olderReleases() {
+    return ReleasedProgram.olderFrom(ReleasedProgram.V0_2_0);
+  }
+
+  @ParameterizedTest
+  @MethodSource("olderReleases")
   @Tag("daily")
-  void olderNodesRelayThemToo(@TempDir Path temp) throws Exception {
-    relayWith(ReleasedProgram.V0_2_0, temp);
+  void olderNodesRelayThemToo(ReleasedProgram release, @TempDir Path temp) throws Exception {
+    relayWith(release, temp);
   }
 
   private static void relayWith(ReleasedProgram release, Path temp) throws Exception {
+    release.ensureBuilt();
     NetworkFolder folder = new NetworkFolder(temp.resolve("net"));
     String dir = "--dir=" + folder.root();
     TestCli.run("testnet", "up", "--stakes=1/1", dir);

@@ -22,6 +22,7 @@ import tools.jackson.databind.JsonNode;
  * release.
  */
 @Tag("system")
+@Tag("daily")
 final class ReleasedIndexTest {
   private static final ReleasedProgram RELEASE = ReleasedProgram.V0_3_0;
 

@@ -29,6 +29,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tests a rolling upgrade, during writes, of a mirror that a released version has set up. */
@@ -78,16 +80,23 @@ final class MirrorUpgradeTest {
    */
   @Test
   void releasedAndCurrentNodesShareALedgerOfDigests(@TempDir Path temp) throws Exception {
-    shareALedgerOfDigests(ReleasedProgram.V0_3_0, temp);
+    shareALedgerOfDigests(ReleasedProgram.NEWEST, temp);
   }
 
-  @Test
+  static List<ReleasedProgram> olderReleases() {
+    return ReleasedProgram.olderFrom(ReleasedProgram.V0_2_0);
+  }
+
+  @ParameterizedTest
+  @MethodSource("olderReleases")
   @Tag("daily")
-  void olderAndCurrentNodesShareALedgerOfDigests(@TempDir Path temp) throws Exception {
-    shareALedgerOfDigests(ReleasedProgram.V0_2_0, temp);
+  void olderAndCurrentNodesShareALedgerOfDigests(ReleasedProgram release, @TempDir Path temp)
+      throws Exception {
+    shareALedgerOfDigests(release, temp);
   }
 
   private static void shareALedgerOfDigests(ReleasedProgram release, Path temp) throws Exception {
+    release.ensureBuilt();
     NetworkFolder folder = new NetworkFolder(temp);
     int port = FreePorts.range(3 * Site.HOST_PORTS);
     try (Site primary = new Site(folder, 1, 2, port);

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the message index with that of release 0.2.0, which has rows for each message. */
@@ -75,8 +76,9 @@ final class IndexUpgradeTest {
         List.of("EXECUTED"), IndexScript.UnhandledResponses.reported(temp.resolve("current")));
   }
 
-  @Test
-  void backfilledMessagesSurviveARollbackToRelease030() throws Exception {
+  @ParameterizedTest
+  @EnumSource(from = "V0_3_0")
+  void backfilledMessagesSurviveARollback(ReleasedProgram release) throws Exception {
     StreamId stream = StreamId.parse("3-1");
     Path steady = temp.resolve("steady");
     Path rolledBack = temp.resolve("rolled-back");
@@ -89,8 +91,7 @@ final class IndexUpgradeTest {
       }
     }
     IndexScript.run(steady, 1, ALL, 10, 25);
-    ReleasedProgram.V0_3_0.runClass(
-        IndexScript.class, rolledBack, 1, ALL, 10, 25, temp.resolve("responses.txt"));
+    release.runClass(IndexScript.class, rolledBack, 1, ALL, 10, 25, temp.resolve("responses.txt"));
 
     assertIterableEquals(
         IndexScript.run(steady, 1, ALL, 25, 40), IndexScript.run(rolledBack, 1, ALL, 25, 40));

@@ -10,15 +10,24 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
-/** The {@code mallard} command of a past release, run from the jars committed as test fixtures. */
+/**
+ * The {@code mallard} command of a past release. Its jars are built from git history, unless they
+ * are committed as test fixtures.
+ */
 public enum ReleasedProgram {
   V0_1_0("1b2c32ae", "0.1.0-SNAPSHOT", 9, "1.0"),
   V0_2_0("46f7d67f", "0.2.0", 12, "2.0"),
-  V0_3_0("01c387d3", "0.3.0", 12, "2.1");
+  V0_3_0("01c387d3", "0.3.0", 12, "2.1"),
+  V0_4_0("f25eae4b487508d66b48da9d4150c54586519593", "0.4.0", 13, "2.2");
+
+  /** The release whose upgrade tests run on every push. */
+  public static final ReleasedProgram NEWEST = V0_4_0;
 
   private final String commit;
   private final String version;
@@ -30,6 +39,24 @@ public enum ReleasedProgram {
     this.version = version;
     this.wireVersion = wireVersion;
     this.contractsVersion = contractsVersion;
+  }
+
+  /** Returns the releases before {@link #NEWEST}, beginning with {@code first}. */
+  public static List<ReleasedProgram> olderFrom(ReleasedProgram first) {
+    return EnumSet.range(first, NEWEST).stream().filter(release -> release != NEWEST).toList();
+  }
+
+  /**
+   * Returns the folder of the release's jars. Their first build takes minutes, so a test calls this
+   * before it starts a network or a timeout.
+   */
+  public Path ensureBuilt() throws IOException {
+    Optional<Path> committed = Checkout.find("testnet/src/test/fixtures/" + commit);
+    if (committed.isPresent()) {
+      return committed.get();
+    }
+    String script = Checkout.find(".mvn/build-release.sh").orElseThrow().toString();
+    return Path.of(CommandResult.run(List.of(script, commit)).orThrow().lines().toList().getLast());
   }
 
   /** Returns the version that the release's nodes report in their status. */
@@ -102,8 +129,7 @@ public enum ReleasedProgram {
 
   private String classPath() throws IOException {
     List<String> entries = new ArrayList<>();
-    Path release = Checkout.find("testnet/src/test/fixtures/" + commit).orElseThrow();
-    try (Stream<Path> jars = Files.list(release)) {
+    try (Stream<Path> jars = Files.list(ensureBuilt())) {
       jars.forEach(jar -> entries.add(jar.toString()));
     }
     // Releases before 0.3.0 need their own Vert.x version, because they implement a transport SPI

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -65,11 +65,15 @@ final class RollingUpgradeTest {
 
   @Test
   void nothingIsLostAndNoStreamPauses() throws Exception {
-    upgradeFrom(ReleasedProgram.V0_3_0);
+    upgradeFrom(ReleasedProgram.NEWEST);
+  }
+
+  static List<ReleasedProgram> olderReleases() {
+    return ReleasedProgram.olderFrom(ReleasedProgram.V0_1_0);
   }
 
   @ParameterizedTest
-  @EnumSource(names = "V0_3_0", mode = EnumSource.Mode.EXCLUDE)
+  @MethodSource("olderReleases")
   @Tag("daily")
   void olderReleasesUpgradeDirectly(ReleasedProgram release) throws Exception {
     upgradeFrom(release);
@@ -78,6 +82,7 @@ final class RollingUpgradeTest {
   private void upgradeFrom(ReleasedProgram release) throws Exception {
     assertNotEquals(
         release.version(), Release.version(), "raise the version in pom.xml after a release");
+    release.ensureBuilt();
     NetworkFolder folder = new NetworkFolder(temp.resolve("net"));
     String dir = "--dir=" + folder.root();
     release.run("testnet", "up", "--stakes=1,1,1,1/1,1,1,1", dir);
