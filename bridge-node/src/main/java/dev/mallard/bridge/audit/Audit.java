@@ -114,6 +114,10 @@ public final class Audit {
     chains.forEach(this::checkCode);
     Exposure.missingLimits(solvency.tokens())
         .forEach(missing -> findings.warnings().add(missing.warning(cut)));
+    for (AuditReport.Token token : solvency.tokens()) {
+      ForgeryLoss.of(token, chains)
+          .forEach(loss -> loss.warning(token, cut).ifPresent(findings.warnings()::add));
+    }
     Exposure.warning(covers.getFirst(), a.label(), chains.getLast())
         .ifPresent(findings.warnings()::add);
     Exposure.warning(covers.getLast(), b.label(), chains.getFirst())

@@ -34,7 +34,8 @@ public final class Exposure {
       return (symbol + " of " + cut.label(origin) + " has no rate limit from " + cut.label(from))
           + (" to " + cut.label(to) + ", so a forgery can ")
           + (to.equals(origin) ? "take its whole escrow" : "mint any amount")
-          + " at once: see `mallard token limit`";
+          + " at once: "
+          + ForgeryLoss.REMEDY;
     }
   }
 

@@ -60,6 +60,11 @@ record TokenAudit(
             .isPresent();
     if (known.isEmpty() || isUnusable) {
       checkBalance(name, token);
+    } else {
+      token
+          .origin()
+          .issuerAction()
+          .ifPresent(action -> findings.warnings().add(name + describe(action)));
     }
   }
 

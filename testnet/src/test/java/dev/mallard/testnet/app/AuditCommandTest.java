@@ -19,7 +19,10 @@ import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.model.guide.Governance;
 import dev.mallard.family.model.guide.Governance.Kind;
 import dev.mallard.fixture.RawAmounts;
+import dev.mallard.fixture.Waiter;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.demo.forgery.WatcherProcess;
+import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -195,14 +198,56 @@ final class AuditCommandTest {
   }
 
   @Test
-  void aFurtherForgedMintIsAMismatchDespiteAnAcknowledgement() throws Exception {
+  void aFurtherForgedMintAlarmsTheAuditAndTheWatcher(@TempDir Path folder) throws Exception {
     forgeAndRewind(a, 700);
     assertAcknowledged(700);
 
-    forgeAndRewind(a, 1);
+    List<String> options =
+        List.of(
+            a.path.toString(),
+            b.path.toString(),
+            "--head-age-max=0",
+            "--audit-interval=1",
+            "--acknowledge-shortfall=31451:native:700");
+    try (WatcherProcess watcher =
+        WatcherProcess.start(
+            folder,
+            options,
+            command -> ChildProcess.start("watcher", command, folder, folder.resolve("log")))) {
+      Duration timeout = Duration.ofMinutes(2);
+      Waiter.waitForProcess(watcher.process()::logTail, timeout, watcher::isUpToDate);
+      forgeAndRewind(a, 1);
+      Waiter.waitForProcess(
+          watcher.process()::logTail,
+          timeout,
+          () -> watcher.alert("mismatch").orElse("").contains("a further"));
+    }
     String[] audit = bridge.auditCommand("--acknowledge-shortfall=31451:native:700");
     assertEquals(1, TestCli.execute(audit));
     TestCli.assertContains(TestCli.output(audit), "a further", "shortfall 31451:native:701");
+  }
+
+  @Test
+  void warnsWhileAForgeryCouldTakeAWholeEscrow() throws Exception {
+    assertFalse(TestCli.run(bridge.auditCommand()).contains("whole escrow"));
+    bridge.transfer(a, 7_202, HOLDER);
+    assertAuditPrints(
+        0,
+        "Warning: C31451 of chain 31451: a forgery from chain 31452 could take the whole escrow",
+        "at once; the rate limit on chain 31451 (1000 C31451 at once",
+        "`mallard watch`");
+
+    bridge.limitPayouts(a);
+    bridge.limitPayouts(b);
+    assertAuditPrints(0, "within an hour; the rate limit on chain 31452");
+
+    bridge.transfer(a, 200_000, HOLDER);
+    String output = TestCli.run(bridge.auditCommand());
+    assertFalse(output.contains("whole escrow"), output);
+    TestCli.assertContains(output, "could take 0.000000000000000001 C31451 of the escrow at once");
+    JsonObject loss = bridge.audit().getJsonArray("forgeryLosses").getJsonObject(0);
+    assertEquals("7202", loss.getString("withinHour"));
+    assertEquals("172802", loss.getString("withinDay"));
   }
 
   @Test
@@ -344,6 +389,7 @@ final class AuditCommandTest {
       String output = TestCli.run(old.auditCommand());
       assertTrue(
           output.contains("in version 1.0, the administrator can take locked tokens"), output);
+      TestCli.assertContains(output, "can be bypassed with these older contracts");
       old.a.send(old.a.inbox(), old.a.inbox().setPaused(old.b.id, true));
       assertEquals(
           List.of(Kind.PAUSE, Kind.WEAKNESS),

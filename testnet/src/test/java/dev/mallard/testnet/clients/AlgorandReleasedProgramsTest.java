@@ -58,6 +58,9 @@ final class AlgorandReleasedProgramsTest extends ManualBridgeTestBase {
     transfer(bridge, IN + "--amount 2", OLD);
     List<String> weaknesses = generation().weaknesses();
     cli.expect(0, "audit", weaknesses.toArray(String[]::new));
+    tokens.limitOnAlgorand(ETHER, true);
+    cli.expect(0, "audit", "can be bypassed with these older contracts");
+    tokens.limitOnAlgorand(ETHER, false);
     String checked = new AlgorandDeployment(bridge.algorand).check().toString();
     assertTrue(weaknesses.stream().allMatch(checked::contains), checked);
     cli.expect(

@@ -2,6 +2,7 @@ package dev.mallard.app.cli.audit;
 
 import dev.mallard.api.json.GovernanceJson;
 import dev.mallard.bridge.audit.Exposure;
+import dev.mallard.bridge.audit.ForgeryLoss;
 import dev.mallard.family.model.audit.AuditReport;
 import dev.mallard.family.model.audit.CodeCheck;
 import dev.mallard.family.model.audit.Shortfall;
@@ -28,7 +29,8 @@ public record AuditJson(
     List<RsmId> chainsWithoutNodeStatus,
     List<Exposure.MissingLimit> missingLimits,
     List<EscrowCover> connections,
-    List<Shortfall> shortfalls) {
+    List<Shortfall> shortfalls,
+    List<ForgeryLoss> forgeryLosses) {
 
   record Chain(
       RsmId chain,
@@ -74,7 +76,10 @@ public record AuditJson(
         chainsWithoutStatus,
         Exposure.missingLimits(report.tokens()),
         report.covers(),
-        report.shortfalls());
+        report.shortfalls(),
+        report.tokens().stream()
+            .flatMap(token -> ForgeryLoss.of(token, report.chains()).stream())
+            .toList());
   }
 
   private static Chain chain(AuditReport.Chain chain) {

@@ -3,6 +3,7 @@ package dev.mallard.app.cli.audit;
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
 import static dev.mallard.family.chain.ChainNames.nameOrId;
 
+import dev.mallard.bridge.audit.ForgeryLoss;
 import dev.mallard.bridge.register.TokenSetup;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.family.model.audit.Acknowledgement;
@@ -154,7 +155,29 @@ final class AuditText {
     lines.addAll(table.lines());
     limit(token, origin.chain(), origin.limit());
     limit(token, token.wrapped().chain(), token.wrapped().limit());
+    if (origin.escrow().signum() > 0) {
+      ForgeryLoss.of(token, report.chains()).forEach(loss -> loss(token, loss));
+    }
     lines.add("");
+  }
+
+  private void loss(Token token, ForgeryLoss loss) {
+    String form = loss.to().equals(loss.origin()) ? "" : ", as wrapped tokens";
+    lines.add(
+        "  a forgery from "
+            + report.label(loss.from())
+            + " could take "
+            + token.format(loss.atOnce())
+            + " of the escrow at once"
+            + form);
+    if (loss.atOnce().compareTo(loss.escrow()) < 0) {
+      lines.add(
+          "    up to "
+              + token.metadata().brief(loss.withinHour())
+              + " with a pause after an hour, "
+              + token.metadata().brief(loss.withinDay())
+              + " after a day, and all of it without a pause");
+    }
   }
 
   private static void rowUnlessZero(TextTable table, Token token, String name, BigInteger amount) {

@@ -97,7 +97,12 @@ final class JsonReportsTest {
            'escrow': [{'address': '@', 'symbol': 'T', 'decimals': 6, 'amount': '10'}],
            'basis': 'staking_module', 'slashableStake': '0'}],
          'shortfalls': [{'symbol': 'T', 'chain': 1, 'token': '@', 'amount': '2',
-           'isAcknowledged': true, 'value': 'v'}]}
+           'isAcknowledged': true, 'value': 'v'}],
+         'forgeryLosses': [
+           {'symbol': 'T', 'origin': 1, 'address': '@', 'from': 2, 'to': 1, 'basis': 'rate_limit',
+            'escrow': '10', 'atOnce': '10', 'withinHour': '10', 'withinDay': '10'},
+           {'symbol': 'T', 'origin': 1, 'address': '@', 'from': 1, 'to': 2, 'basis': 'no_limit',
+            'escrow': '10', 'atOnce': '10', 'withinHour': '10', 'withinDay': '10'}]}
         """,
         AuditJson.of(
             new AuditReport(
