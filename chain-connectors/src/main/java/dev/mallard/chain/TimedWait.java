@@ -22,10 +22,10 @@ public final class TimedWait {
    */
   private static final int POLL_INTERVAL_DIVISOR = 4;
 
-  private final Duration timeout;
   private final Consumer<String> progress;
   private final InstantSource clock;
   private final Instant start;
+  private Duration timeout;
   private Duration nextReportAt = REPORT_INTERVAL;
 
   /**
@@ -38,6 +38,11 @@ public final class TimedWait {
     this.progress = progress;
     this.clock = clock;
     this.start = clock.instant();
+  }
+
+  /** Raises the timeout, which counts from the start of the wait. Never lowers it. */
+  public void extendTo(Duration longer) {
+    timeout = longer.compareTo(timeout) > 0 ? longer : timeout;
   }
 
   /** Returns the time since the wait started. */

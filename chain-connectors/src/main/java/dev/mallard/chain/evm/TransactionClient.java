@@ -9,6 +9,7 @@ import dev.mallard.chain.evm.internal.probe.GasPrice;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.chain.evm.internal.rpc.RpcRetry;
 import dev.mallard.chain.evm.internal.rpc.SendVerdict;
 import dev.mallard.chain.evm.internal.tx.AnvilQueue;
@@ -125,6 +126,7 @@ public final class TransactionClient {
         pending(signer, nonce, template, signed -> beforeSending.accept(signed.hash())),
         signer,
         nonce,
+        Contention.ONCE,
         wait);
   }
 
@@ -183,6 +185,22 @@ public final class TransactionClient {
       Consumer<Versions> beforeReplacing,
       TimedWait wait)
       throws IOException {
+    return complete(signer, signed, progress, Contention.ONCE, beforeReplacing, wait);
+  }
+
+  /**
+   * Completes a transaction whose nonce another transaction of the account may compete for.
+   *
+   * @throws NotReplacedException if it is urgent, and cannot outbid that transaction
+   */
+  public SubmissionStatus.Mined complete(
+      TransactionSigner signer,
+      Versions signed,
+      Progress progress,
+      Contention contention,
+      Consumer<Versions> beforeReplacing,
+      TimedWait wait)
+      throws IOException {
     List<Hash32> hashes = new ArrayList<>(signed.hashes());
     PendingTransaction pending =
         pending(
@@ -195,7 +213,7 @@ public final class TransactionClient {
             });
     pending.continueFrom(
         signed.hashes(), new Fees(signed.priorityFee(), signed.feePerGas()), progress);
-    return await(pending, signer, signed.nonce(), wait);
+    return await(pending, signer, signed.nonce(), contention, wait);
   }
 
   /** Looks up all versions. {@code Dropped} means only that the node knows none of them. */
@@ -224,6 +242,31 @@ public final class TransactionClient {
     return pending(signer, pooled.nonce(), template, _ -> {})
         .outbid(new Fees(pooled.priorityFee(), pooled.feePerGas()))
         .map(signed -> versions(template, List.of(signed.hash()), signed));
+  }
+
+  /**
+   * Returns an urgent transaction with the next fees to offer, for a wallet that broadcasts it
+   * itself. Signs nothing, so the hashes are unchanged.
+   *
+   * @param error the chain node's error message, as the wallet has passed it on
+   * @return empty unless the error says that a pooled transaction has the nonce
+   * @throws NotReplacedException if the maximum fee or the balance allows no higher offer
+   */
+  public Optional<Versions> nextOffer(TransactionSigner signer, Versions refused, String error)
+      throws IOException {
+    if (SendVerdict.of(new RpcResponse.Failure(0, error, "")) != SendVerdict.OUTBID) {
+      return Optional.empty();
+    }
+    Fees fees = new Fees(refused.priorityFee(), refused.feePerGas());
+    Fees higher =
+        sender.outbidUnknown(account(signer), refused.template(), refused.nonce(), fees, price());
+    return Optional.of(
+        new Versions(
+            refused.nonce(),
+            refused.template(),
+            refused.hashes(),
+            higher.priorityFee(),
+            higher.feePerGas()));
   }
 
   /** The transaction that has a nonce in a finalized block. */
@@ -282,10 +325,17 @@ public final class TransactionClient {
   }
 
   private SubmissionStatus.Mined await(
-      PendingTransaction pending, TransactionSigner signer, long nonce, TimedWait wait)
+      PendingTransaction pending,
+      TransactionSigner signer,
+      long nonce,
+      Contention contention,
+      TimedWait wait)
       throws IOException {
     return pending.await(
-        new TransactionLookup(pool), new NonceCheck(pool, signer.address(), nonce), wait);
+        new TransactionLookup(pool),
+        new NonceCheck(pool, signer.address(), nonce),
+        contention,
+        wait);
   }
 
   private SenderAccount account(TransactionSigner signer) {

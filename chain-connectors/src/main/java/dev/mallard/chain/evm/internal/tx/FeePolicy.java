@@ -93,6 +93,25 @@ public record FeePolicy(FeeOptions options) {
     return more.equals(refused) ? Optional.empty() : Optional.of(more);
   }
 
+  /**
+   * Returns the next offer against a pooled transaction whose fees are unknown, or empty if the
+   * fees cannot rise. Both parts double, because geth compares each. The tip rises by at least 1/8
+   * of the suggested fee, because Besu compares the sum of base fee and tip.
+   *
+   * @param affordable the highest fee per gas that the account can pay
+   */
+  Optional<Fees> doubleBoth(Fees refused, Fees suggested, BigInteger affordable) {
+    BigInteger bound = max(suggested).min(affordable);
+    if (refused.feePerGas().signum() == 0 || refused.feePerGas().compareTo(bound) > 0) {
+      return Optional.empty();
+    }
+    BigInteger step =
+        refused.priorityFee().max(TIP_STEP_MIN).max(suggested.feePerGas().divide(EIGHT));
+    BigInteger feePerGas = refused.feePerGas().add(refused.feePerGas().max(step)).min(bound);
+    Fees more = new Fees(refused.priorityFee().add(step).min(feePerGas), feePerGas);
+    return more.equals(refused) ? Optional.empty() : Optional.of(more);
+  }
+
   /** Returns the highest fee per gas that may be offered, given the currently suggested fees. */
   private BigInteger max(Fees suggested) {
     return options.feePerGasMax().equals(UNBOUNDED)

@@ -36,6 +36,9 @@ public final class NonceCheck {
   private final BridgeAddress account;
   private final long nonce;
 
+  /** The tag of the newest block that counts. */
+  private final String tag;
+
   /** The highest block that has been searched. Later searches read only newer blocks. */
   private long searchedUpTo;
 
@@ -43,9 +46,19 @@ public final class NonceCheck {
   private Optional<NonceUse> finalized = Optional.empty();
 
   public NonceCheck(RpcPool pool, BridgeAddress account, long nonce) {
+    this(pool, account, nonce, "finalized");
+  }
+
+  private NonceCheck(RpcPool pool, BridgeAddress account, long nonce, String tag) {
+    this.tag = tag;
     this.pool = pool;
     this.account = account;
     this.nonce = nonce;
+  }
+
+  /** Returns a check that treats every block as final, so that a reorg can undo its result. */
+  NonceCheck withoutFinality() {
+    return new NonceCheck(pool, account, nonce, "latest");
   }
 
   /**
@@ -71,12 +84,16 @@ public final class NonceCheck {
 
   /** Returns the number of the newest finalized block. */
   public static long finalizedNumber(RpcEndpoint endpoint) throws EndpointFaultException {
-    return endpoint.send(RpcCall.block("finalized")).object("block finalized").number("number");
+    return number(endpoint, "finalized");
+  }
+
+  private static long number(RpcEndpoint endpoint, String tag) throws EndpointFaultException {
+    return endpoint.send(RpcCall.block(tag)).object("block " + tag).number("number");
   }
 
   private Optional<NonceUse> searchAll(RpcEndpoint endpoint, long checkpoint)
       throws EndpointFaultException {
-    long newest = finalizedNumber(endpoint);
+    long newest = number(endpoint, tag);
     if (!mayBeUsed(endpoint, newest)) {
       return Optional.empty();
     }
@@ -119,7 +136,7 @@ public final class NonceCheck {
   }
 
   private Optional<NonceUse> search(RpcEndpoint endpoint) throws EndpointFaultException {
-    long newest = finalizedNumber(endpoint);
+    long newest = number(endpoint, tag);
     if (newest <= searchedUpTo || !mayBeUsed(endpoint, newest)) {
       return Optional.empty();
     }

@@ -3,7 +3,9 @@ package dev.mallard.chain.evm.internal.tx;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.TimedWait;
+import dev.mallard.chain.evm.Contention;
 import dev.mallard.chain.evm.NonceTakenException;
+import dev.mallard.chain.evm.NotReplacedException;
 import dev.mallard.chain.evm.TransactionClient;
 import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.chain.evm.UnconfirmedException;
@@ -34,6 +36,9 @@ public final class PendingTransaction {
    */
   private static final int REFUSALS_MAX = 5;
 
+  /** Ethereum finalizes a block after 13 to 19 minutes. */
+  private static final Duration FINALITY_TIMEOUT = Duration.ofMinutes(30);
+
   private final TransactionSender sender;
   private final SenderAccount account;
   private final long nonce;
@@ -50,6 +55,10 @@ public final class PendingTransaction {
   private Fees fees;
   private State state = State.UNSENT;
   private int refusals;
+
+  /** Whether a pool has ever held a version, also in an earlier run. */
+  private boolean wasPooled;
+
   private String status = "";
 
   /**
@@ -105,6 +114,7 @@ public final class PendingTransaction {
       List<Hash32> versions, Fees newest, TransactionClient.Progress progress) {
     hashes.addAll(versions);
     fees = newest;
+    wasPooled = progress == TransactionClient.Progress.POOLED;
     state =
         switch (progress) {
           case UNSENT -> State.UNSENT;
@@ -117,14 +127,17 @@ public final class PendingTransaction {
    * Broadcasts the transaction and waits until it is mined, resending it with fee bumps as needed.
    * See {@link TransactionClient#transact} for the exceptions.
    */
-  public SubmissionStatus.Mined await(TransactionLookup lookup, NonceCheck nonces, TimedWait wait)
+  public SubmissionStatus.Mined await(
+      TransactionLookup lookup, NonceCheck nonces, Contention contention, TimedWait wait)
       throws IOException {
+    NonceCheck recent = nonces.withoutFinality();
     Duration sentAt = NonceQueue.BLOCKS_TIMEOUT.negated();
     do {
       Duration interval = state == State.ACCEPTED ? NonceQueue.BLOCKS_TIMEOUT : RETRY_INTERVAL;
       Optional<IOException> rejection = Optional.empty();
       if (state == State.UNSENT || wait.elapsed().minus(sentAt).compareTo(interval) >= 0) {
-        rejection = broadcast();
+        wasPooled |= state == State.ACCEPTED;
+        rejection = broadcast(/* outbids= */ contention == Contention.URGENT && !wasPooled);
         sentAt = wait.elapsed();
       }
       try {
@@ -135,6 +148,9 @@ public final class PendingTransaction {
         state = lookupResult.isPooled() ? State.ACCEPTED : state;
         if (rejection.isPresent() && !lookupResult.isPooled()) {
           throw rejection.get();
+        }
+        if (contention != Contention.ONCE && !lookupResult.isPooled()) {
+          checkRecentBlocks(recent, contention, wait);
         }
         if (nonceRefusal != null && nonces.isTakenByAnother(hashes)) {
           throw new NonceTakenException(nonceRefusal);
@@ -147,6 +163,21 @@ public final class PendingTransaction {
       throw new IOException(status);
     }
     throw new UnconfirmedException(names(hashes), status);
+  }
+
+  /** Acts on another transaction that has the nonce in a block which may not be final yet. */
+  private void checkRecentBlocks(NonceCheck recent, Contention contention, TimedWait wait)
+      throws ChainUnavailableException, NonceTakenException {
+    if (!recent.isTakenByAnother(hashes)) {
+      return;
+    }
+    nonceRefusal =
+        "another program, perhaps this account's own node, has used nonce " + nonce + ": try again";
+    if (contention != Contention.AWAIT_FINALITY) {
+      throw new NonceTakenException(nonceRefusal);
+    }
+    status = "another transaction has used nonce " + nonce + "; waiting until its block is final";
+    wait.extendTo(FINALITY_TIMEOUT);
   }
 
   /**
@@ -177,8 +208,10 @@ public final class PendingTransaction {
    * Broadcasts the transaction. If this is the first broadcast and the pool refuses it because of
    * its fee, size or type, or the sender's balance, returns the exception with which to stop
    * waiting.
+   *
+   * @param outbids whether to replace a pooled transaction that has the nonce
    */
-  private Optional<IOException> broadcast() {
+  private Optional<IOException> broadcast(boolean outbids) {
     boolean isFirst = state == State.UNSENT;
     try {
       if (isFirst) {
@@ -190,6 +223,9 @@ public final class PendingTransaction {
       }
       TransactionSender.Broadcast sent =
           sender.send(account, template, nonce, fees, price, this::onSigned);
+      while (outbids && sent.verdict() == SendVerdict.OUTBID) {
+        sent = sendHigherOffer();
+      }
       if (sent.verdict() == SendVerdict.ACCEPTED) {
         state = State.ACCEPTED;
         status = "waiting for a block to include it";
@@ -203,10 +239,25 @@ public final class PendingTransaction {
       return isFirst && sent.verdict().isRejection()
           ? Optional.of(refusal(sent, hashes))
           : Optional.empty();
+    } catch (NotReplacedException atBound) {
+      return Optional.of(atBound);
     } catch (ChainUnavailableException noResponse) {
       status = String.valueOf(noResponse.getMessage());
       return Optional.empty();
     }
+  }
+
+  private TransactionSender.Broadcast sendHigherOffer()
+      throws ChainUnavailableException, NotReplacedException {
+    Fees higher = sender.outbidUnknown(account, template, nonce, fees, price);
+    TransactionSender.Broadcast sent =
+        sender.send(account, template, nonce, higher, price, this::onSigned);
+    // The sender lowers fees that exceed the endpoint's cap, so raising them again would never end.
+    boolean isCapped = sent.signed().fees().feePerGas().compareTo(higher.feePerGas()) < 0;
+    if (sent.verdict().isRejection() || (isCapped && sent.verdict() == SendVerdict.OUTBID)) {
+      throw new NotReplacedException(nonce, higher.feePerGas());
+    }
+    return sent;
   }
 
   private void onSigned(SenderAccount.Signed signed) {

@@ -4,6 +4,7 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.SendingProblem;
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.FeeOptions;
+import dev.mallard.chain.evm.NotReplacedException;
 import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.chain.evm.internal.probe.GasPrice;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
@@ -122,11 +123,30 @@ public final class TransactionSender {
     if (!price.isMinimumPaid()) {
       return price;
     }
+    return affordable(price, template.gas(), fundsForGas(account, template));
+  }
+
+  private BigInteger fundsForGas(SenderAccount account, TransactionTemplate template)
+      throws ChainUnavailableException {
     RpcCall call = new RpcCall("eth_getBalance", List.of(account.address().toHex(), "latest"));
-    BigInteger balance =
-        pool.read(
-            "the balance", endpoint -> endpoint.send(call).object("the balance").asQuantity());
-    return affordable(price, template.gas(), balance.subtract(template.value()));
+    return pool.read(
+            "the balance", endpoint -> endpoint.send(call).object("the balance").asQuantity())
+        .subtract(template.value());
+  }
+
+  /**
+   * Returns the next offer against a pooled transaction whose fees are unknown.
+   *
+   * @throws NotReplacedException if the maximum fee or the balance allows no higher one
+   */
+  public Fees outbidUnknown(
+      SenderAccount account, TransactionTemplate template, long nonce, Fees refused, GasPrice price)
+      throws ChainUnavailableException, NotReplacedException {
+    BigInteger affordable =
+        fundsForGas(account, template).divide(BigInteger.valueOf(template.gas()));
+    return policy
+        .doubleBoth(refused, suggest(price), affordable)
+        .orElseThrow(() -> new NotReplacedException(nonce, refused.feePerGas()));
   }
 
   /**
