@@ -2,6 +2,7 @@ package dev.mallard.watch;
 
 import dev.mallard.bridge.send.Invocation;
 import dev.mallard.bridge.send.Runner;
+import dev.mallard.bridge.send.StuckNonceCheck;
 import dev.mallard.family.Access;
 import dev.mallard.family.Chains;
 import dev.mallard.family.Deployment;
@@ -32,9 +33,18 @@ import org.slf4j.LoggerFactory;
  * @param endpoints the destination's file, once for each RPC endpoint
  * @param records the folder of the transaction records
  */
-record KeyGuardian(AccountKey key, List<ChainDescriptor> endpoints, RsmId source, Path records)
+record KeyGuardian(
+    AccountKey key,
+    List<ChainDescriptor> endpoints,
+    RsmId source,
+    Path records,
+    StuckNonceCheck nonces)
     implements Guardian {
   private static final Logger LOG = LoggerFactory.getLogger(KeyGuardian.class);
+
+  KeyGuardian(AccountKey key, List<ChainDescriptor> endpoints, RsmId source, Path records) {
+    this(key, endpoints, source, records, new StuckNonceCheck(InstantSource.system()));
+  }
 
   private static final class Unattended implements Invocation.User {
     @Override
@@ -83,7 +93,13 @@ record KeyGuardian(AccountKey key, List<ChainDescriptor> endpoints, RsmId source
     Set<String> problems = new LinkedHashSet<>();
     for (ChainDescriptor file : endpoints) {
       try (Chains chains = new Chains(Access.COMMAND)) {
-        Plan.Estimate estimate = plan(chains.open(file), Part.TOKEN_BRIDGE).estimate();
+        Plan plan = plan(chains.open(file), Part.TOKEN_BRIDGE);
+        Optional<String> stuck = nonces.check(plan.payer());
+        if (stuck.isPresent()) {
+          problems.add(stuck.get() + ", which a pause would have to outbid");
+          break; // Another endpoint may not show it, although the block producers hold it.
+        }
+        Plan.Estimate estimate = plan.estimate();
         if (estimate.balance().compareTo(estimate.cost()) >= 0) {
           return;
         }

@@ -65,6 +65,12 @@ final class Blockers {
   /** Names an account's blockers, and asks whether to finish them. Sends nothing. */
   void announce(TransactionPort<?> port) throws IOException {
     visit(port, /* finishes= */ false);
+    if (invocation.isUrgent() && port.sender().hasNonces()) {
+      Backlog backlog = Backlog.read(port);
+      if (!backlog.isEmpty()) {
+        invocation.user().warn(backlog + ": this command replaces any that delays it");
+      }
+    }
   }
 
   /** Finishes an account's blockers. First asks about any that has not been announced. */
@@ -137,7 +143,7 @@ final class Blockers {
         && tracker.isStuck(pooled)) {
       takeNonce(pooled);
     } else if (invocation.isUrgent()) {
-      user.warn(text + ": if it delays this command for a minute, stop and repeat this command");
+      user.warn(text);
     } else if (pooled.kind() == Kind.GUARDED) {
       user.warn(
           text

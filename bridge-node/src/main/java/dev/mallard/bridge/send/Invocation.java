@@ -8,7 +8,8 @@ import java.util.Optional;
  *
  * @param request the command and the arguments that decide what it sends; a repeat has the same
  * @param isPayment whether the command pays again when it is repeated without a key
- * @param isUrgent whether it must send promptly, whatever earlier runs have left
+ * @param isUrgent whether it must send promptly, and so replaces the account's pending
+ *     transactions. Its calls must do no harm if they execute twice
  * @param key the idempotency key
  */
 public record Invocation(

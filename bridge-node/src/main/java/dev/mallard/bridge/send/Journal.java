@@ -124,8 +124,14 @@ final class Journal {
     return !damage.isEmpty();
   }
 
-  synchronized boolean isRecording() {
-    return state != State.UNWRITABLE;
+  /** Tells the user how to finish the run with the given key. */
+  synchronized String advice(String key) {
+    if (state == State.UNWRITABLE) {
+      return "Look its transactions up before you repeat the command";
+    }
+    return invocation.isPayment()
+        ? "To finish it without paying twice, repeat its command with --idempotency-key " + key
+        : "Repeat the command to finish it";
   }
 
   /** Takes over another run's record. Returns false if that run is alive, or there is no lock. */

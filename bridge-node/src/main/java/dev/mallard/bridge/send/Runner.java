@@ -55,6 +55,7 @@ public final class Runner {
   private final Journal journal;
   private final Tracker tracker;
   private final Blockers blockers;
+  private final UrgentNonces urgent;
   private final LabelledSteps labelled;
   private final Exports exports;
   private final Set<Sender> resumed = new HashSet<>();
@@ -75,6 +76,8 @@ public final class Runner {
     this.journal = new Journal(folder, invocation, clock);
     this.tracker = new Tracker(journal, user, clock);
     this.blockers = new Blockers(invocation, tracker);
+    this.urgent =
+        new UrgentNonces(tracker, blockers, () -> STEP.orElse(CurrentStep.NONE).description());
     this.labelled = new LabelledSteps(tracker);
     this.exports = new Exports(invocation, tracker, labelled);
   }
@@ -107,13 +110,14 @@ public final class Runner {
     RunRecord own = journal.own();
     // Once this run has sent its own payment, finishing an earlier one would pay twice.
     if (!isPaid && own.transactions().isEmpty()) {
-      repeated.forEach(key -> user.warn("the earlier payment is unfinished. " + advice(key)));
+      repeated.forEach(
+          key -> user.warn("the earlier payment is unfinished. " + journal.advice(key)));
     }
     if (!isComplete
         && invocation.isPayment()
         && invocation.key().isEmpty()
         && own.has(TransactionRecord::counts)) {
-      user.warn("this payment is unfinished. " + advice(own.key()));
+      user.warn("this payment is unfinished. " + journal.advice(own.key()));
     }
     journal.close(run ->
         !run.has(one -> one.status().isOpen())
@@ -185,6 +189,11 @@ public final class Runner {
   /** Returns the slot of an earlier transaction whose place the account's next one takes. */
   public static Optional<Long> supersededSlot(Sender sender) {
     return current().flatMap(runner -> runner.blockers.supersededSlot(sender));
+  }
+
+  /** Returns the source of this thread's nonces if its command is urgent. */
+  public static Optional<UrgentNonces> urgentNonces() {
+    return current().filter(runner -> runner.invocation.isUrgent()).map(runner -> runner.urgent);
   }
 
   /** Finishes the pooled transactions of interrupted runs, behind which a new one would wait. */
@@ -580,17 +589,11 @@ public final class Runner {
     }
     if (!lines.isEmpty()) {
       boolean hasBegun = !invocation.isPayment() || !journal.own().transactions().isEmpty();
-      lines.add(hasBegun ? advice(journal.own().key()) + "." : "This run has sent no new payment.");
+      lines.add(
+          hasBegun
+              ? journal.advice(journal.own().key()) + "."
+              : "This run has sent no new payment.");
     }
     return lines;
-  }
-
-  private String advice(String key) {
-    if (!journal.isRecording()) {
-      return "Look its transactions up before you repeat the command";
-    }
-    return invocation.isPayment()
-        ? "To finish it without paying twice, repeat its command with --idempotency-key " + key
-        : "Repeat the command to finish it";
   }
 }

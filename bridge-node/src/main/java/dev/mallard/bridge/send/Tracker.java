@@ -11,7 +11,7 @@ import java.time.InstantSource;
 /** Sends and looks up recorded transactions, and records what it learns. */
 record Tracker(Journal journal, Invocation.User user, InstantSource clock) {
   /** After this time, a transaction that is still in a pool counts as stuck. */
-  private static final Duration STUCK_AGE = Duration.ofMinutes(1);
+  static final Duration STUCK_AGE = Duration.ofMinutes(1);
 
   /** A few rounds, in which a group that only another node holds reaches a block. */
   private static final Duration RELAY_TIME = Duration.ofSeconds(15);

@@ -39,6 +39,14 @@ public interface TransactionPort<U> {
   long firstOpenSlot() throws IOException;
 
   /**
+   * Returns the slot that follows the account's pooled transactions, whichever program sent them.
+   * It exceeds {@link #firstOpenSlot} only if a new transaction would wait behind them.
+   */
+  default long firstFreeSlot() throws IOException {
+    return firstOpenSlot();
+  }
+
+  /**
    * Returns the hashes of some final blocks by their numbers, with which {@link #lookUp} recognizes
    * a chain that was reset. Omits blocks that the node does not serve.
    */

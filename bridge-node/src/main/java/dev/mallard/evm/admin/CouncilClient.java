@@ -6,6 +6,7 @@ import static dev.mallard.evm.client.ContractViews.callViewIfImplemented;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.bridge.send.Runner;
+import dev.mallard.chain.evm.Contention;
 import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Council;
@@ -31,10 +32,12 @@ import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.utils.Numeric;
 
@@ -379,12 +382,48 @@ public final class CouncilClient {
     CallNotes notes = CallNotes.readForPlan(deployment, call.contract(), bytes);
     String description =
         "propose " + CouncilCall.describe(call.contract(), bytes) + notes.amounts() + revertNote;
-    Step.Task task = validator.transaction(council, council.propose(target, bytes));
-    Plan plan =
-        validator.plan(
-            List.of(new Step(description, 600_000, () -> false, task, notes.permanentEffects())));
-    // The council accepts the same proposal twice.
-    return Runner.once(plan, List.of("propose " + target + " " + data));
+    long count = callView(council.count()).longValueExact();
+    Step.Check isProposed =
+        () -> {
+          OptionalLong id = findApproved(validator, target, bytes, count);
+          id.ifPresent(number -> Runner.tell("the council has recorded it as proposal " + number));
+          return id.isPresent();
+        };
+    // The council accepts the same proposal twice, so a lost nonce must be final before a retry.
+    Step.Task task =
+        validator.confirmedTransaction(
+            council, council.propose(target, bytes), Contention.AWAIT_FINALITY, isProposed);
+    String label = "propose " + target + " " + data;
+    // The runner's own check lasts only an hour, and needs the transaction's receipt.
+    Step.Check isProposedEarlier =
+        () ->
+            Runner.newest(validator, label).filter(one -> !one.status().isOpen()).isPresent()
+                && isOpen(findApproved(validator, target, bytes, 0));
+    Step step = new Step(description, 600_000, isProposedEarlier, task, notes.permanentEffects());
+    return Runner.once(validator.plan(List.of(step)), List.of(label));
+  }
+
+  /** Finds the newest proposal of a call that a validator approves, among those after an id. */
+  private OptionalLong findApproved(Wallet validator, String target, byte[] data, long after)
+      throws IOException {
+    for (long id = callView(council.count()).longValueExact(); id > after; id--) {
+      BigInteger number = BigInteger.valueOf(id);
+      Council.Proposal stored = callView(council.proposal(number));
+      if (isSame(stored.target, target)
+          && Arrays.equals(stored.data, data)
+          && callView(council.agrees(number, validator.address()))) {
+        return OptionalLong.of(id);
+      }
+    }
+    return OptionalLong.empty();
+  }
+
+  private boolean isOpen(OptionalLong id) throws IOException {
+    if (id.isEmpty()) {
+      return false;
+    }
+    Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id.getAsLong())));
+    return !stored.isMade && stored.closesAt.compareTo(now()) >= 0;
   }
 
   /**
@@ -401,7 +440,9 @@ public final class CouncilClient {
         (isAgreed ? "approve " : "withdraw the approval of ") + proposal.description();
     List<String> effects = isAgreed ? permanentEffects(number) : List.of();
     Step.Check isDone = () -> callView(council.agrees(number, validator.address())) == isAgreed;
-    Step.Task task = validator.transaction(council, council.approve(number, isAgreed));
+    Step.Task task =
+        validator.confirmedTransaction(
+            council, council.approve(number, isAgreed), Contention.REPEATABLE, isDone);
     return validator.plan(List.of(new Step(description, 400_000, isDone, task, effects)));
   }
 
@@ -435,12 +476,14 @@ public final class CouncilClient {
   public Plan planExecution(Wallet payer, long id) throws IOException {
     BigInteger number = BigInteger.valueOf(id);
     Proposal proposal = proposal(id);
+    Step.Check isMade = () -> callView(council.proposal(number)).isMade;
     Step execute =
         new Step(
             "execute " + proposal.description(),
             1_500_000,
-            () -> proposal(id).isMade(),
-            payer.transaction(council, council.make(number)),
+            isMade,
+            payer.confirmedTransaction(
+                council, council.make(number), Contention.REPEATABLE, isMade),
             permanentEffects(number));
     Step block = ChainTime.planBlockAt(payer, callView(council.proposal(number)).readyAt);
     return payer.plan(List.of(block, execute));

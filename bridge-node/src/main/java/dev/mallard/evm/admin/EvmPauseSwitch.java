@@ -5,6 +5,7 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isSame;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.chain.evm.Contention;
 import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainClient;
@@ -135,7 +136,10 @@ public final class EvmPauseSwitch {
             PAUSE_GAS,
             () -> {
               if (!isPaused()) {
-                wallet.transaction(guarded, setPausedCall(true)).execute();
+                wallet
+                    .confirmedTransaction(
+                        guarded, setPausedCall(true), Contention.REPEATABLE, this::isPaused)
+                    .execute();
               }
             });
     Optional<RefusedException> refusal = simulatePause(wallet);

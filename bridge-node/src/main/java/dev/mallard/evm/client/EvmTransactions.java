@@ -8,7 +8,9 @@ import dev.mallard.bridge.send.TransactionRecord;
 import dev.mallard.bridge.send.TransactionRecord.Kind;
 import dev.mallard.bridge.send.TransactionRecord.Status;
 import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.chain.evm.Contention;
 import dev.mallard.chain.evm.NonceTakenException;
+import dev.mallard.chain.evm.NotReplacedException;
 import dev.mallard.chain.evm.TransactionClient.NonceUse;
 import dev.mallard.chain.evm.TransactionClient.Progress;
 import dev.mallard.chain.evm.TransactionClient.Versions;
@@ -35,7 +37,8 @@ import org.web3j.protocol.core.methods.response.EthBlock;
 import org.web3j.protocol.core.methods.response.EthEstimateGas;
 
 /** Signs, sends and looks up a wallet's transactions. A recorded transaction keeps its nonce. */
-record EvmTransactions(Wallet wallet, ChainClient chain, AccountSigner signer)
+record EvmTransactions(
+    Wallet wallet, ChainClient chain, AccountSigner signer, Contention contention)
     implements TransactionPort<TransactionTemplate> {
   /** A varied gas limit is lower by less than this, which the estimate's margin covers. */
   private static final int GAS_VARIATION = 2_048;
@@ -44,7 +47,14 @@ record EvmTransactions(Wallet wallet, ChainClient chain, AccountSigner signer)
   private static final int LOWERINGS_MAX = 16;
 
   EvmTransactions(Wallet wallet, ChainClient chain) {
-    this(wallet, chain, wallet.signer());
+    this(
+        wallet,
+        chain,
+        Runner.urgentNonces().isPresent() ? Contention.URGENT : Contention.AWAIT_FINALITY);
+  }
+
+  EvmTransactions(Wallet wallet, ChainClient chain, Contention contention) {
+    this(wallet, chain, wallet.signer(), contention);
   }
 
   @Override
@@ -61,7 +71,7 @@ record EvmTransactions(Wallet wallet, ChainClient chain, AccountSigner signer)
   EthEstimateGas estimate(Transaction call) throws IOException {
     @SuppressWarnings("unchecked") // web3j has no overload with a block.
     var request = (Request<Object, EthEstimateGas>) chain.web3j().ethEstimateGas(call);
-    if (Runner.supersededSlot(sender()).isPresent()) {
+    if (wallet.isReplacing() || Runner.supersededSlot(sender()).isPresent()) {
       // Some nodes default to the pending state, in which the transaction to replace has executed.
       request.setParams(List.of(call, DefaultBlockParameterName.LATEST));
     }
@@ -106,7 +116,9 @@ record EvmTransactions(Wallet wallet, ChainClient chain, AccountSigner signer)
           && canAfford(old)) {
         return earlier.get().signed();
       }
-      nonce = Math.max(nonce, chain.nonce(wallet.address()).longValueExact());
+      if (contention != Contention.URGENT) {
+        nonce = Math.max(nonce, firstFreeSlot());
+      }
     }
     return encode(chain.transactions().sign(signer, nonce, call));
   }
@@ -142,6 +154,11 @@ record EvmTransactions(Wallet wallet, ChainClient chain, AccountSigner signer)
   @Override
   public long firstOpenSlot() throws IOException {
     return chain.minedNonce(wallet.address()).longValueExact();
+  }
+
+  @Override
+  public long firstFreeSlot() throws IOException {
+    return chain.nonce(wallet.address()).longValueExact();
   }
 
   @Override
@@ -185,6 +202,7 @@ record EvmTransactions(Wallet wallet, ChainClient chain, AccountSigner signer)
                   signer,
                   versions.getFirst(),
                   progress,
+                  contention,
                   next -> {
                     replace(next, replacements);
                     versions.add(next);
@@ -194,6 +212,8 @@ record EvmTransactions(Wallet wallet, ChainClient chain, AccountSigner signer)
       throw new UnconfirmedException(transaction.id(), String.valueOf(unrecorded.getMessage()));
     } catch (UnconfirmedException pending) {
       throw pending;
+    } catch (NotReplacedException outbid) {
+      throw new TransactionPort.Dropped(outbid);
     } catch (NonceTakenException taken) {
       wallet.onNonceTaken(transaction.signed().slot());
       return adoptCopy(transaction.with(encode(versions.getLast())), replacements, taken);
@@ -240,7 +260,9 @@ record EvmTransactions(Wallet wallet, ChainClient chain, AccountSigner signer)
       throw new UncheckedIOException(failure.getMessage(), failure);
     }
     chain.report(
-        "raising the fees to "
+        (contention == Contention.URGENT
+                ? "outbidding the transaction with nonce " + next.nonce() + " with fees of "
+                : "raising the fees to ")
             + describeFees(next)
             + ": sending transaction "
             + next.hashes().getLast().toHex()

@@ -2,8 +2,11 @@ package dev.mallard.evm.client;
 
 import dev.mallard.bridge.send.Runner;
 import dev.mallard.bridge.send.TransactionPort;
+import dev.mallard.bridge.send.UrgentNonces;
 import dev.mallard.chain.TimedWait;
+import dev.mallard.chain.evm.Contention;
 import dev.mallard.chain.evm.NonceTakenException;
+import dev.mallard.chain.evm.NotReplacedException;
 import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.family.model.Plan;
@@ -63,6 +66,12 @@ public final class Wallet implements TransactionPort.Payer {
 
   /** The nonce that was lost last. A replacement's is below {@link #nonce}. */
   private long takenNonce;
+
+  /** Whether the next transaction must try {@link #nonce} first. See {@link #awaitEarlier}. */
+  private boolean isNoncePinned;
+
+  /** Whether the transaction that is being sent takes the nonce of a pending one. */
+  private boolean isReplacing;
 
   private Wallet(ChainClient chain, AccountKey key, BigInteger nonce) {
     this.chain = chain;
@@ -170,6 +179,48 @@ public final class Wallet implements TransactionPort.Payer {
         Runner.export(
             new EvmTransactions(this, chain),
             template(chain, to.getContractAddress(), wei, call.encodeFunctionCall()));
+  }
+
+  /**
+   * Like {@link #transaction(Contract, RemoteFunctionCall)}, but the task succeeds only when the
+   * chain's state shows the call's effect, whichever transaction has caused it.
+   */
+  public Step.Task confirmedTransaction(
+      Contract to, RemoteFunctionCall<?> call, Contention contention, Step.Check isDone) {
+    if (isSafe()) {
+      return transaction(to, call);
+    }
+    Step.Task task =
+        () -> {
+          Optional<TransactionReceipt> receipt =
+              transactUnless(
+                  isDone,
+                  contention,
+                  chain,
+                  to.getContractAddress(),
+                  BigInteger.ZERO,
+                  call.encodeFunctionCall());
+          if (receipt.isPresent()) {
+            awaitEffect(receipt.get().getTransactionHash(), isDone);
+          }
+        };
+    return task.unlessPreempted(isDone);
+  }
+
+  /** Waits for the state to follow a receipt, because an endpoint can lag or a reorg intervene. */
+  private void awaitEffect(String hash, Step.Check isDone) throws UnconfirmedException {
+    TimedWait wait = chain.receiptWait();
+    String status = "it has a receipt, but the contract does not show its effect";
+    do {
+      try {
+        if (isDone.holds()) {
+          return;
+        }
+      } catch (IOException unreadable) {
+        status = String.valueOf(unreadable.getMessage());
+      }
+    } while (wait.pause(status));
+    throw new UnconfirmedException(hash, status);
   }
 
   private TransactionTemplate template(ChainClient via, String to, BigInteger wei, String data)
@@ -287,6 +338,10 @@ public final class Wallet implements TransactionPort.Payer {
     return BridgeAddress.fromHex(ContractUtils.generateContractAddress(address(), deploymentNonce));
   }
 
+  boolean isReplacing() {
+    return isReplacing;
+  }
+
   void onNonceTaken(long taken) {
     takenNonce = taken;
   }
@@ -307,18 +362,39 @@ public final class Wallet implements TransactionPort.Payer {
   Optional<TransactionReceipt> transactUnless(
       Step.Check isDone, ChainClient via, String to, BigInteger wei, String data)
       throws IOException {
+    return transactUnless(isDone, Contention.AWAIT_FINALITY, via, to, wei, data);
+  }
+
+  private Optional<TransactionReceipt> transactUnless(
+      Step.Check isDone,
+      Contention contention,
+      ChainClient via,
+      String to,
+      BigInteger wei,
+      String data)
+      throws IOException {
     // A deployment cannot change its nonce, because the planned contract address depends on it.
     boolean isNonceFixed = to.isEmpty();
+    Optional<UrgentNonces> urgent = Runner.urgentNonces().filter(_ -> !isSafe() && !isNonceFixed);
+    boolean readsNonce =
+        !isNonceFixed && urgent.isEmpty() && (!isNoncePinned || Runner.isLabelled());
+    isNoncePinned = false;
     TransactionPort.Builder<TransactionTemplate> builder =
         () -> {
-          if (Runner.isLabelled() && !isNonceFixed) {
-            advanceTo(via.nonce(address())); // An equal payment may have used the planned nonce.
+          TransactionTemplate call = template(via, to, wei, data);
+          if (readsNonce) {
+            // A running node, or an equal payment, may have used the planned nonce.
+            advanceTo(via.nonce(address()));
           }
-          return template(via, to, wei, data);
+          return call;
         };
     for (int attempt = 1; ; attempt++) {
       try {
-        return Optional.of(via.awaitReceipt(Runner.send(new EvmTransactions(this, via), builder)));
+        String hash =
+            urgent.isPresent()
+                ? sendUrgently(urgent.get(), via, builder)
+                : Runner.send(new EvmTransactions(this, via, contention), builder);
+        return Optional.of(via.awaitReceipt(hash));
       } catch (NonceTakenException taken) {
         boolean isPreempted = isDone.holds();
         if (!isPreempted && (isNonceFixed || attempt == NONCES_TRIED_MAX)) {
@@ -334,12 +410,37 @@ public final class Wallet implements TransactionPort.Payer {
     }
   }
 
+  /** Sends ahead of the account's pending transactions, or behind them if that is not possible. */
+  private String sendUrgently(
+      UrgentNonces urgent, ChainClient via, TransactionPort.Builder<TransactionTemplate> builder)
+      throws IOException {
+    EvmTransactions ahead = new EvmTransactions(this, via, Contention.URGENT);
+    UrgentNonces.Choice choice = urgent.choose(ahead);
+    nonce = BigInteger.valueOf(choice.nonce());
+    isReplacing = choice.isReplacement();
+    try {
+      return Runner.send(ahead, builder);
+    } catch (NotReplacedException outbid) {
+      EvmTransactions behind = new EvmTransactions(this, via, Contention.REPEATABLE);
+      Optional<String> earlier = urgent.onNotReplaced(behind, outbid);
+      if (earlier.isPresent()) {
+        return earlier.get();
+      }
+      advanceTo(via.nonce(address()).max(nonce.add(BigInteger.ONE)));
+      return Runner.send(behind, builder);
+    } finally {
+      isReplacing = false;
+    }
+  }
+
   /**
    * Waits until all transactions before the next nonce are mined, including those that this machine
-   * has no record of. A step that pays according to the mined state would otherwise repeat one.
+   * has no record of. A step that pays according to the mined state would otherwise repeat one. The
+   * next transaction then uses that nonce, so that it conflicts with any that is sent meanwhile.
    */
   public void awaitEarlier() throws IOException {
     Runner.unblock(port());
+    isNoncePinned = true;
     String status = "waiting for a pending transaction of account " + address();
     TimedWait wait = chain.receiptWait();
     for (int polls = 0; chain.minedNonce(address()).compareTo(nonce) < 0; polls++) {

@@ -6,6 +6,9 @@ import dev.mallard.bridge.send.TransactionRecord;
 import dev.mallard.bridge.send.TransactionRecord.Status;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.TimedWait;
+import dev.mallard.chain.evm.Contention;
+import dev.mallard.chain.evm.NonceTakenException;
+import dev.mallard.chain.evm.NotReplacedException;
 import dev.mallard.chain.evm.TransactionClient.Versions;
 import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.chain.evm.UnconfirmedException;
@@ -51,25 +54,36 @@ record WalletSending(EvmTransactions port, WalletRpc wallet, TransactionPort.Rec
     try {
       boolean isWanted =
           recorded.status() == Status.SIGNED
+              || (isUrgent() && recorded.status() == Status.MISSING)
               || port.chain().nonce(port.wallet().address()).longValueExact()
                   <= recorded.signed().slot();
       if (!isWanted || mayHavePaid(recorded)) {
         return await(recorded);
       }
-      SignedTransaction sent = recorded.signed().with(UNVERIFIED, request(recorded).toHex());
+      SignedTransaction sent =
+          recorded
+              .signed()
+              .with(
+                  UNVERIFIED, request(recorded, EvmTransactions.decode(recorded.signed())).toHex());
       boolean _ = recorder.record(sent); // Its ids are unchanged.
       return await(recorded.with(sent));
     } catch (TransactionPort.Dropped | Refusal decided) {
       throw decided;
+    } catch (NotReplacedException outbid) {
+      throw new TransactionPort.Dropped(outbid);
     } catch (IOException failure) {
       throw new UnconfirmedException(
           "with nonce " + recorded.signed().slot(), String.valueOf(failure.getMessage()));
     }
   }
 
-  private Hash32 request(TransactionRecord recorded) throws IOException {
+  private boolean isUrgent() {
+    return port.contention() == Contention.URGENT;
+  }
+
+  /** Asks the wallet to send. An urgent transaction asks again until it outbids a pooled one. */
+  private Hash32 request(TransactionRecord recorded, Versions wanted) throws IOException {
     ChainClient chain = port.chain();
-    Versions wanted = EvmTransactions.decode(recorded.signed());
     Map<String, String> fields =
         essentials(port.wallet().address(), wanted.nonce(), wanted.template());
     fields.put("chainId", quantity(chain.chainId()));
@@ -95,7 +109,16 @@ record WalletSending(EvmTransactions port, WalletRpc wallet, TransactionPort.Rec
           && recorded.kind() != TransactionRecord.Kind.PAYMENT) {
         throw new TransactionPort.Dropped(new Refusal(refused));
       }
-      throw refused;
+      if (!isUrgent()) {
+        throw refused;
+      }
+      Versions higher =
+          chain
+              .transactions()
+              .nextOffer(port.signer(), wanted, String.valueOf(refused.getMessage()))
+              .orElseThrow(() -> refused);
+      chain.report("outbidding the transaction with nonce " + wanted.nonce());
+      return request(recorded, higher);
     }
   }
 
@@ -112,6 +135,11 @@ record WalletSending(EvmTransactions port, WalletRpc wallet, TransactionPort.Rec
       if (chain.transactions().status(EvmTransactions.decode(known.signed()))
           instanceof SubmissionStatus.Mined mined) {
         return port.included(known, mined);
+      }
+      if (isNonceUsed && isUrgent()) {
+        port.wallet().onNonceTaken(known.signed().slot());
+        throw new TransactionPort.Dropped(
+            new NonceTakenException("another transaction has used nonce " + known.signed().slot()));
       }
       // The user can speed the transaction up in the wallet, or cancel it.
       TransactionRecord found = isNonceUsed ? port.followNonce(known) : known.with(Status.UNKNOWN);

@@ -241,12 +241,15 @@ final class InterruptedPaymentTest {
   }
 
   @Test
-  void aPauseWarnsOfARecentPaymentAndQueuesBehindIt() throws Exception {
+  void aPauseWarnsOfARecentPaymentAndWaitsForIt() throws Exception {
     try (HolderBridge bridge = new HolderBridge(chains, false)) {
       String admin = Story.key(folder, "admin", HolderChains.ADMIN);
       kill(pay.replace(payer, admin), Point.WHILE_PENDING);
       String pause = "pause --at 71 " + String.join(" ", bridge.files("--chain")) + admin;
-      assertContains(run(pause + " --dry-run").expect(0).err(), "if it delays this command");
+      assertContains(
+          run(pause + " --dry-run").expect(0).err(),
+          "interrupted command",
+          "replaces any that delays it");
       run(pause).expect(0);
       assertPaid(1);
     }

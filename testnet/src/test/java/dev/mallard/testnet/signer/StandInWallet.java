@@ -18,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A wallet's JSON-RPC that approves at once. As Frame, it signs only what it sends itself. */
-final class StandInWallet implements AutoCloseable {
+public final class StandInWallet implements AutoCloseable {
   final AtomicInteger prompts = new AtomicInteger();
   volatile Credentials key;
   volatile Consumer<ObjectNode> edit = _ -> {};
@@ -32,7 +32,8 @@ final class StandInWallet implements AutoCloseable {
   private final List<ChainClient> chains;
   private final StubHttpServer server;
 
-  StandInWallet(boolean isFrame, Credentials key, List<ChainClient> chains) throws IOException {
+  public StandInWallet(boolean isFrame, Credentials key, List<ChainClient> chains)
+      throws IOException {
     this.isFrame = isFrame;
     this.key = key;
     this.chains = chains;
@@ -51,7 +52,7 @@ final class StandInWallet implements AutoCloseable {
             });
   }
 
-  String options() {
+  public String options() {
     return " --wallet " + server.url() + " --account " + key.getAddress();
   }
 

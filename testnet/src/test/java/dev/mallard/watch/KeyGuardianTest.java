@@ -1,0 +1,56 @@
+package dev.mallard.watch;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.bridge.send.StuckNonceCheck;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.localnet.NodelessNetwork;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the check that raises the {@code guardian} alert, against a real transaction pool. */
+@Tag("system")
+final class KeyGuardianTest {
+  private Instant now = Instant.EPOCH;
+
+  @Test
+  void aStuckTransactionIsReportedAndThoseInFlightAreNot(@TempDir Path temp) throws IOException {
+    try (NodelessNetwork network = new NodelessNetwork(temp, 91, 30)) {
+      ChainFile file = ChainFile.read(network.folder().chainFile(91));
+      BridgeKey key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0));
+      KeyGuardian guardian =
+          new KeyGuardian(
+              key, List.of(file, file), new RsmId(92), temp, new StuckNonceCheck(() -> now));
+      try (ChainClient chain = ChainClient.connect(file)) {
+        Wallet other = Wallet.open(chain, key);
+        chain.node().order("evm_setAutomine", false);
+        for (int check = 0; check < 3; check++) {
+          chain.node().order("evm_mine");
+          String _ = chain.send(other, other.address(), BigInteger.ONE, "0x", 21_000);
+          guardian.requireReady();
+          now = now.plusSeconds(59);
+          guardian.requireReady();
+        }
+        now = now.plusSeconds(1);
+        String problem = assertThrows(IOException.class, guardian::requireReady).getMessage();
+        assertTrue(problem.contains("nonce " + other.nonce().subtract(BigInteger.ONE)), problem);
+        assertEquals(problem, assertThrows(IOException.class, guardian::requireReady).getMessage());
+        chain.node().order("evm_mine");
+        guardian.requireReady();
+      }
+    }
+  }
+}
