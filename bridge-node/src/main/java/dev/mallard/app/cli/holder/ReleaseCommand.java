@@ -20,12 +20,16 @@ import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.family.model.claim.Payout;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
+import dev.mallard.text.Plural;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -61,6 +65,13 @@ public final class ReleaseCommand extends BaseCommand {
 
   @Option(names = "--list", description = "Only list the payouts; needs no key.")
   private boolean isListing;
+
+  @Option(
+      names = "--largest",
+      paramLabel = "N",
+      description =
+          "With --list, show only the N largest payouts of each token from each chain, largest first.")
+  private @Nullable Integer largest;
 
   @Option(
       names = "--to",
@@ -128,7 +139,16 @@ public final class ReleaseCommand extends BaseCommand {
       List<Payout> payouts = find(chains, chain);
       isAnyFound |= !payouts.isEmpty();
       if (payer.isEmpty()) {
-        list(chains, chain, payouts);
+        List<Payout> shown = largest == null ? payouts : largestOf(payouts, largest);
+        list(chains, chain, shown);
+        if (shown.size() < payouts.size()) {
+          json.printText(
+              "Not shown: "
+                  + Plural.of(payouts.size() - shown.size(), "smaller payout")
+                  + " on "
+                  + chain.label()
+                  + ".");
+        }
       } else {
         release(payer.get(), payouts);
       }
@@ -147,6 +167,8 @@ public final class ReleaseCommand extends BaseCommand {
     number = typed.filter(id -> id.matches("[0-9]{1,19}")).map(BigInteger::new);
     transfer = typed.filter(id -> number.isEmpty()).map(id -> messageId(id));
     require(isListing || !json.isChosen(), "--json requires --list");
+    require(largest == null || isListing, "--largest requires --list");
+    require(largest == null || largest > 0, "--largest must be at least 1");
     require(to == null || (typed.isPresent() && !isListing), TO_USAGE);
     if (isListing) {
       warnOfUnused("with --list", TransactionOptions.NAMES);
@@ -191,6 +213,21 @@ public final class ReleaseCommand extends BaseCommand {
     }
     return chain.tokenBridge().payoutsOf(Payout.Selection.ALL).stream()
         .filter(payout -> number.isEmpty() || number.equals(payout.number()))
+        .toList();
+  }
+
+  /** Amounts of different tokens cannot be compared, so each token has its own ranking. */
+  private static List<Payout> largestOf(List<Payout> payouts, int count) {
+    return payouts.stream()
+        .collect(
+            Collectors.groupingBy(
+                payout -> List.of(payout.remote(), payout.token()),
+                LinkedHashMap::new,
+                Collectors.toList()))
+        .values()
+        .stream()
+        .flatMap(group ->
+            group.stream().sorted(Comparator.comparing(Payout::amount).reversed()).limit(count))
         .toList();
   }
 
