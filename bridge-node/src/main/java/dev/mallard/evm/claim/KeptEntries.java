@@ -4,6 +4,7 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.EventQuery;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
@@ -15,16 +16,20 @@ import dev.mallard.family.model.claim.EntryLog;
 import dev.mallard.family.model.claim.LoggedEntry;
 import dev.mallard.family.model.claim.Retry;
 import dev.mallard.family.model.claim.TransferEntry;
+import dev.mallard.family.model.guide.AnswerPayload;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
@@ -44,7 +49,7 @@ public record KeptEntries(WritableChain deployment) {
           ? Optional.of(retry("message " + id, message, _ -> {}))
           : Optional.empty();
     }
-    Optional<LoggedEntry> kept = keptResponse(id, incoming);
+    Optional<LoggedEntry> kept = keptResponse(id, incoming, _ -> true);
     return kept.isEmpty()
         ? Optional.empty()
         : Optional.of(retry(Retry.responseName(id, kept.get().id()), kept.get(), _ -> {}));
@@ -53,60 +58,72 @@ public record KeptEntries(WritableChain deployment) {
   /** Returns the refunds whose answer is kept: those of one transfer, or else the payer's own. */
   public List<Claimable> refunds(ClaimStreams streams, Optional<TransferEntry> only) {
     List<Claimable> found = new ArrayList<>();
+    List<IOException> failures = new ArrayList<>();
     try {
       for (long index : unhandled(streams.remote(), only)) {
         LoggedEntry sent = streams.outgoing().at(index);
         Optional<BridgeAddress> owner =
             TransferEntry.in(sent, deployment.file().bridge()).map(TransferEntry::refundTo);
         if (owner.isPresent() && (only.isPresent() || isOwn(owner.get()))) {
-          refund(sent, streams.incoming()).ifPresent(found::add);
+          try {
+            refund(sent, streams.incoming()).ifPresent(found::add);
+          } catch (IOException unreadable) {
+            // The other chain lacks a forged answer, which must not hide the later refunds.
+            failures.add(unreadable);
+          }
         }
       }
-    } catch (IOException e) {
+    } catch (IOException unreadable) {
+      failures.add(unreadable);
+    }
+    if (!failures.isEmpty()) {
       found.add(
           new Claimable.Unknown(
               "not all kept refunds on "
                   + deployment.file().label()
                   + " were checked: "
-                  + e.getMessage()));
+                  + failures.getFirst().getMessage()));
     }
     return found;
   }
 
-  /** Returns the indexes of the sent messages whose last response has failed. */
+  /** Returns the indexes of the sent messages that have a failed response. */
   private Set<Long> unhandled(RsmId remote, Optional<TransferEntry> only) throws IOException {
     if (only.isPresent()) {
       MessageId id = only.get().id();
       return id.stream().destination().equals(remote) ? Set.of(id.index()) : Set.of();
     }
     long sent = new SentSearch(deployment, number(remote)).count();
-    Set<Long> indexes = new TreeSet<>();
-    deployment
-        .events(deployment.inbox(), Inbox.ANSWERRECEIVED_EVENT, number(remote))
-        .forEach(
-            deployment.chain().latestBlock(),
-            log -> {
-              var answer = Inbox.getAnswerReceivedEventFromLog(log);
-              long index = answer.index.longValue();
-              if (answer.handled) {
-                indexes.remove(index);
-              } else if (index > 0 && index <= sent) {
-                indexes.add(index);
-              }
-            });
-    return indexes;
+    EventQuery answers =
+        deployment.events(deployment.inbox(), Inbox.ANSWERRECEIVED_EVENT, number(remote));
+    return new TreeSet<>(failedResponses(answers).values()).subSet(1L, sent + 1);
+  }
+
+  /**
+   * Maps the incoming index of each failed response that was not retried to its message's index,
+   * oldest first. A message can have several responses, and a forged one that was handled says
+   * nothing of the others.
+   */
+  private Map<Long, Long> failedResponses(EventQuery answers) throws IOException {
+    Map<Long, Long> failed = new TreeMap<>();
+    answers.forEach(
+        deployment.chain().latestBlock(),
+        log -> {
+          var answer = Inbox.getAnswerReceivedEventFromLog(log);
+          if (answer.handled) {
+            failed.remove(answer.entry.longValue());
+          } else {
+            failed.put(answer.entry.longValue(), answer.index.longValue());
+          }
+        });
+    return failed;
   }
 
   private Optional<Claimable> refund(LoggedEntry transfer, EntryLog incoming) throws IOException {
     MessageId id = transfer.id();
     // The other chain also answers forged transfers, which have the indexes of genuine ones.
     Optional<LoggedEntry> kept =
-        keptResponse(id, incoming)
-            .filter(response ->
-                response
-                    .answer()
-                    .filter(answer -> answer.echo().equals(transfer.entry().payload()))
-                    .isPresent());
+        keptResponse(id, incoming, answer -> answer.echo().equals(transfer.entry().payload()));
     if (kept.isEmpty()) {
       return Optional.empty();
     }
@@ -127,27 +144,36 @@ public record KeptEntries(WritableChain deployment) {
             : new Claimable.Due(retry.plan(), () -> next));
   }
 
-  private Optional<LoggedEntry> keptResponse(MessageId id, EntryLog incoming) throws IOException {
-    Optional<Inbox.AnswerReceivedEventResponse> unhandled =
-        deployment
-            .events(
-                deployment.inbox(),
-                Inbox.ANSWERRECEIVED_EVENT,
-                number(id.stream().destination()),
-                BigInteger.valueOf(id.index()))
-            .newest()
-            .map(Inbox::getAnswerReceivedEventFromLog)
-            .filter(answer -> !answer.handled);
-    if (unhandled.isEmpty()) {
-      return Optional.empty();
+  private Optional<LoggedEntry> keptResponse(
+      MessageId id, EntryLog incoming, Predicate<AnswerPayload> isWanted) throws IOException {
+    BigInteger remote = number(id.stream().destination());
+    EventQuery answers =
+        deployment.events(
+            deployment.inbox(), Inbox.ANSWERRECEIVED_EVENT, remote, BigInteger.valueOf(id.index()));
+    // The Inbox keeps no response that precedes its message, so older logs are not needed.
+    long sentIn =
+        new SentSearch(deployment, remote)
+            .at(id.index())
+            .map(SentSearch.Sent::block)
+            .orElse(answers.fromBlock());
+    for (long entry : failedResponses(answers.since(sentIn)).keySet()) {
+      try {
+        LoggedEntry response = incoming.at(entry);
+        if (isKept(response)
+            && response
+                .answer()
+                .filter(answer -> answer.index() == id.index())
+                .filter(isWanted)
+                .isPresent()) {
+          return Optional.of(response);
+        }
+      } catch (IOException e) {
+        MessageId back = new MessageId(id.stream().reverse(), entry);
+        throw new IOException(
+            Retry.responseName(id, back) + " cannot be read: " + e.getMessage(), e);
+      }
     }
-    MessageId back = new MessageId(id.stream().reverse(), unhandled.get().entry.longValueExact());
-    try {
-      LoggedEntry response = incoming.at(back.index());
-      return isKept(response) ? Optional.of(response) : Optional.empty();
-    } catch (IOException e) {
-      throw new IOException(Retry.responseName(id, back) + " cannot be read: " + e.getMessage(), e);
-    }
+    return Optional.empty();
   }
 
   private Retry retry(String name, LoggedEntry kept, Consumer<TransactionReceipt> onMined)

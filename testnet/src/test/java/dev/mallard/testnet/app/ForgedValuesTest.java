@@ -1,33 +1,324 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.app.HolderBridge.NATIVE;
+import static dev.mallard.testnet.app.HolderBridge.VALIDATOR;
 import static dev.mallard.testnet.app.TestCli.assertContains;
+import static java.math.BigInteger.ONE;
+import static java.math.BigInteger.ZERO;
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Named.named;
 
+import dev.mallard.chain.FinalityProof;
+import dev.mallard.chain.InboxState;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.chain.evm.CredentialsSigner;
+import dev.mallard.chain.evm.EvmConnector;
+import dev.mallard.chain.evm.EvmOptions;
+import dev.mallard.chain.evm.FeeOptions;
+import dev.mallard.chain.evm.InboxCalls;
+import dev.mallard.chain.evm.RpcLimits;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.family.Access;
+import dev.mallard.family.Chains;
+import dev.mallard.family.Deployment;
+import dev.mallard.family.Snapshot;
+import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.localnet.ReleasedContracts;
+import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.web3j.utils.Numeric;
 
-/** Checks that no value that a certificate can set hides a stream from a command. */
+/**
+ * Checks that no value that a certificate can set hides a stream or crashes a reader. The
+ * validators of chain 72 forge on chain 71, whose payouts are paused.
+ */
 @Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ForgedValuesTest {
-  @Test
-  void aSetWhoseExpiryIsZeroHasExpired(@TempDir Path temp) throws Exception {
-    try (HolderChains chains = new HolderChains(temp);
-        HolderBridge bridge = new HolderBridge(chains, /* isReleased= */ false);
-        RecoveryChain destination = new RecoveryChain(bridge.a.file());
-        RecoveryChain source = new RecoveryChain(bridge.b.file())) {
-      Forger forger = new Forger(source, destination, List.of(HolderBridge.VALIDATOR));
-      byte[] set = source.registry.tableUpdate(source.registry.epoch().send()).send();
-      ByteBuffer.wrap(set).putLong(1, 2).putLong(9, 0);
-      forger.deliver(List.of(forger.validatorSet(1, set)), 1);
+  private static final StreamId FORGED = StreamId.parse("72-71");
+  private static final int FLOOD = 64;
 
-      assertContains(TestCli.runFailing(bridge.readOnlyCommand("recover", "status")), "DIVERGED");
-      assertContains(
-          TestCli.runFailing("audit", bridge.a.file().toString(), bridge.b.file().toString()),
-          "1970-01-01");
-      bridge.run("transfer --from 71 --amount 1 --dry-run").expect(1, "1970-01-01");
+  @AutoClose private HolderChains chains;
+  @AutoClose private HolderBridge bridge;
+  @AutoClose private RecoveryChain origin;
+  @AutoClose private RecoveryChain source;
+  @AutoClose private final Chains opened = new Chains(Access.COMMAND);
+  private Forger forger;
+  private ForgedValues values;
+  private ForgedValues mints;
+  private String guardian;
+
+  @BeforeAll
+  void deposit(@TempDir Path temp) throws Exception {
+    chains = new HolderChains(temp, 0);
+    bridge = new HolderBridge(chains, /* isReleased= */ false);
+    origin = new RecoveryChain(bridge.a.file());
+    source = new RecoveryChain(bridge.b.file());
+    forger = new Forger(source, origin, List.of(VALIDATOR));
+    guardian = " --yes --key " + TestCli.account(temp, "guardian", HolderChains.ADMIN);
+    chains.b.asAdmin(source.bridge, source.bridge.registerHome(NATIVE));
+    chains.a.asAdmin(
+        origin.bridge,
+        origin.bridge.registerWrapped(source.id, NATIVE, "B", "WB", BigInteger.valueOf(18)));
+    bridge.deliver(bridge.transfer("--from 71 --amount 10")).expect(0);
+    bridge.transfer("--from 72 --amount 1 --token " + bridge.b.wrapped(bridge.a, NATIVE));
+    bridge.transfer("--from 72 --amount 1");
+    OutboxEntry deposit = sent(bridge.a, FORGED.reverse(), 1);
+    values = new ForgedValues(sent(bridge.b, FORGED, 2), deposit);
+    mints = new ForgedValues(sent(bridge.b, FORGED, 3), deposit);
+    // Commands wait five seconds for a source that has sent fewer entries than were accepted.
+    var message =
+        source.outbox.send(
+            origin.id, NATIVE, BigInteger.valueOf(10_000), ZERO, ZERO, new byte[0], ZERO);
+    for (int i = 0; i < FLOOD; i++) {
+      chains.b.send(HolderChains.OTHER, source.outbox, RecoveryChain.COIN, message);
     }
+    chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, true));
+    chains.save();
+  }
+
+  @AfterEach
+  void restore() throws IOException {
+    chains.restore();
+  }
+
+  Stream<Named<Executable>> forgeries() {
+    return Stream.of(
+        named("a set that expires at 0", () -> forge(set(0, 1))),
+        named("a set with extreme stakes that never expires", () -> forge(set(-1, 3))),
+        named(
+            "the highest bundle number",
+            () -> forger.deliver(List.of(forger.noOpMessage(2)), (1L << 40) - 1)),
+        named("receipts", () -> forge(values.receipts())),
+        named("answers", () -> forge(values.answers())),
+        named("governance entries", () -> forge(values.governance())),
+        named("payouts", () -> forge(values.transfers())),
+        named("mints", () -> forge(mints.transfers())),
+        named("messages with the longest answers", () -> forge(values.messages(16_316))),
+        named("a flood", () -> forge(Collections.nCopies(FLOOD, dust()))),
+        named("dirty high bits and wrapped offsets", this::forgeDirtyBits));
+  }
+
+  @ParameterizedTest
+  @MethodSource("forgeries")
+  void everyReaderStillShowsTheStream(Executable forgery) throws Throwable {
+    forge(List.of(dust()));
+    forgery.execute();
+
+    assertAll(
+        this::assertAuditFindsTheForgery,
+        this::assertPortsShowTheStream,
+        () -> assertConnectorReads(bridge.a, FORGED),
+        () -> assertContains(TestCli.runFailing(command("recover status")), "DIVERGED"),
+        () ->
+            assertContains(
+                TestCli.runFailing(command("resume --at 71" + guardian)), "is not contained"),
+        () -> assertContains(run("pause --contract Inbox --dry-run" + guardian), "chain 72"),
+        () -> assertContains(run("token list"), "WB"),
+        () -> assertContains(run("release --list"), "Payout 1 on chain 71"),
+        () -> assertContains(run("message 71-72-1"), "executed"),
+        this::assertPriceShowsTheStream,
+        () -> run("validator fees --bridge-key " + VALIDATOR.address().toHex()),
+        () -> assertContains(bridge.run("claim --dry-run").text(), "Payout 1 on chain 71"),
+        () -> bridge.run("transfer --from 72 --amount 1 --dry-run").expect(1, "forgery"));
+
+    bridge.deliver(bridge.a.lastMessageId(bridge.b)).expect(0, "is delivered");
+    assertAuditFindsTheForgery();
+    assertConnectorReads(bridge.b, FORGED.reverse());
+  }
+
+  @Test
+  void aSetWhoseExpiryIsZeroHasExpired() throws Exception {
+    forge(set(0, 1));
+    assertContains(TestCli.runFailing(command("audit")), "1970-01-01");
+    bridge.run("transfer --from 71 --amount 1 --dry-run").expect(1, "1970-01-01");
+    bridge.deliver("72-71-2").expect(1, "expired on chain 71 at 1970-01-01");
+    assertContains(open(bridge.a).governance(List.of(FORGED.source())).toString(), "1970-01-01");
+  }
+
+  @Test
+  void forgedAnswersDoNotHideAKeptRefund() throws Exception {
+    chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, false));
+    String id = bridge.transfer("--from 71 --amount 1 --deadline 3600");
+    long index = Long.parseLong(id.substring("71-72-".length()));
+    chains.b.advanceTime(Duration.ofDays(1));
+    bridge.deliver(id).expect(0, "expired");
+    // The Inbox keeps the genuine answer, because the TokenBridge reverts while it arrives.
+    String address = origin.bridge.getContractAddress();
+    String code = origin.rpc.ask("eth_getCode", address, "latest");
+    origin.rpc.order("anvil_setCode", address, "0x60006000fd");
+    forger.deliver(forger.pending(), 1);
+    origin.rpc.order("anvil_setCode", address, code);
+
+    Bytes sender = values.deposit().sender();
+    forge(
+        List.of(
+            ForgedValues.failure(1, sender, Bytes.EMPTY),
+            ForgedValues.failure(index, sender, Bytes.EMPTY),
+            ForgedValues.failure(index, Bytes.fromHexString(Forger.ACCOUNT), Bytes.EMPTY)));
+
+    assertContains(bridge.run("claim --dry-run").text(), "retry the response to " + id);
+    bridge.run("claim " + id).expect(0, "done: retry the response to " + id);
+  }
+
+  @Test
+  void theConnectorReadsDelayedRefundsOfImpossibleIndexesOnVersion20() throws Exception {
+    try (HolderBridge old =
+            new HolderBridge(
+                chains,
+                ReleasedContracts.VERSION_2_0,
+                ContractsVersion.CURRENT,
+                HolderBridge.GWEI);
+        RecoveryChain to = new RecoveryChain(old.a.file());
+        RecoveryChain from = new RecoveryChain(old.b.file())) {
+      old.transfer("--from 71 --amount 1");
+      OutboxEntry deposit = sent(old.a, FORGED.reverse(), 1);
+      chains.a.asAdmin(to.bridge, to.bridge.setPaused(from.id, true));
+      OutboxEntry refund = ForgedValues.failure(-1, deposit.sender(), deposit.payload());
+      new Forger(from, to, List.of(VALIDATOR)).deliver(numbered(List.of(refund), 0), 1);
+
+      assertContains(TestCli.run(old.readOnlyCommand("release", "--list")), "Payout 1 on chain 71");
+      assertConnectorReads(old.a, FORGED);
+    }
+  }
+
+  private void assertPriceShowsTheStream() throws IOException {
+    if (open(bridge.a).inbox().stream(FORGED.source()).epoch().equals(ONE)) {
+      assertContains(run("price"), "From chain 72 to chain 71");
+    } else {
+      assertContains(TestCli.runFailing(command("price")), "is not in the source's registry");
+    }
+  }
+
+  private void assertAuditFindsTheForgery() {
+    assertContains(TestCli.runFailing(command("audit")), "did not match what chain 72 sent");
+  }
+
+  /** These are the reads behind the watcher and a node's REST API. */
+  private void assertPortsShowTheStream() throws IOException {
+    Deployment chain = open(bridge.a);
+    Snapshot snapshot = chain.pin(FORGED.source(), Snapshot.Scope.TOKENS);
+    assertEquals(snapshot.streams().accepted(), snapshot.readAccepted().position());
+    assertFalse(snapshot.accounts().delayedPayouts().isEmpty());
+    assertTrue(snapshot.lastCertificate().found().isPresent());
+    assertTrue(chain.inbox().trustedSet(FORGED.source()).isPresent());
+    var expiry = Optional.of(snapshot.trust().trustedUntil());
+    assertEquals(expiry, chain.inbox().trust(FORGED.source()).trustedUntil());
+    assertEquals(expiry, snapshot.summary().remoteSetExpiry());
+  }
+
+  private static void assertConnectorReads(HolderBridge.Side side, StreamId incoming)
+      throws IOException {
+    ChainFile file = ChainFile.read(side.file());
+    EvmOptions options =
+        new EvmOptions(
+            file.id(),
+            List.of(file.rpc()),
+            Optional.empty(),
+            file.outbox(),
+            file.inbox(),
+            file.registry(),
+            Optional.of(file.bridge()),
+            0,
+            Duration.ofHours(1),
+            RpcLimits.DEFAULT,
+            FeeOptions.DEFAULT);
+    try (EvmConnector connector =
+        new EvmConnector(
+            options,
+            FinalityProof.NODE_IS_TRUSTED,
+            new KeccakAccumulator(),
+            new CredentialsSigner(Wallet.testCredentials(HolderChains.OTHER)),
+            InstantSource.system())) {
+      InboxState inbox = connector.inbox(incoming, connector.heads().finalized().ref());
+      assertEquals(inbox, connector.confirmInbox(incoming, inbox));
+      assertTrue(connector.believed(incoming.source(), inbox).untilMillis().isPresent());
+      assertFalse(connector.inboxEvents(incoming, 1, inbox.at().number()).isEmpty());
+    }
+  }
+
+  /** Sets the top bit of each word that the Inbox hashes whole, but reads as a smaller type. */
+  private void forgeDirtyBits() throws Exception {
+    Inbox.Entry entry = InboxCalls.entry(dust().at(2, 0));
+    // The forger hashes these fields, while the call data is encoded from the original values.
+    entry.sender = Numeric.toHexStringWithPrefix(Numeric.toBigInt(entry.sender).setBit(255));
+    entry.recipient = Numeric.toHexStringWithPrefix(Numeric.toBigInt(entry.recipient).setBit(255));
+    entry.gasLimit = entry.gasLimit.setBit(255);
+    entry.flags = entry.flags.setBit(255);
+    entry.deadline = entry.deadline.setBit(255);
+    entry.fee = entry.fee.setBit(255);
+    forger.deliver(
+        List.of(entry),
+        2,
+        data -> {
+          ByteBuffer call = ByteBuffer.wrap(Numeric.hexStringToByteArray(data));
+          // The selector, three arguments, the array's length and one offset precede the entry.
+          IntStream.rangeClosed(1, 6).forEach(word -> call.put(4 + 32 * (5 + word), (byte) 0x80));
+          return Forger.withWrappedOffset(Numeric.toHexString(call.array()));
+        });
+  }
+
+  private void forge(List<OutboxEntry> entries) throws Exception {
+    long count = bridge.a.delivered(bridge.b);
+    forger.deliver(numbered(entries, count), count + 1);
+  }
+
+  /** Gives the entries the indexes that follow {@code count}. */
+  static List<Inbox.Entry> numbered(List<OutboxEntry> entries, long count) {
+    return IntStream.range(0, entries.size())
+        .mapToObj(i -> InboxCalls.entry(entries.get(i).at(count + 1 + i, 0)))
+        .toList();
+  }
+
+  private static List<OutboxEntry> set(long expiry, int size) {
+    return List.of(ForgedValues.set(2, expiry, VALIDATOR.address(), size));
+  }
+
+  private OutboxEntry dust() {
+    return ForgedValues.withAmount(values.transfer(), ONE);
+  }
+
+  private OutboxEntry sent(HolderBridge.Side side, StreamId stream, long index) throws IOException {
+    return open(side).history().entries(stream).at(index).entry();
+  }
+
+  private Deployment open(HolderBridge.Side side) throws IOException {
+    return opened.open(ChainFile.read(side.file()));
+  }
+
+  private String run(String line) {
+    return TestCli.run(command(line));
+  }
+
+  private String[] command(String line) {
+    return bridge.readOnlyCommand(line.split(" ", -1));
   }
 }

@@ -234,6 +234,15 @@ final class ManualBridge {
 
   /** Has Algorand accept an entry, with the hash of a bundle header in its certificate. */
   void accept(OutboxEntry entry, Hash32 header) throws IOException {
+    accept(entry, header, entry.index());
+  }
+
+  /** Has Algorand accept an entry with any unsigned bundle number. */
+  void accept(OutboxEntry entry, long sequence) throws IOException {
+    accept(entry, Hash32.ZERO, sequence);
+  }
+
+  private void accept(OutboxEntry entry, Hash32 header, long sequence) throws IOException {
     SourceBox state = source();
     ChainFile file = evm.chain().file();
     StakeTable table = algorand.reader().trustedTable(EVM, state).orElseThrow().table();
@@ -241,7 +250,7 @@ final class ManualBridge {
         apps.inbox()
             .accept(
                 admin,
-                certify(file, algorand.file(), entry, state.acc(), state.epoch(), header),
+                certify(file, algorand.file(), entry, state.acc(), state.epoch(), header, sequence),
                 table,
                 file.outbox()));
   }
@@ -279,7 +288,7 @@ final class ManualBridge {
 
   private static Delivery certify(
       ChainDescriptor from, ChainDescriptor to, OutboxEntry entry, Hash32 before, long epoch) {
-    return certify(from, to, entry, before, epoch, Hash32.ZERO);
+    return certify(from, to, entry, before, epoch, Hash32.ZERO, entry.index());
   }
 
   private static Delivery certify(
@@ -288,20 +297,21 @@ final class ManualBridge {
       OutboxEntry entry,
       Hash32 before,
       long epoch,
-      Hash32 header) {
+      Hash32 header,
+      long sequence) {
     StreamId stream = new StreamId(from.id(), to.id());
     long index = entry.index();
     Hash32 acc = new KeccakAccumulator().extend(stream, before, entry);
     byte[] text =
         new AttestationText(to.id(), to.inbox(), Optional.of(from.outbox()))
-            .of(stream, new Epoch(epoch), index, index, acc, header);
+            .of(stream, new Epoch(epoch), sequence, index, acc, header);
     return new Delivery(
         stream,
         index - 1,
         before,
         List.of(entry),
         new Epoch(epoch),
-        index,
+        sequence,
         header,
         Bytes.of(1),
         KEY.sign(text).compact());

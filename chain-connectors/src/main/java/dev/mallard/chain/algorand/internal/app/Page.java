@@ -35,7 +35,10 @@ public record Page(long number, List<Long> dues, Base base, Hash32 digest) {
             .mapToObj(i -> v.bytes(0).slice(Integer.BYTES * i, Integer.BYTES).toLong())
             .toList();
     return new Page(
-        number, dues, new Base(v.uint64(1), v.uint64(2), v.uint64(3), v.hash(4)), v.hash(5));
+        number,
+        dues,
+        new Base(v.uint64(1), SourceBox.cappedSequence(v.uint64(2)), v.uint64(3), v.hash(4)),
+        v.hash(5));
   }
 
   /** Returns the number of the page that covers an index. */

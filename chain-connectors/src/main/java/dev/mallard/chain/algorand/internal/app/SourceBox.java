@@ -10,6 +10,7 @@ import org.apache.tuweni.bytes.Bytes;
  * The Inbox's state of the stream from one chain. Times are in seconds.
  *
  * @param count the number of accepted entries, of which {@code pending} are not yet settled
+ * @param sequence the last bundle's number, {@linkplain #cappedSequence capped}
  * @param domain the EIP-712 domain of the stream's attestations
  * @param tableEnd the end of the trusting period
  * @param validators the size of the trusted set
@@ -38,6 +39,9 @@ public record SourceBox(
   /** The Inbox stores the hashes of this many of the newest entries. */
   public static final int RECENT_ENTRIES = 128;
 
+  /** The highest bundle number of an EVM Inbox, which no genuine stream reaches. */
+  private static final long SEQUENCE_MAX = (1L << 40) - 1;
+
   static final AbiTuple LAYOUT =
       AbiTuple.of(
           "(uint64,uint64,byte[32],byte[32],uint64,uint64,uint64,uint96,uint96"
@@ -48,7 +52,7 @@ public record SourceBox(
     AbiValues v = LAYOUT.decode(box);
     return new SourceBox(
         v.uint64(0),
-        v.uint64(1),
+        cappedSequence(v.uint64(1)),
         v.hash(2),
         v.hash(3),
         v.uint64(4),
@@ -65,6 +69,14 @@ public record SourceBox(
         v.uint64(15),
         v.uint64(16),
         v.uint64(17));
+  }
+
+  /**
+   * Caps an unsigned bundle number. A forged certificate can name any 64-bit number, which would
+   * otherwise be negative or overflow when a reader counts on from it.
+   */
+  public static long cappedSequence(long unsigned) {
+    return Long.compareUnsigned(unsigned, SEQUENCE_MAX) > 0 ? SEQUENCE_MAX : unsigned;
   }
 
   /** Returns whether settling an entry needs the {@linkplain Page#hashes hashes of its page}. */

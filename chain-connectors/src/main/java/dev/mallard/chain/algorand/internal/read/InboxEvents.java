@@ -8,6 +8,7 @@ import dev.mallard.chain.Outcome;
 import dev.mallard.chain.algorand.internal.abi.AbiValues;
 import dev.mallard.chain.algorand.internal.app.AppEvent;
 import dev.mallard.chain.algorand.internal.app.InboxClient;
+import dev.mallard.chain.algorand.internal.app.SourceBox;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
@@ -67,7 +68,7 @@ public final class InboxEvents {
                   block,
                   transaction,
                   accepted.firstIndex(),
-                  accepted.sequence(),
+                  SourceBox.cappedSequence(accepted.sequence()),
                   keyOfAccount.apply(logged.sender()),
                   List.of()));
       case AppEvent.Settled settled when settled.source().equals(remote) ->

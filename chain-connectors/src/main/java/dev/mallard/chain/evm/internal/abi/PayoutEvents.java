@@ -48,8 +48,9 @@ public record PayoutEvents(BridgeAddress bridge) {
    */
   public List<LogRecord> read(RpcResponse response, Hash32 other) throws EndpointFaultException {
     return LogRecord.read(response, bridge, EVENTS).stream()
-        .filter(log -> !(isDelay(log) || isPaidRefund(log)) || log.topics().get(1).equals(other))
-        .filter(log -> !isPaidRefund(log) || hasValidIndex(log))
+        .filter(log ->
+            !(isDelay(log) || isPaidRefund(log))
+                || (log.topics().get(1).equals(other) && hasValidIndex(log)))
         .toList();
   }
 
@@ -62,7 +63,8 @@ public record PayoutEvents(BridgeAddress bridge) {
   }
 
   /**
-   * Older contracts refund any index that a Byzantine chain names; the endpoint is not at fault.
+   * Older contracts pay or delay a refund for any index that a Byzantine chain names; the endpoint
+   * is not at fault.
    */
   private static boolean hasValidIndex(LogRecord log) {
     try {

@@ -1,0 +1,120 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.TestCli.assertContains;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.client.NodeApi;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.family.Access;
+import dev.mallard.family.Chains;
+import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.NetworkStarter;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.localnet.state.NetworkPlan;
+import dev.mallard.testnet.localnet.state.NetworkState;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Delivers all {@link ForgedValues} to the chain of a running node. */
+@Tag("system")
+final class ForgedValuesNodeTest {
+  private static final StreamId REVERSE = StreamId.parse("31337-31338");
+
+  @AutoClose private LocalNetwork network;
+  @AutoClose private RecoveryChain origin;
+  @AutoClose private RecoveryChain source;
+  @AutoClose private final Chains chains = new Chains(Access.COMMAND);
+  private NetworkState.Node node;
+
+  @BeforeEach
+  void start(@TempDir Path temp) throws IOException {
+    NetworkFolder folder = new NetworkFolder(temp.resolve("net"));
+    network = NetworkStarter.start(NetworkPlan.of(folder, "1/1"), _ -> {}, _ -> {});
+    origin = new RecoveryChain(folder, REVERSE.source().value());
+    source = new RecoveryChain(folder, REVERSE.destination().value());
+    node = network.state().nodes().getFirst();
+    network.killNode(1, 0);
+  }
+
+  @Test
+  void theNodeKeepsIndexingAndCertifyingTheReverseStreamAcrossARestart() throws Exception {
+    TestCli.run(command("transfer --amount 1 --from 31337"));
+    TestCli.run(command("transfer --amount 1 --from 31338"));
+    ForgedValues values = new ForgedValues(first(REVERSE.reverse()), first(REVERSE));
+    Forger forger = new Forger(source, origin, List.of(source.key(0)));
+    List<List<OutboxEntry>> deliveries =
+        List.of(
+            values.receipts(),
+            values.answers(),
+            values.governance(),
+            values.transfers(),
+            List.of(ForgedValues.set(2, -1, source.key(0).address(), 700)),
+            values.messages(16_316),
+            List.of(ForgedValues.set(3, 0, source.key(0).address(), 1)));
+    long count = 0;
+    long sequence = (1L << 40) - deliveries.size();
+    for (List<OutboxEntry> entries : deliveries) {
+      forger.deliver(ForgedValuesTest.numbered(entries, count), sequence++);
+      count += entries.size();
+    }
+    long sent = origin.outbox.stream(source.id).send().component1().longValueExact();
+    MessageId last = new MessageId(REVERSE, sent);
+
+    assertServes(last);
+    network.killNode(0, 0);
+    network.restartNode(0, 0);
+    assertServes(last);
+
+    assertContains(TestCli.output(command("status")), "1970-01-01");
+    assertContains(TestCli.runFailing(command("doctor")), "1970-01-01");
+    assertContains(TestCli.output("check", "--live", "--config", node.config()), "of epoch 3");
+    assertContains(
+        TestCli.run(command("deliver " + last + " --node " + node.restUrl())), "is delivered");
+  }
+
+  private void assertServes(MessageId last) throws IOException {
+    NodeApi api = network.api(node);
+    network.await(
+        "the node certifies and indexes " + last,
+        () ->
+            api.message(last.toString())
+                .filter(it -> it.toString().contains("\"certified\""))
+                .isPresent());
+    network.await("the node reports the expiry", () -> api.notReadyReason().contains("1970-01-01"));
+    for (String path :
+        List.of(
+            "status",
+            "streams",
+            "peers",
+            "governance",
+            "escrow",
+            "deployment",
+            "messages",
+            "transfers?account=" + Forger.ACCOUNT,
+            "quote?from=31337&to=31338&amount=1&token=" + RecoveryChain.NATIVE,
+            "messages/31337-31338-1",
+            "messages/31337-31338-1/details")) {
+      assertFalse(api.read("/v1/" + path).isEmpty(), path);
+    }
+    assertTrue(api.isLive());
+  }
+
+  private OutboxEntry first(StreamId stream) throws IOException {
+    ChainFile file = ChainFile.read(network.folder().chainFile(stream.source().value()));
+    return chains.open(file).history().entries(stream).at(1).entry();
+  }
+
+  private String[] command(String line) {
+    return (line + " --dir " + network.folder().root()).split(" ", -1);
+  }
+}
