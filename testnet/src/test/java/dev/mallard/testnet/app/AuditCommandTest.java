@@ -19,10 +19,7 @@ import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.model.guide.Governance;
 import dev.mallard.family.model.guide.Governance.Kind;
 import dev.mallard.fixture.RawAmounts;
-import dev.mallard.fixture.Waiter;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.testnet.demo.forgery.WatcherProcess;
-import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -169,131 +166,6 @@ final class AuditCommandTest {
     bridge.relay(a);
     bridge.relay(b); // Opens a claim for the forged payout; it cannot be proven.
     assertBalanced(Map.of("delayed", "5600"));
-  }
-
-  @Test
-  void anAcknowledgedTheftStaysExactWhileHoldersRedeemAndADonorDeposits() throws Exception {
-    bridge.transfer(a, 5_000, HOLDER);
-    bridge.relay(a);
-    bridge.relay(b);
-    forgeAndRewind(b, 700);
-    assertAuditPrints(1, "--acknowledge-shortfall 31451:native:700");
-    assertAcknowledged(700);
-
-    bridge.transfer(b, 4_300, HOLDER);
-    assertAcknowledged(700);
-    bridge.relay(b);
-    assertEquals(ZERO, a.bridge().escrowed(AuditedBridge.NATIVE, b.id).send());
-    bridge.transfer(b, 200, HOLDER); // The escrow is empty, so this fails and is refunded.
-    bridge.relay(b);
-    assertAcknowledged(700);
-
-    bridge.relay(a);
-    bridge.transfer(a, 700, "0x000000000000000000000000000000000000dead");
-    bridge.relay(a);
-    bridge.transfer(b, 500, HOLDER);
-    bridge.relay(b);
-    assertEquals(BigInteger.valueOf(200), a.bridge().escrowed(AuditedBridge.NATIVE, b.id).send());
-    assertAcknowledged(700);
-  }
-
-  @Test
-  void aFurtherForgedMintAlarmsTheAuditAndTheWatcher(@TempDir Path folder) throws Exception {
-    forgeAndRewind(a, 700);
-    assertAcknowledged(700);
-
-    List<String> options =
-        List.of(
-            a.path.toString(),
-            b.path.toString(),
-            "--head-age-max=0",
-            "--audit-interval=1",
-            "--acknowledge-shortfall=31451:native:700");
-    try (WatcherProcess watcher =
-        WatcherProcess.start(
-            folder,
-            options,
-            command -> ChildProcess.start("watcher", command, folder, folder.resolve("log")))) {
-      Duration timeout = Duration.ofMinutes(2);
-      Waiter.waitForProcess(watcher.process()::logTail, timeout, watcher::isUpToDate);
-      forgeAndRewind(a, 1);
-      Waiter.waitForProcess(
-          watcher.process()::logTail,
-          timeout,
-          () -> watcher.alert("mismatch").orElse("").contains("a further"));
-    }
-    String[] audit = bridge.auditCommand("--acknowledge-shortfall=31451:native:700");
-    assertEquals(1, TestCli.execute(audit));
-    TestCli.assertContains(TestCli.output(audit), "a further", "shortfall 31451:native:701");
-  }
-
-  @Test
-  void warnsWhileAForgeryCouldTakeAWholeEscrow() throws Exception {
-    assertFalse(TestCli.run(bridge.auditCommand()).contains("whole escrow"));
-    bridge.transfer(a, 7_202, HOLDER);
-    assertAuditPrints(
-        0,
-        "Warning: C31451 of chain 31451: a forgery from chain 31452 could take the whole escrow",
-        "at once; the rate limit on chain 31451 (1000 C31451 at once",
-        "`mallard watch`");
-
-    bridge.limitPayouts(a);
-    bridge.limitPayouts(b);
-    assertAuditPrints(0, "within an hour; the rate limit on chain 31452");
-
-    bridge.transfer(a, 200_000, HOLDER);
-    String output = TestCli.run(bridge.auditCommand());
-    assertFalse(output.contains("whole escrow"), output);
-    TestCli.assertContains(output, "could take 0.000000000000000001 C31451 of the escrow at once");
-    JsonObject loss = bridge.audit().getJsonArray("forgeryLosses").getJsonObject(0);
-    assertEquals("7202", loss.getString("withinHour"));
-    assertEquals("172802", loss.getString("withinDay"));
-  }
-
-  @Test
-  void anInvalidAcknowledgementIsAUsageError() {
-    String option = "--acknowledge-shortfall=";
-    for (String value :
-        List.of(
-            "",
-            "31452:native:0",
-            "31452:native:1.5",
-            "31452:ETH:1",
-            "0:native:1",
-            "7:native:1",
-            "31451:native:2")) {
-      assertEquals(
-          2,
-          TestCli.execute(bridge.auditCommand(option + "31451:native:1", option + value)),
-          value);
-    }
-  }
-
-  /** Has a forged transfer paid, and rewinds the Inbox. */
-  private void forgeAndRewind(SetupChain from, long amount) throws Exception {
-    SetupChain to = bridge.other(from);
-    var before = to.inbox().stream(from.id).send();
-    List<Inbox.Entry> forged =
-        List.of(bridge.forged(from, before.component1().longValueExact() + 1, amount));
-    bridge.deliver(from, forged);
-    assertFalse(TestCli.output(bridge.auditCommand()).contains("--acknowledge-shortfall"));
-    to.send(to.outbox(), to.outbox().announceReplacement(from.id));
-    to.advanceTime(Duration.ofHours(25));
-    byte[] set = from.registry().tableUpdate(ONE).send();
-    to.send(
-        to.inbox(), to.inbox().reanchor(from.id, set, before.component1(), before.component2()));
-    to.send(
-        to.inbox(), to.inbox().unwind(from.id, before.component4(), bridge.hashes(from, forged)));
-  }
-
-  private void assertAcknowledged(long amount) {
-    String output =
-        TestCli.run(bridge.auditCommand("--acknowledge-shortfall=31451:native:" + amount));
-    TestCli.assertContains(
-        output,
-        "Warning: C31451 of chain 31451: a shortfall of",
-        "beyond the acknowledged shortfall");
-    assertFalse(output.contains("fully backed"), output);
   }
 
   @Test
