@@ -171,6 +171,22 @@ final class StandingProofsTest extends StreamWatchTestBase {
   }
 
   @Test
+  void theActiveProofOfAnOlderReleaseKeepsItsAlertAndItsFile() throws IOException {
+    forgeConflict();
+    run(20, 1);
+    Files.delete(store.path("proofs-1-2"));
+    inbox.isDown = true;
+    restart();
+    run(20, 1);
+    assertAlerts(FORGERY);
+    inbox.isDown = false;
+    inbox.isPaused = false;
+    run(30, 2);
+    assertEquals(1, announcedForgeries());
+    assertEquals(1, evidence().size());
+  }
+
+  @Test
   void evidenceFromBeforeARewindStaysResolved() throws IOException {
     deliverEarly();
     inbox.rewind(inbox.accepted);

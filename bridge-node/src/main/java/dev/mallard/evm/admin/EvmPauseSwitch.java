@@ -35,6 +35,7 @@ public final class EvmPauseSwitch {
   private static final long PAUSE_GAS = 250_000;
 
   private static final long RESUME_GAS = 60_000;
+  private static final int SELECTOR_BYTES = 4;
 
   /**
    * The age of the newest block, in seconds, beyond which the chain counts as idle. Contract calls
@@ -148,7 +149,7 @@ public final class EvmPauseSwitch {
     }
     BigInteger now = ChainTime.now(chain);
     BigInteger fresh = ChainTime.newest(chain).add(IDLE_SECONDS);
-    if (fresh.compareTo(now) < 0 && !lastsBeyond(now)) {
+    if (fresh.compareTo(now) < 0 && !lastsBeyond(now) && !coolsDownBeyond(refusal.get(), now)) {
       return List.of(ChainTime.planBlockAt(wallet, fresh), pause);
     }
     if (isPaused()) {
@@ -185,6 +186,15 @@ public final class EvmPauseSwitch {
   private static boolean isCooldown(RefusedException refusal) {
     byte[] data = refusal.revertData();
     return data.length == 0 || new ContractErrors().nameOf(data).equals("PausedTooRecently");
+  }
+
+  /** Returns whether the contract is not paused, and names a later end of its cooldown. */
+  private boolean coolsDownBeyond(RefusedException refusal, BigInteger time) throws IOException {
+    byte[] data = refusal.revertData();
+    return isCooldown(refusal)
+        && data.length > SELECTOR_BYTES
+        && new BigInteger(1, data, SELECTOR_BYTES, data.length - SELECTOR_BYTES).compareTo(time) > 0
+        && !isPaused();
   }
 
   private boolean lastsBeyond(BigInteger time) throws IOException {

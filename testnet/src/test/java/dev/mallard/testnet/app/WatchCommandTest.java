@@ -236,6 +236,57 @@ final class WatchCommandTest {
   }
 
   @Test
+  void aNewWatcherPausesAPayoutWhoseSetExpiredAtTimeZero() throws Exception {
+    byte[] backdated = ByteBuffer.wrap(foreignSet()).putLong(9, 0).array();
+    Inbox.Entry set = entry(OutboxEntry.SYSTEM, Bytes.wrap(backdated));
+    set =
+        new Inbox.Entry(
+            BigInteger.valueOf(3),
+            set.sender,
+            set.recipient,
+            set.gasLimit,
+            set.flags,
+            set.deadline,
+            set.fee,
+            set.payload);
+    bridge.deliver(a, List.of(forge(Forgery.PAYOUT), set));
+    assertEquals(BigInteger.ZERO, b.inbox().tableEnd(a.id).send());
+    for (int polls = 0; polls < 2; polls++) {
+      a.advanceTime(HOUR);
+      b.advanceTime(HOUR);
+      watcher.pollFirst(chains.open(b.file()).time());
+    }
+    assertTrue(isPaused(), watcher.alerts()::toString);
+  }
+
+  @Test
+  void aWrongRpcAtTheFirstStartCausesNoPause() throws Exception {
+    for (String ofA : List.of("-", "-", "+", "-")) {
+      assertFalse(isPaused());
+      bridge.transfer(a, 600, HOLDER);
+      bridge.relay(a);
+      watcher.close();
+      watcher =
+          new SteppedWatcher(
+              folder,
+              chains,
+              List.of(
+                  endpoints(a, ofA, b),
+                  new WatchedEndpoints(List.of(b.file()), Optional.of(guardianKey()))),
+              1,
+              Duration.ZERO,
+              Optional.of(SteppedWatcher.MARGIN),
+              chains.open(b.file()).time());
+      Instant start = chains.open(b.file()).time();
+      for (int seconds = 0; seconds <= 40; seconds += 20) {
+        watcher.pollFirst(start.plusSeconds(seconds));
+      }
+      assertEquals(ofA.equals("-"), watcher.alerts().containsKey("unchecked"));
+    }
+    assertTrue(isPaused(), "the third start has read both chains");
+  }
+
+  @Test
   void aFalseBundleNumberIsAnAlert() throws Exception {
     bridge.sendInOneBlock(3);
     bridge.relay(a);

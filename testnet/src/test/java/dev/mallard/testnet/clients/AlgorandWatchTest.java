@@ -13,11 +13,16 @@ import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.pause.Part;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.demo.forgery.WatcherProcess;
+import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.localnet.process.ChildProcess;
+import dev.mallard.watch.SteppedWatcher;
+import dev.mallard.watch.WatchedEndpoints;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -109,6 +114,99 @@ class AlgorandWatchTest extends AlgorandAuditTestBase {
     cli.expect(0, "council call TokenBridge.cancel " + payout + " --at 4160" + bridge.asAdmin);
     await(() -> watcher.lacksAlert("forged_payouts"));
     assertEquals(amount(ALGO, 300), row(audit(), ALGO).origin().escrow());
+  }
+
+  @Test
+  void anEarlyDeliveryStaysProvenUntilItIsDismissed() throws IOException {
+    toAlgorand(ALGO, 1, Fate.ARRIVES);
+    bridge.deliverToAlgorand();
+    OutboxEntry last = bridge.evm.sent().getLast().entry();
+    bridge.accept(
+        new OutboxEntry(
+            last.index() + 1,
+            last.sender(),
+            last.recipient(),
+            last.gasLimit(),
+            last.flags(),
+            last.deadlineSeconds(),
+            last.fee(),
+            last.payload()));
+    try (SteppedWatcher stepped = guardAlgorand(evmFile(), Optional.empty())) {
+      pollLater(stepped);
+      pollLater(stepped);
+      assertTrue(isPaused(proxied(), ManualBridge.EVM), stepped.alerts()::toString);
+      toAlgorand(ALGO, 1, Fate.ARRIVES);
+      assertEquals(last.index() + 1, pollLater(stepped), "the entry is genuine now");
+    }
+    bridge.run(List.of(bridge.apps.inbox().resume(bridge.admin, ManualBridge.EVM)));
+    try (SteppedWatcher stepped = guardAlgorand(evmFile(), Optional.empty())) {
+      pollLater(stepped);
+      assertTrue(
+          stepped.alerts().getOrDefault("not_paused", "").contains("too recent"),
+          stepped.alerts()::toString);
+      bridge.advanceTime(Duration.ofDays(1));
+      pollLater(stepped);
+      assertTrue(isPaused(proxied(), ManualBridge.EVM), stepped.alerts()::toString);
+      cli.expect(0, "recover dismiss --yes --evidence " + temp.resolve("data"));
+      pollLater(stepped);
+      assertFalse(stepped.alerts().containsKey("forgery"));
+    }
+  }
+
+  @Test
+  void aWrongRpcAtTheFirstStartCausesNoPause() throws IOException {
+    Path otherFolder = Files.createDirectory(temp.resolve("other"));
+    try (AnvilChain other = AnvilChain.start(new RsmId(7), 0, 1, 2, otherFolder)) {
+      ChainDescriptor wrong = evmFile().withRpc(other.rpcUrl());
+      for (ChainDescriptor source : List.of(wrong, evmFile(), wrong)) {
+        assertFalse(isPaused(proxied(), ManualBridge.EVM));
+        toAlgorand(ALGO, 1, Fate.ARRIVES);
+        bridge.deliverToAlgorand();
+        finalizeEvm();
+        try (SteppedWatcher stepped = guardAlgorand(source, Optional.of(SteppedWatcher.MARGIN))) {
+          Instant start = bridge.algorand.time();
+          for (int seconds = 0; seconds <= 40; seconds += 20) {
+            stepped.pollFirst(start.plusSeconds(seconds));
+          }
+          assertEquals(source.equals(wrong), stepped.alerts().containsKey("unchecked"));
+        }
+      }
+    }
+    assertTrue(isPaused(proxied(), ManualBridge.EVM), "the second start has read both chains");
+  }
+
+  /** The programs of 0.3.0 still pay a pending transfer after the expiry. */
+  @Test
+  void aNewWatcherPausesAnExpiredSetOnlyIfItsEntriesCanStillPay() throws IOException {
+    toAlgorand(ALGO, 1, Fate.ARRIVES);
+    bridge.accept(withAmount(bridge.evm.sent().getLast().entry(), amount(ALGO, 300)));
+    bridge.advanceTime(Duration.ofDays(40));
+    try (SteppedWatcher stepped = guardAlgorand(evmFile(), Optional.empty())) {
+      pollLater(stepped);
+      assertTrue(stepped.alerts().containsKey("forgery"));
+      assertEquals(generation().equals(Generation.V0_3_0), isPaused(proxied(), ManualBridge.EVM));
+    }
+  }
+
+  private SteppedWatcher guardAlgorand(ChainDescriptor source, Optional<Duration> pauseUnchecked)
+      throws IOException {
+    return new SteppedWatcher(
+        temp.resolve("data"),
+        chains,
+        List.of(
+            new WatchedEndpoints(List.of(source), Optional.empty()),
+            new WatchedEndpoints(List.of(bridge.algorand.file()), Optional.of(FolderCli.key(0)))),
+        1,
+        Duration.ZERO,
+        pauseUnchecked,
+        bridge.algorand.time());
+  }
+
+  /** Passes more time than the hour by which anvil's clock is behind algod's. */
+  private long pollLater(SteppedWatcher stepped) throws IOException {
+    bridge.advanceTime(Duration.ofHours(2));
+    finalizeEvm();
+    return stepped.pollFirst(bridge.algorand.time());
   }
 
   @Test

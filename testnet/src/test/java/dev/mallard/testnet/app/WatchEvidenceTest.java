@@ -1,0 +1,181 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.AuditedBridge.HOLDER;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.app.cli.governance.EvidenceOptions;
+import dev.mallard.family.Access;
+import dev.mallard.family.Chains;
+import dev.mallard.family.model.stream.StandingProof;
+import dev.mallard.watch.SteppedWatcher;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** Tests on real contracts how long a watcher's proof stands. Chain A delivers an entry early. */
+@Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class WatchEvidenceTest {
+  @AutoClose private final Chains chains = new Chains(Access.COMMAND);
+  @AutoClose private AuditedBridge bridge;
+  private SetupChain a;
+  private SetupChain b;
+  private Path folder;
+  private SteppedWatcher watcher;
+
+  @BeforeAll
+  void start(@TempDir Path temp) throws Exception {
+    bridge = new AuditedBridge(temp, 2, "--notice-days=1");
+    a = bridge.a;
+    b = bridge.b;
+    bridge.transfer(a, 5_000, HOLDER);
+    bridge.relay(a);
+    bridge.limitPayouts(b);
+  }
+
+  @BeforeEach
+  void deliverEarly(@TempDir Path temp) throws Exception {
+    bridge.reset();
+    folder = temp;
+    watcher = WatchCommandTest.guard(bridge, chains, folder, WatchCommandTest.guardianKey());
+    String snapshot = a.rpc.ask("evm_snapshot");
+    bridge.sendInOneBlock(1);
+    bridge.relay(a);
+    a.rpc.order("evm_revert", snapshot);
+    poll();
+    assertTrue(b.bridge().isPaused(a.id).send());
+    bridge.sendInOneBlock(1);
+    assertTrue(poll().containsKey("forgery"));
+    assertEquals(2, watcher.pollFirst(chains.open(b.file()).time()), "the entry is genuine now");
+  }
+
+  @AfterEach
+  void closeWatcher() throws IOException {
+    watcher.close();
+  }
+
+  /** Polls twice, so that the clock margin passes. */
+  private Map<String, String> poll() throws IOException {
+    for (int polls = 0; polls < 2; polls++) {
+      advance(Duration.ofMinutes(5));
+      watcher.pollFirst(chains.open(b.file()).time());
+    }
+    return watcher.alerts();
+  }
+
+  private void advance(Duration time) throws IOException {
+    a.advanceTime(time);
+    b.advanceTime(time);
+  }
+
+  private List<StandingProof> standing(Path data) throws IOException {
+    return CommandLine.populateCommand(new EvidenceOptions(), "--evidence=" + data)
+        .standing(chains.open(a.file()), chains.open(b.file()));
+  }
+
+  private String dismiss(String... options) {
+    return TestCli.output(
+        Stream.concat(
+                Stream.of(
+                    "recover",
+                    "dismiss",
+                    "--chain=" + a.path,
+                    "--chain=" + b.path,
+                    "--evidence=" + folder),
+                Stream.of(options))
+            .toArray(String[]::new));
+  }
+
+  @Test
+  void aForgeryInTheCooldownPausesTheInboxAndHasItsOwnProof() throws Exception {
+    b.send(b.bridge(), b.bridge().setPaused(a.id, false));
+    bridge.deliver(a, List.of(bridge.forged(a, 3, 900_000)));
+    Map<String, String> alerts = poll();
+    assertTrue(b.inbox().isPaused(a.id).send(), alerts::toString);
+    assertTrue(alerts.keySet().containsAll(List.of("forged_payouts", "not_paused")));
+    List<StandingProof> proofs = standing(folder);
+    assertEquals(List.of(2L, 3L), proofs.stream().map(one -> one.accepted().last()).toList());
+    advance(Duration.ofHours(9));
+    assertFalse(poll().containsKey("not_paused"));
+    assertTrue(b.bridge().isPaused(a.id).send());
+
+    TestCli.assertContains(dismiss("--yes"), "name one with --proof");
+    TestCli.assertContains(dismiss("--yes", "--proof=" + proofs.getFirst().file()), "Dismissed");
+    assertEquals(proofs.subList(1, 2), standing(folder));
+  }
+
+  @Test
+  void aRewindOfNoEntriesEndsTheProofButARenewalDoesNot() throws Exception {
+    b.send(b.bridge(), b.bridge().setPaused(a.id, false));
+    a.endEpoch();
+    byte[] set = a.registry().tableUpdate(BigInteger.TWO).send();
+    passNotice();
+    b.send(b.inbox(), b.inbox().renewTable(a.id, set));
+    assertEquals(1, standing(folder).size());
+    assertTrue(poll().containsKey("forgery"));
+
+    passNotice();
+    b.send(b.inbox(), b.inbox().reanchor(a.id, set, BigInteger.TWO, BigInteger.TWO));
+    assertEquals(List.of(), standing(folder), "before the watcher has seen the rewind");
+    assertFalse(poll().containsKey("forgery"));
+    assertFalse(b.bridge().isPaused(a.id).send() || b.inbox().isPaused(a.id).send());
+  }
+
+  private void passNotice() throws Exception {
+    b.send(b.outbox(), b.outbox().announceReplacement(a.id));
+    advance(Duration.ofHours(25));
+  }
+
+  @Test
+  void aDismissalNeedsAConfirmationAndReachesTheRunningWatcher() throws Exception {
+    TestCli.assertContains(dismiss(), "had sent only 1", "add --yes");
+    TestCli.assertContains(dismiss("--yes", "--proof=other.json"), "not the file of a standing");
+    Path file = standing(folder).getFirst().file();
+    TestCli.assertContains(dismiss("--yes"), "Dismissed " + file);
+    assertFalse(poll().containsKey("forgery"));
+    assertTrue(Files.exists(file));
+    TestCli.assertContains(dismiss(), "No proof stands");
+  }
+
+  @Test
+  void aWrongOrDamagedFolderIsRefused(@TempDir Path copy) throws Exception {
+    assertRefused(copy.resolve("missing"), "is not a folder");
+    assertRefused(copy, "has no watcher.json");
+    String identity = Files.readString(folder.resolve("watcher.json"));
+    Files.writeString(
+        copy.resolve("watcher.json"), identity.replace(b.file().inbox().toHex(), HOLDER));
+    assertRefused(copy, "another bridge");
+    Files.writeString(copy.resolve("watcher.json"), identity);
+    Path file = standing(folder).getFirst().file();
+    Path copied = Files.copy(file, copy.resolve(file.getFileName()));
+    assertEquals(copied, standing(copy).getFirst().file());
+    JsonObject withoutFindings = new JsonObject(Files.readString(file));
+    withoutFindings.getJsonObject("proof").getJsonArray("findings").clear();
+    for (String damaged : List.of("", "null", "{}", withoutFindings.encode())) {
+      Files.writeString(copied, damaged);
+      assertRefused(copy, copied + " is damaged");
+    }
+  }
+
+  private void assertRefused(Path data, String error) {
+    TestCli.assertContains(assertThrows(IOException.class, () -> standing(data)).toString(), error);
+  }
+}
