@@ -450,8 +450,21 @@ public final class Connection {
           (here.file().title() + " has registered the other chain.")
               + " Next: the administrator there runs this command too.");
     }
+    if (isDone) {
+      printForgeryPrecautions();
+    }
     printRemainingPowers(isHandingOver);
     return end;
+  }
+
+  private void printForgeryPrecautions() {
+    dialog.println(
+        "Before users deposit, run `mallard watch` with the guardian's key. It pauses payouts if"
+            + " validators forge a transfer; see docs/operate/WATCHER.md.");
+    dialog.println(
+        "A forgery can take a rate limit's whole capacity at once, before any pause, and without a"
+            + " limit the whole escrow. Keep each capacity well below its escrow with"
+            + " `mallard token limit`; `mallard audit` shows both.");
   }
 
   private Result linkGateways(Side side) throws IOException {

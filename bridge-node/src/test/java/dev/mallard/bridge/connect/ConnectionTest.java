@@ -73,6 +73,19 @@ final class ConnectionTest {
   }
 
   @Test
+  void eachAdministratorsLastRunLeadsToTheWatcherAndTheLimits() throws IOException {
+    assertThrows(IOException.class, () -> runAs(algorand, USUAL));
+    assertFalse(runAs(evm, USUAL).contains("mallard watch"));
+    for (String output : List.of(runAs(algorand, USUAL), runAs(evm, HAND_OVER))) {
+      for (String advice :
+          List.of(
+              "`mallard watch`", "capacity at once", "`mallard token limit`", "`mallard audit`")) {
+        assertTrue(output.contains(advice), output);
+      }
+    }
+  }
+
+  @Test
   void twoAdministratorsRegisterTheSetOfTheStreamsFirstEpoch() throws IOException {
     assertThrows(IOException.class, () -> runAs(algorand, USUAL));
     algorand.epoch = 2;

@@ -30,7 +30,8 @@ import java.util.stream.Stream;
 final class OwnBridgeTutorial {
   private static final int COMMANDS_MAX = 14;
   private static final List<String> PORTS =
-      List.of("8545 8546 8081 8082 4001 7001 7002 7003 7004 8001 8002 8003 8004".split(" "));
+      List.of(
+          "8545 8546 8081 8082 4001 7001 7002 7003 7004 8001 8002 8003 8004 8005 8006".split(" "));
   private static final Pattern FINGERPRINT = Pattern.compile("Fingerprint: sha256=([0-9a-f]{64})");
 
   /** Enters an organisation's folder, or runs {@code mallard} without a path that leaves it. */
@@ -42,7 +43,7 @@ final class OwnBridgeTutorial {
       """
       #!/bin/sh
       echo "$1" >> "$HOME/commands"
-      case $1 in deploy | validator | connect | transfer) set -- "$@" --yes ;; esac
+      case $1 in deploy | validator | connect | transfer | token) set -- "$@" --yes ;; esac
       exec PROGRAM "$@"
       """;
 
@@ -54,6 +55,7 @@ final class OwnBridgeTutorial {
   private final List<Step> announce = page.take("2.");
   private final List<Step> register = new ArrayList<>(page.take("3."));
   private final List<Step> connect = new ArrayList<>(page.take("4."));
+  private final List<Step> protect = new ArrayList<>(page.take("7."));
   private final List<Step> cleanUp = page.take("Clean up");
   private final List<Step> algorand = page.take("With Algorand");
   private final List<Step> use = page.takeRest();
@@ -64,12 +66,13 @@ final class OwnBridgeTutorial {
 
   /** Applies the changes of the page's section on Algorand. */
   OwnBridgeTutorial withAlgorand() {
-    assertEquals(5, algorand.size());
+    assertEquals(6, algorand.size());
     prepare.add(algorand.get(0));
     deploy.set(1, algorand.get(1));
     register.set(1, algorand.get(2));
     connect.set(0, algorand.get(3));
     connect.set(1, algorand.get(4));
+    protect.set(0, algorand.get(5));
     return this;
   }
 
@@ -98,6 +101,7 @@ final class OwnBridgeTutorial {
 
       List<String> counted = Files.readAllLines(commands);
       assertTrue(counted.size() <= COMMANDS_MAX, counted::toString);
+      first.run(protect);
       TestCli.run("audit", "--dir", home.resolve("rehearsal/user").toString());
       first.run(cleanUp);
     }
