@@ -45,6 +45,8 @@ public final class SendingCommand {
           "--dry-run",
           "--json",
           "--wait",
+          "--interval",
+          "--confirm",
           "--timeout",
           "--node",
           "--proxy",

@@ -6,12 +6,15 @@ import dev.mallard.family.model.connect.Administrator;
 import dev.mallard.family.model.guide.Governance;
 import dev.mallard.family.model.pause.Part;
 import dev.mallard.family.model.pause.Pause;
+import dev.mallard.family.model.recover.RecoveryFacts;
+import dev.mallard.family.model.stream.StandingProof;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -93,4 +96,15 @@ public interface Deployment extends AutoCloseable {
    * OutboxPort#destinations}.
    */
   Pause pause(Part part, BigInteger remote) throws IOException;
+
+  /**
+   * Reads the state of the recovery of the stream from a chain. Returns empty, without a request,
+   * unless {@code mallard recover} serves that stream.
+   *
+   * @param proofs the watchers' standing proofs about the stream
+   */
+  default Optional<RecoveryFacts> recovery(
+      Chains chains, ChainDescriptor source, List<StandingProof> proofs) throws IOException {
+    return Optional.empty();
+  }
 }

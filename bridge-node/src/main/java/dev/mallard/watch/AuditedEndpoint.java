@@ -149,7 +149,7 @@ final class AuditedEndpoint {
                     + source.label()
                     + " has it in "
                     + (expected.isPresent() ? "bundle " + expected.getAsLong() : "an earlier one")),
-            "no payout is forged, but the signers can forge one: see \"Recovery after a forgery\" in docs/reference/SECURITY.md");
+            "no payout is forged, but the signers can forge one: see docs/operate/RECOVERY.md");
     saved = new Saved(known, Optional.of(alert));
   }
 }

@@ -207,6 +207,12 @@ final class InboxQuorum {
     return shows(ChainView.Observation::isPaused);
   }
 
+  /** Returns the time until which a quorum shows that payouts are paused or held. */
+  Optional<Instant> pausedUntil() {
+    long end = reached(one -> one.seen().pausedUntil().map(Instant::getEpochSecond).orElse(0L));
+    return end > 0 && isPaused() ? Optional.of(Instant.ofEpochSecond(end)) : Optional.empty();
+  }
+
   boolean isInboxPaused() {
     return shows(ChainView.Observation::isInboxPaused);
   }

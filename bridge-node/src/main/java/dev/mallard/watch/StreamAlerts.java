@@ -3,6 +3,7 @@ package dev.mallard.watch;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.family.model.audit.WaitingPayout;
+import dev.mallard.text.ShellWord;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -41,15 +42,14 @@ record StreamAlerts(WatchedStream stream, Path folder) {
             + recover("dismiss"));
   }
 
-  private String recover(String verb) {
-    String path = folder.toString();
-    String quoted = path.matches("[\\w./-]+") ? path : "'" + path.replace("'", "'\\''") + "'";
+  /** Returns a subcommand of {@code mallard recover} for this stream and watcher. */
+  String recover(String verb) {
     return "`mallard recover "
         + verb
         + " --from "
         + stream.id().source()
         + " --evidence "
-        + quoted
+        + ShellWord.of(folder.toString())
         + "`";
   }
 
@@ -123,7 +123,8 @@ record StreamAlerts(WatchedStream stream, Path folder) {
         + (stream.hasRecovery() ? recover("run") : call("cancel PAYOUT"));
   }
 
-  private String call(String function) {
+  /** Returns the command that calls a function of the destination's TokenBridge. */
+  String call(String function) {
     return "`mallard council call TokenBridge."
         + function
         + " --at "

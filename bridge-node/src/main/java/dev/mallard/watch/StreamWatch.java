@@ -41,7 +41,11 @@ final class StreamWatch {
   private final PauseAttempts pauses;
   private final StandingProofs proofs;
   private final StreamMemory memory;
+  private final DeadlineWatch deadlines;
   private Optional<Alert> unchecked;
+
+  /** The end of a pause that must not run out, as a quorum last showed it. */
+  private Optional<Instant> neededPauseEnd = Optional.empty();
 
   /**
    * Whether the watcher has seen a pause or its cooldown since the stream became forged or
@@ -114,6 +118,7 @@ final class StreamWatch {
     this.lastBlind = context.now();
     this.proofs = new StandingProofs(context, stream, saved.proof());
     this.memory = new StreamMemory(context, stream);
+    this.deadlines = new DeadlineWatch(context, stream, texts);
   }
 
   /** Returns empty until a quorum has responded. Thread-safe. */
@@ -284,6 +289,32 @@ final class StreamWatch {
             : texts.paused(/* isVerified= */ true, inbox.isPaused()));
   }
 
+  private List<Alert> deadlineAlerts() {
+    boolean isForged =
+        !proofs.isEmpty()
+            || context
+                .alerts()
+                .find(AlertKind.BUNDLE_NUMBER, stream.id().destination(), "")
+                .isPresent();
+    if (inbox.hasQuorum()) {
+      Witnesses witnesses =
+          proofs.isEmpty() ? inbox.witnessesOfUnverified() : inbox.witnessesOf(proofs.all());
+      boolean mustHold =
+          (!proofs.isEmpty() || unchecked.isPresent())
+              && (witnesses.allowsNewPayouts()
+                  || !payouts.suspects().isEmpty()
+                  || payouts.isUnknown());
+      neededPauseEnd = inbox.pausedUntil().filter(_ -> mustHold);
+    }
+    return deadlines.poll(
+        isForged,
+        proofs.standing().stream()
+            .map(one -> one.file().proof().asStanding(stream.id(), one.file().path()))
+            .toList(),
+        neededPauseEnd,
+        inbox.time());
+  }
+
   private List<Alert> alerts(boolean needsPause) {
     List<Alert> alerts = new ArrayList<>();
     proofs.standing().forEach(one -> alerts.add(texts.forgery(one)));
@@ -309,6 +340,7 @@ final class StreamWatch {
     }
     unchecked.ifPresent(alerts::add);
     pauseWithoutProof().ifPresent(alerts::add);
+    alerts.addAll(deadlineAlerts());
     alerts.addAll(inbox.alerts());
     pauses.checkReady().ifPresent(alerts::add);
     return alerts;

@@ -3,7 +3,9 @@ package dev.mallard.watch;
 import dev.mallard.bridge.audit.SourceCheck;
 import dev.mallard.bridge.audit.SourceCheck.Outcome;
 import dev.mallard.family.model.audit.WaitingPayout;
+import dev.mallard.family.model.recover.RecoveryFacts;
 import dev.mallard.family.model.stream.RawDelivery;
+import dev.mallard.family.model.stream.StandingProof;
 import dev.mallard.family.model.stream.StreamPosition;
 import dev.mallard.family.model.trust.InboxTrust;
 import dev.mallard.stake.Hash32;
@@ -15,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** One endpoint's view of a stream. It serves as the source or as the destination. */
@@ -22,6 +25,7 @@ final class FakeView implements ChainView {
   StreamPosition accepted = StreamPosition.START;
   List<WaitingPayout> waiting = List.of();
   boolean isPaused;
+  Optional<Instant> pausedUntil = Optional.empty();
   boolean isInboxPaused;
   boolean hasInboxSwitch = true;
   boolean paysAfterExpiry;
@@ -85,6 +89,7 @@ final class FakeView implements ChainView {
             clock.instant().getEpochSecond(),
             clock.instant(),
             isPaused,
+            pausedUntil.filter(_ -> isPaused),
             isInboxPaused,
             trust,
             paysAfterExpiry));
@@ -98,6 +103,15 @@ final class FakeView implements ChainView {
   @Override
   public boolean isRewound(Proof proof) throws IOException {
     return respond(isRewound && proof.mayBeRewound(trust));
+  }
+
+  @Override
+  public Optional<RecoveryFacts> recovery(ChainView source, List<StandingProof> proofs)
+      throws IOException {
+    if (failsToList) {
+      throw new IOException("missing trie node");
+    }
+    return respond(Optional.empty());
   }
 
   @Override

@@ -344,6 +344,12 @@ public final class TransactionOptions extends CommandSupport {
         .startsWith("y");
   }
 
+  /** Asks one question in place of all later ones, and returns the answer. */
+  public boolean confirmsAll(String question) throws IOException {
+    yes = confirms(question);
+    return yes;
+  }
+
   /** Prints a plan, and fails if its payer cannot afford it. */
   static void show(Plan plan, PrintWriter out) throws IOException {
     Plan.Estimate estimate = plan.estimate();

@@ -136,6 +136,12 @@ public record Containment(
     return payable.stream().map(WaitingPayout::name).toList();
   }
 
+  /** Returns whether every token's payouts from a chain have the smallest possible rate limit. */
+  public static boolean hasTinyLimits(Deployment destination, RsmId remote) throws IOException {
+    Snapshot state = new SnapshotSeries(destination, remote).next();
+    return hasTinyLimits(state, state.accounts());
+  }
+
   private static boolean hasTinyLimits(Snapshot state, TokenAccounts accounts) throws IOException {
     List<Optional<RateLimit>> limits = new ArrayList<>();
     for (BridgeAddress token : accounts.originTokens()) {

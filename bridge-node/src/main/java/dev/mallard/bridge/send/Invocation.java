@@ -31,6 +31,17 @@ public record Invocation(
     this(request, isPayment, isUrgent, key, isDryRun, user, Optional.empty());
   }
 
+  /** Describes a part of this command that is urgent, and has records of its own. */
+  Invocation urgently() {
+    return new Invocation(
+        request + " urgently",
+        /* isPayment= */ false,
+        /* isUrgent= */ true,
+        Optional.empty(),
+        isDryRun,
+        user);
+  }
+
   /** The person or script that runs the command. */
   public interface User {
     /** Prints a line of progress. */

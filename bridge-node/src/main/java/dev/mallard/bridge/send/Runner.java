@@ -49,6 +49,7 @@ public final class Runner {
   private static final ScopedValue<CurrentStep> STEP = ScopedValue.newInstance();
   private static final ScopedValue<String> LABEL = ScopedValue.newInstance();
 
+  private final Path folder;
   private final Invocation invocation;
   private final Invocation.User user;
   private final InstantSource clock;
@@ -59,17 +60,12 @@ public final class Runner {
   private final LabelledSteps labelled;
   private final Exports exports;
   private final Set<Sender> resumed = new HashSet<>();
-
-  /** The keys of the interrupted runs that this one repeats. */
-  private final Set<String> repeated = new HashSet<>();
-
-  /** The transactions of other runs that this payment would duplicate. */
-  private final Set<String> duplicated = new HashSet<>();
-
+  private final RepeatedPayments repeated;
   private boolean isPaid;
 
   /** Creates a runner that keeps its records in the given folder. It does no I/O yet. */
   public Runner(Path folder, Invocation invocation, InstantSource clock) {
+    this.folder = folder;
     this.invocation = invocation;
     this.user = invocation.user();
     this.clock = clock;
@@ -78,6 +74,7 @@ public final class Runner {
     this.blockers = new Blockers(invocation, tracker);
     this.urgent =
         new UrgentNonces(tracker, blockers, () -> STEP.orElse(CurrentStep.NONE).description());
+    this.repeated = new RepeatedPayments(user, tracker);
     this.labelled = new LabelledSteps(tracker);
     this.exports = new Exports(invocation, tracker, labelled);
   }
@@ -101,6 +98,31 @@ public final class Runner {
     }
   }
 
+  /**
+   * Runs one round of a command that repeats its work indefinitely. Each round has a record of its
+   * own, and continues those of failed rounds as a repeated command would.
+   */
+  public int runRound(ScopedValue.CallableOp<Integer, IOException> round) throws IOException {
+    return new Runner(folder, invocation, clock).run(round);
+  }
+
+  /**
+   * Runs a task whose transactions replace the account's pending ones, as those of {@code mallard
+   * pause} do. They must do no harm if they execute twice.
+   */
+  public void runUrgently(Step.Task task) throws IOException {
+    if (invocation.export().isPresent()) {
+      task.execute();
+      return;
+    }
+    int _ =
+        new Runner(folder, invocation.urgently(), clock)
+            .run(() -> {
+              task.execute();
+              return 0;
+            });
+  }
+
   private void close(boolean isComplete) {
     if (isComplete && !invocation.isPayment()) {
       exports.warnOfOutstanding();
@@ -110,8 +132,7 @@ public final class Runner {
     RunRecord own = journal.own();
     // Once this run has sent its own payment, finishing an earlier one would pay twice.
     if (!isPaid && own.transactions().isEmpty()) {
-      repeated.forEach(
-          key -> user.warn("the earlier payment is unfinished. " + journal.advice(key)));
+      repeated.advise();
     }
     if (!isComplete
         && invocation.isPayment()
@@ -326,7 +347,7 @@ public final class Runner {
         continue;
       }
       if (invocation.isPayment()) {
-        warnOfDuplicate(port, run);
+        repeated.warnOf(port, run);
       } else if (journal.adopt(run.key())) {
         continueRun(port, run);
       } else if (port.exporter().isPresent()) {
@@ -394,26 +415,6 @@ public final class Runner {
       tracker.finish(port, place);
     } else {
       throw new IOException("this command stops; the earlier " + open.describe());
-    }
-  }
-
-  private void warnOfDuplicate(TransactionPort<?> port, RunRecord run) throws IOException {
-    if (journal.own().has(TransactionRecord::counts)) {
-      return; // This run continues a payment, and begins none.
-    }
-    for (TransactionRecord recorded : run.transactions()) {
-      if (recorded.sender().equals(port.sender())
-          && recorded.counts()
-          && !duplicated.contains(recorded.id())) {
-        TransactionRecord found = tracker.lookUp(port, run, recorded);
-        if (found.counts()) {
-          duplicated.add(recorded.id());
-          repeated.add(run.key());
-          user.warn(
-              "this repeats an unfinished payment, and would pay again: the earlier "
-                  + found.describe());
-        }
-      }
     }
   }
 
@@ -504,7 +505,7 @@ public final class Runner {
               plan.steps().stream().map(Step::payment).filter(one -> !one.isEmpty()).toList();
           for (RunRecord run :
               journal.others(one -> one.counts() && payments.contains(one.payment()))) {
-            warnOfDuplicate(wallet.port(), run);
+            repeated.warnOf(wallet.port(), run);
           }
         } else if (journal.own().has(one -> one.status().isOpen())) {
           warnIfUrgent(() -> continueRun(wallet.port(), journal.own()));
@@ -531,7 +532,7 @@ public final class Runner {
 
   /** Returns whether the user has been warned that this payment may have been made already. */
   public boolean mayPayAgain() {
-    return invocation.isPayment() && (!duplicated.isEmpty() || journal.hasSeenDamage());
+    return invocation.isPayment() && (!repeated.isEmpty() || journal.hasSeenDamage());
   }
 
   /** Returns whether this run has found an earlier run's exported transaction on chain. */
@@ -552,8 +553,7 @@ public final class Runner {
       runSteps(plans, progress);
     }
     isPaid = invocation.isPayment();
-    // The user has chosen to pay again, so these runs need no further warning.
-    repeated.forEach(journal::archive);
+    repeated.archive();
   }
 
   private static void runSteps(List<Plan> plans, Consumer<String> progress) throws IOException {

@@ -29,6 +29,7 @@ import dev.mallard.family.model.IoFunction;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.Step;
 import dev.mallard.family.model.stream.Opening;
+import dev.mallard.family.model.stream.StandingProof;
 import dev.mallard.family.model.token.TokenMetadata;
 import dev.mallard.family.model.trust.ReplacementNotice;
 import dev.mallard.stake.BridgeAddress;
@@ -59,6 +60,7 @@ public final class AdminCalls {
   private final Chains chains;
   private final IoFunction<String, ChainDescriptor> files;
   private final Consumer<String> warnings;
+  private final IoFunction<Deployment, List<StandingProof>> proofs;
 
   /**
    * Creates an instance for calls on the given chain.
@@ -71,10 +73,29 @@ public final class AdminCalls {
       Chains chains,
       IoFunction<String, ChainDescriptor> files,
       Consumer<String> warnings) {
+    this(local, chains, files, warnings, _ -> List.of());
+  }
+
+  private AdminCalls(
+      DeployedChain local,
+      Chains chains,
+      IoFunction<String, ChainDescriptor> files,
+      Consumer<String> warnings,
+      IoFunction<Deployment, List<StandingProof>> proofs) {
+    this.proofs = proofs;
     this.warnings = warnings;
     this.local = local;
     this.chains = chains;
     this.files = files;
+  }
+
+  /**
+   * Returns an instance that also knows of forgeries which the chains no longer show.
+   *
+   * @param standing returns the watchers' standing proofs about the stream from a chain
+   */
+  public AdminCalls withProofs(IoFunction<Deployment, List<StandingProof>> standing) {
+    return new AdminCalls(local, chains, files, warnings, standing);
   }
 
   /**
@@ -351,12 +372,16 @@ public final class AdminCalls {
   private void verifyAgainstHistory(Invocation invocation, Deployment remote, String subject)
       throws IOException {
     Divergence divergence = Divergence.read(rewindable(remote), local);
+    List<StandingProof> standing = proofs.apply(remote);
     if (invocation.call().name().equals(REANCHOR)) {
-      if (!divergence.hasDiverged() && !SetVerdict.isForged(remote, ports())) {
+      if (!divergence.hasDiverged()
+          && standing.isEmpty()
+          && !SetVerdict.isForged(remote, ports())) {
         throw new IOException(
             "the Inbox agrees with "
                 + remote.file().label()
-                + ", so there is nothing to rewind: Inbox.renewTable replaces only the set");
+                + ", so there is nothing to rewind: Inbox.renewTable replaces only the set."
+                + " If a watcher has a proof of a forgery, name its data folder with --evidence");
       }
       requireSame(invocation, reanchorArguments(divergence), subject);
     } else if (divergence.hasDiverged()) {
@@ -366,7 +391,7 @@ public final class AdminCalls {
               + ", which a new set alone does not repair: use Inbox.reanchor");
     }
     requireTrustworthy(
-        invocation, divergence.source(), FalseCertificates.read(divergence), subject);
+        invocation, divergence.source(), FalseCertificates.read(divergence, standing), subject);
   }
 
   /**

@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -240,26 +241,33 @@ public final class CouncilClient {
     return all;
   }
 
-  /**
-   * Finds a proposal for the call that is neither executed nor expired. Among several, returns the
-   * oldest approved one or, if none is approved, the oldest.
-   */
-  Optional<Proposal> find(CouncilCall call, String data) throws IOException {
+  /** Returns the proposals that are neither executed nor expired, newest first. */
+  public List<Proposal> pendingProposals() throws IOException {
     BigInteger now = now();
-    Optional<Proposal> best = Optional.empty();
+    List<Proposal> pending = new ArrayList<>();
     for (long id = callView(council.count()).longValueExact(); id > 0; id--) {
       Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id)));
       if (stored.closesAt.compareTo(now) < 0) {
         break;
       }
-      if (!stored.isMade
-          && isSame(stored.target, call.target(deployment.file()))
-          && Numeric.toHexString(stored.data).equals(data)
-          && (stored.readyAt.signum() > 0 || best.flatMap(Proposal::readyAt).isEmpty())) {
-        best = Optional.of(proposal(id));
+      if (!stored.isMade) {
+        pending.add(proposal(id));
       }
     }
-    return best;
+    return pending;
+  }
+
+  /**
+   * Finds a proposal for the call that is neither executed nor expired. Among several, returns the
+   * oldest approved one or, if none is approved, the oldest.
+   */
+  Optional<Proposal> find(CouncilCall call, String data) throws IOException {
+    return pendingProposals().reversed().stream()
+        .filter(one ->
+            one.invocation()
+                .filter(known -> known.call().equals(call) && known.data().equals(data))
+                .isPresent())
+        .min(Comparator.comparing(one -> one.readyAt().isEmpty()));
   }
 
   /** Reads the proposal with the given id. */
@@ -460,7 +468,8 @@ public final class CouncilClient {
         : Optional.empty();
   }
 
-  boolean isValidator(Wallet wallet) throws IOException {
+  /** Returns whether the wallet has the bridge key of a current validator. */
+  public boolean isValidator(Wallet wallet) throws IOException {
     return callView(deployment.registry().isActive(wallet.address()));
   }
 

@@ -19,8 +19,10 @@ import dev.mallard.family.model.pause.CooldownException;
 import dev.mallard.family.model.pause.NotGuardianException;
 import dev.mallard.family.model.pause.Part;
 import dev.mallard.family.model.pause.Pause;
+import dev.mallard.family.model.recover.RecoverySide;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.web3j.protocol.core.RemoteFunctionCall;
@@ -143,7 +145,7 @@ public final class EvmPauseSwitch {
                     .execute();
               }
             });
-    Optional<RefusedException> refusal = simulatePause(wallet);
+    Optional<RefusedException> refusal = simulatePause(wallet.address());
     if (refusal.isEmpty()) {
       return List.of(pause);
     }
@@ -167,15 +169,13 @@ public final class EvmPauseSwitch {
     throw isCooldown(refusal.get()) ? new CooldownException(message) : new IOException(message);
   }
 
-  private Optional<RefusedException> simulatePause(Wallet wallet) throws IOException {
+  private Optional<RefusedException> simulatePause(String guardian) throws IOException {
     try {
       String _ =
           deployment
               .chain()
               .call(
-                  wallet.address(),
-                  guarded.getContractAddress(),
-                  setPausedCall(true).encodeFunctionCall());
+                  guardian, guarded.getContractAddress(), setPausedCall(true).encodeFunctionCall());
       return Optional.empty();
     } catch (RefusedException refused) {
       return Optional.of(refused);
@@ -190,27 +190,48 @@ public final class EvmPauseSwitch {
 
   /** Returns whether the contract is not paused, and names a later end of its cooldown. */
   private boolean coolsDownBeyond(RefusedException refusal, BigInteger time) throws IOException {
+    return cooldownEnd(refusal).filter(end -> end.compareTo(time) > 0).isPresent() && !isPaused();
+  }
+
+  private static Optional<BigInteger> cooldownEnd(RefusedException refusal) {
     byte[] data = refusal.revertData();
-    return isCooldown(refusal)
-        && data.length > SELECTOR_BYTES
-        && new BigInteger(1, data, SELECTOR_BYTES, data.length - SELECTOR_BYTES).compareTo(time) > 0
-        && !isPaused();
+    return isCooldown(refusal) && data.length > SELECTOR_BYTES
+        ? Optional.of(new BigInteger(1, data, SELECTOR_BYTES, data.length - SELECTOR_BYTES))
+        : Optional.empty();
   }
 
   private boolean lastsBeyond(BigInteger time) throws IOException {
+    return end().filter(seconds -> seconds.compareTo(time) > 0).isPresent();
+  }
+
+  /** Like {@link #pausedUntil}, but finds the end of a running pause on version 1 too. */
+  private Optional<BigInteger> end() throws IOException {
     Optional<BigInteger> until = pausedUntil();
     if (until.isPresent() || !isPaused()) {
-      return until.filter(seconds -> seconds.compareTo(time) > 0).isPresent();
+      return until;
     }
     // Version 1 does not expose when a pause ends. Both starting and prolonging a pause emit
     // Paused, so it ends PAUSE_SECONDS_MAX after the newest such event.
     Optional<Log> begun = deployment.events(guarded, TokenBridge.PAUSED_EVENT, remote).newest();
     if (begun.isEmpty()) {
-      return false;
+      return Optional.empty();
     }
     BigInteger start =
         deployment.chain().block(begun.get().getBlockNumber().longValueExact()).getTimestamp();
-    return start.add(callView(guarded.PAUSE_SECONDS_MAX())).compareTo(time) > 0;
+    return Optional.of(start.add(callView(guarded.PAUSE_SECONDS_MAX())));
+  }
+
+  /** Reads the pause and the guardian's cooldown, as a block of the given time would see them. */
+  public RecoverySide.Switch readAt(Instant now) throws IOException {
+    Optional<Instant> end = end().map(ChainTime::instant).filter(now::isBefore);
+    if (end.isPresent()) {
+      return new RecoverySide.Switch(end, /* canPause= */ false, Optional.empty());
+    }
+    Optional<RefusedException> refusal = simulatePause(callView(guarded.guardian()));
+    Optional<Instant> cooldown =
+        refusal.flatMap(EvmPauseSwitch::cooldownEnd).map(ChainTime::instant);
+    boolean canPause = refusal.isEmpty() || cooldown.filter(now::isAfter).isPresent();
+    return new RecoverySide.Switch(end, canPause, cooldown.filter(_ -> !canPause));
   }
 
   private RemoteFunctionCall<?> setPausedCall(boolean pauses) {

@@ -27,6 +27,11 @@ public final class ChainTime {
     return Instant.ofEpochSecond(seconds.min(SECONDS_MAX).longValueExact());
   }
 
+  /** Returns false for a result of {@link #instant} that was capped, and so means "never". */
+  public static boolean isFinite(Instant time) {
+    return time.getEpochSecond() < SECONDS_MAX.longValueExact();
+  }
+
   /** Estimates the timestamp, in seconds, that a block produced now would have. */
   public static BigInteger now(ChainClient chain) throws IOException {
     return newest(chain).max(BigInteger.valueOf(Instant.now().getEpochSecond()));

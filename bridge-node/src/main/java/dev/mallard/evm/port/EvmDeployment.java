@@ -16,6 +16,7 @@ import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ChainPreflight;
 import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.evm.node.PolledChain;
+import dev.mallard.evm.runbook.FactsReader;
 import dev.mallard.evm.transfer.EvmTransferTerms;
 import dev.mallard.evm.transfer.TokenList;
 import dev.mallard.family.Access;
@@ -26,12 +27,15 @@ import dev.mallard.family.OutboxPort;
 import dev.mallard.family.RegistryPort;
 import dev.mallard.family.Snapshot;
 import dev.mallard.family.TokenBridgePort;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.Finding;
 import dev.mallard.family.model.Refusal;
 import dev.mallard.family.model.connect.Administrator;
 import dev.mallard.family.model.guide.Governance;
 import dev.mallard.family.model.pause.Part;
 import dev.mallard.family.model.pause.Pause;
+import dev.mallard.family.model.recover.RecoveryFacts;
+import dev.mallard.family.model.stream.StandingProof;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -215,5 +219,13 @@ public final class EvmDeployment implements OpenedChain {
   @Override
   public Pause pause(Part part, BigInteger remote) throws IOException {
     return new EvmPauseSwitch(chain, part, remote).read();
+  }
+
+  @Override
+  public Optional<RecoveryFacts> recovery(
+      Chains chains, ChainDescriptor source, List<StandingProof> proofs) throws IOException {
+    return source instanceof ChainFile file
+        ? Optional.of(new FactsReader(chains, in(chains, file), this, proofs).read())
+        : Optional.empty();
   }
 }

@@ -20,11 +20,13 @@ import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.recovery.AcceptedHistory.Delivery;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.Step;
+import dev.mallard.family.model.stream.StandingProof;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -49,6 +51,7 @@ public final class FalseCertificates {
   private final StakeRegistry registry;
   private final List<Forgery> forgeries = new ArrayList<>();
   private final Set<BridgeAddress> signers = new HashSet<>();
+  private boolean hasSignersOfAllProofs = true;
 
   /**
    * A forged certificate that the Inbox accepted. {@code signatures} omits the validators that also
@@ -68,14 +71,41 @@ public final class FalseCertificates {
 
   /** Extracts the false certificates from the call data of the delivery transactions. */
   public static FalseCertificates read(Divergence divergence) throws IOException {
+    return read(divergence, List.of());
+  }
+
+  /**
+   * Like {@link #read(Divergence)}, but the signers of the deliveries that watchers have refuted
+   * count as misbehaving too. They cannot be slashed if the source has sent those entries since.
+   */
+  public static FalseCertificates read(Divergence divergence, List<StandingProof> proofs)
+      throws IOException {
     FalseCertificates found = new FalseCertificates(divergence);
     for (Delivery delivery : divergence.falseDeliveries()) {
-      found.add(delivery);
+      Forgery forgery = found.addSigners(delivery);
+      if (!forgery.signatures().isEmpty()) {
+        found.forgeries.add(forgery);
+      }
+    }
+    for (StandingProof proof : proofs) {
+      Optional<Delivery> refuted =
+          divergence.accepted().all().stream()
+              .filter(delivery -> delivery.acc().equals(proof.accepted().acc()))
+              .findFirst();
+      found.hasSignersOfAllProofs &= refuted.isPresent();
+      if (refuted.isPresent()) {
+        Forgery _ = found.addSigners(refuted.get());
+      }
     }
     return found;
   }
 
-  private void add(Delivery delivery) throws IOException {
+  /** Returns false if a proof's delivery is missing from the chain, as it is after a reorg. */
+  public boolean hasSignersOfAllProofs() {
+    return hasSignersOfAllProofs;
+  }
+
+  private Forgery addSigners(Delivery delivery) throws IOException {
     DeliveryCalldata call = divergence.accepted().call(delivery);
     DeployedChain destination = divergence.destination();
     StakeRegistry.Attestation attestation =
@@ -104,9 +134,7 @@ public final class FalseCertificates {
         signatures.put(signer.get(), signature);
       }
     }
-    if (!signatures.isEmpty()) {
-      forgeries.add(new Forgery(delivery, attestation, signatures));
-    }
+    return new Forgery(delivery, attestation, signatures);
   }
 
   /**
@@ -126,13 +154,18 @@ public final class FalseCertificates {
     return faulty.compareTo(table.r()) > 0;
   }
 
-  /** Returns the signers of the forged certificates whose bonds can still be slashed. */
-  public List<BridgeAddress> slashable() throws IOException {
-    List<BridgeAddress> keys = new ArrayList<>();
+  /**
+   * Returns the signers of the forged certificates whose bonds can still be slashed, each with the
+   * end of its unbonding as far as that is known now.
+   */
+  public Map<BridgeAddress, Instant> slashable() throws IOException {
+    Map<BridgeAddress, Instant> ends = new LinkedHashMap<>();
     for (Forgery forgery : forgeries) {
-      keys.addAll(slashable(forgery));
+      for (BridgeAddress key : slashable(forgery)) {
+        ends.put(key, ChainTime.instant(callView(registry.bondFreeAt(key.toHex()))));
+      }
     }
-    return keys;
+    return ends;
   }
 
   private List<BridgeAddress> slashable(Forgery forgery) throws IOException {

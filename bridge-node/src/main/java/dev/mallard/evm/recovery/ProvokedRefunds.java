@@ -33,12 +33,12 @@ import org.web3j.protocol.core.methods.response.Log;
  * payload. Because the destination really sent the response, no rewind voids it, and only the
  * source's administrator can cancel the refund.
  *
- * @param inFlight the number of failure responses to forged transfers that the source has not
- *     received yet, and would refund
+ * @param inFlight the indices of the failure responses to forged transfers that the source has not
+ *     received yet, and would refund; ascending
  * @param waiting the refunds that are delayed payouts on the source; empty on version 1, which does
  *     not record a payout's cause
  */
-public record ProvokedRefunds(int inFlight, List<Payout> waiting) {
+public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting) {
 
   /** Finds the refunds that the forged transfers of one stream have triggered. */
   public static ProvokedRefunds find(Divergence divergence) throws IOException {
@@ -47,7 +47,7 @@ public record ProvokedRefunds(int inFlight, List<Payout> waiting) {
       addAnswers(divergence, delivery, answers);
     }
     if (answers.isEmpty()) {
-      return new ProvokedRefunds(0, List.of());
+      return new ProvokedRefunds(List.of(), List.of());
     }
     DeployedChain source = divergence.source();
     long received = source.acceptedFrom(divergence.destination());
@@ -62,8 +62,13 @@ public record ProvokedRefunds(int inFlight, List<Payout> waiting) {
             ? new DelayedPayouts(source)
                 .waiting(divergence.destination().id(), source.file().deploymentBlock(), isProvoked)
             : List.of();
-    long inFlight = answers.values().stream().filter(entry -> entry.index() > received).count();
-    return new ProvokedRefunds(Math.toIntExact(inFlight), waiting);
+    List<Long> inFlight =
+        answers.values().stream()
+            .map(OutboxEntry::index)
+            .filter(index -> index > received)
+            .sorted()
+            .toList();
+    return new ProvokedRefunds(inFlight, waiting);
   }
 
   private static void addAnswers(

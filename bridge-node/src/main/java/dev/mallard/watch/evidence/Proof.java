@@ -5,10 +5,12 @@ import static dev.mallard.family.chain.ChainNames.chainLabel;
 import dev.mallard.bridge.audit.SourceCheck;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.Snapshot;
+import dev.mallard.family.model.stream.StandingProof;
 import dev.mallard.family.model.trust.InboxTrust;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -69,6 +71,12 @@ public record Proof(Instant provenAt, long block, List<Finding> findings) {
         .map(Finding::sighting)
         .anyMatch(own ->
             own.accepted().equals(other.accepted()) && own.trust().hasSameHistory(other.trust()));
+  }
+
+  /** Returns this proof as commands take it, given its evidence file. */
+  public StandingProof asStanding(StreamId stream, Path file) {
+    Sighting seen = findings.getFirst().sighting();
+    return new StandingProof(stream, seen.accepted(), seen.block(), provenAt, file);
   }
 
   public String describe(StreamId stream) {

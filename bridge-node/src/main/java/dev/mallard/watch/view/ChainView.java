@@ -2,7 +2,9 @@ package dev.mallard.watch.view;
 
 import dev.mallard.bridge.audit.SourceCheck;
 import dev.mallard.family.model.audit.WaitingPayout;
+import dev.mallard.family.model.recover.RecoveryFacts;
 import dev.mallard.family.model.stream.RawDelivery;
+import dev.mallard.family.model.stream.StandingProof;
 import dev.mallard.family.model.stream.StreamPosition;
 import dev.mallard.family.model.trust.InboxTrust;
 import dev.mallard.stake.Hash32;
@@ -10,6 +12,7 @@ import dev.mallard.watch.evidence.Proof;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** One chain of the watched connection, as one RPC endpoint serves it. All reads block. */
@@ -18,6 +21,7 @@ public interface ChainView {
    * The incoming stream at the newest block.
    *
    * @param isPaused whether a pause or a hold stops its payouts
+   * @param pausedUntil when both have ended, if one is running and the contract says so
    * @param isInboxPaused whether the Inbox has a switch of its own, which is paused
    * @param paysAfterExpiry whether the set has expired on contracts that still pay the transfers
    *     and claims that forgers have stored, and the administrator has announced no replacement
@@ -27,6 +31,7 @@ public interface ChainView {
       long block,
       Instant time,
       boolean isPaused,
+      Optional<Instant> pausedUntil,
       boolean isInboxPaused,
       InboxTrust trust,
       boolean paysAfterExpiry) {
@@ -58,6 +63,12 @@ public interface ChainView {
 
   /** Runs {@link Proof#isRewound} for a proof about the incoming stream. */
   boolean isRewound(Proof proof) throws IOException;
+
+  /**
+   * Reads the recovery of the incoming stream, or returns empty if {@code mallard recover} does not
+   * serve it.
+   */
+  Optional<RecoveryFacts> recovery(ChainView source, List<StandingProof> proofs) throws IOException;
 
   /** Returns the number of the finalized block, and fails unless its state can be read. */
   long finalizedBlock() throws IOException;

@@ -9,7 +9,10 @@ import dev.mallard.family.Snapshot;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.audit.TokenAccounts;
 import dev.mallard.family.model.pause.Part;
+import dev.mallard.family.model.pause.Pause;
+import dev.mallard.family.model.recover.RecoveryFacts;
 import dev.mallard.family.model.stream.RawDelivery;
+import dev.mallard.family.model.stream.StandingProof;
 import dev.mallard.family.model.stream.StreamPosition;
 import dev.mallard.family.model.trust.InboxTrust;
 import dev.mallard.family.model.trust.SetTrust;
@@ -19,7 +22,10 @@ import dev.mallard.watch.evidence.Proof;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a chain of any family through one RPC endpoint, which it opens at the first use. */
@@ -51,11 +57,13 @@ public final class RpcView implements ChainView {
     BigInteger source = BigInteger.valueOf(remote.value());
     InboxTrust trust = newest.trust();
     Instant time = newest.time();
+    Pause pause = newest.deployment().pause(Part.TOKEN_BRIDGE, source);
     return new Observation(
         accepted,
         newest.block(),
         time,
-        newest.deployment().pause(Part.TOKEN_BRIDGE, source).isActive(),
+        pause.isActive(),
+        Stream.concat(pause.until().stream(), pause.heldUntil().stream()).max(Instant::compareTo),
         hasInboxSwitch() && newest.deployment().pause(Part.INBOX, source).isPaused(),
         trust,
         accepted.last() > 0 && time.isAfter(trust.trustedUntil()) && paysAfterExpiry());
@@ -75,6 +83,14 @@ public final class RpcView implements ChainView {
   @Override
   public boolean isRewound(Proof proof) throws IOException {
     return proof.isRewound(chains.open(file), remote);
+  }
+
+  @Override
+  public Optional<RecoveryFacts> recovery(ChainView source, List<StandingProof> proofs)
+      throws IOException {
+    return source instanceof RpcView other
+        ? chains.open(file).recovery(chains, other.file, proofs)
+        : Optional.empty();
   }
 
   @Override

@@ -117,7 +117,7 @@ final class RecoverCommandsTest {
         "forged entry 3, in transaction " + first,
         "and 88 more",
         "forged payout 2: 2 native tokens to " + Forger.ACCOUNT,
-        "`mallard council call TokenBridge.setPaused 94 true --at 93`");
+        "Next: pause payouts: `mallard pause --at 93 --with 94` (the guardian of chain 93)");
     assertFalse(status.contains("entry 2,") || status.contains("payout 1:"), status);
     assertHas(
         JsonReport.of(1, arguments("recover status --from 94")),
@@ -273,14 +273,15 @@ final class RecoverCommandsTest {
     forger.deliver(List.of(forger.payout(2, coins(1))), 2);
     String status = "recover status --from 94";
     String prolong = "council call TokenBridge.prolongPause 94";
+    String resume = "resume --at 93 --dry-run --despite-forgery";
     assertContains(
         runFailing(status),
-        "Meanwhile: keep payouts held",
+        "Later: keep payouts held",
         prolong,
         "Change no rate limit",
-        "deliver its updates weekly, now with `mallard deliver 93-94-");
+        "Later: deliver the next validator set of chain 93");
     assertContains(
-        run("resume --at 93 --dry-run" + admin),
+        run(resume + admin),
         "1 delayed payout from chain 94 waits on chain 93",
         "cancel the forged ones first");
 
@@ -288,7 +289,7 @@ final class RecoverCommandsTest {
     assertContains(
         run("council call TokenBridge.cancel 1" + admin),
         "it cancels payout 1 from chain 94: 1 native token");
-    assertFalse(run("resume --at 93 --dry-run" + admin).contains("delayed payout"));
+    assertFalse(run(resume + admin).contains("delayed payout"));
     source.advanceTime(DAY);
     newEpoch(5);
     run("council call Outbox.announceReplacement 94" + admin);
@@ -299,10 +300,10 @@ final class RecoverCommandsTest {
       origin.advanceTime(DAY.multipliedBy(6));
       assertContains(run(prolong + admin), pauseEnd());
     }
-    assertContains(runFailing(status), "Meanwhile: keep payouts held", prolong, "Next: cancel");
+    assertContains(runFailing(status), "Later: keep payouts held", prolong, "Next: cancel");
     run("council call TokenBridge.cancel 2" + admin);
     String expired = runFailing(status);
-    assertContains(expired, "TokenBridge.setPaused 94 false", "Change no rate limit");
+    assertContains(expired, "`mallard resume --at 93 --with 94`", "Change no rate limit");
     assertFalse(expired.contains(prolong), expired);
   }
 
@@ -354,13 +355,13 @@ final class RecoverCommandsTest {
     run("council call Outbox.announceReplacement 94" + admin);
     origin.advanceTime(DAY.multipliedBy(8));
     String status = runFailing("recover status --from 94");
-    assertContains(status, "Next: the guardian must pause payouts");
+    assertContains(status, "Next: pause payouts");
     assertFalse(status.contains("prolongPause"), status);
     run("council call TokenBridge.cancel 1" + admin);
     assertContains(
         runFailing("recover status --from 94"),
         "Payouts are not held",
-        "must pause as soon as it can, although that restarts the notice");
+        "pause payouts, although that restarts the notice");
   }
 
   @Test
@@ -390,7 +391,7 @@ final class RecoverCommandsTest {
                 genuine.fee,
                 genuine.payload)),
         2);
-    String pause = "council call TokenBridge.setPaused 93 true --at 94";
+    String pause = "pause --at 94 --with 93";
     assertContains(
         runFailing("recover status --from 94"),
         "in flight to chain 94: 1",
@@ -400,7 +401,7 @@ final class RecoverCommandsTest {
     run(pause + admin);
     assertContains(
         runFailing("recover status --from 94"),
-        "now with `mallard deliver 93-94-",
+        "so that they can be cancelled: `mallard deliver 93-94-",
         "TokenBridge.prolongPause 93 --at 94");
     String snapshot = source.rpc.ask("evm_snapshot");
     source.advanceTime(DAY.multipliedBy(8));
@@ -408,7 +409,7 @@ final class RecoverCommandsTest {
     assertContains(
         lapsed, "Payouts on chain 94 are not held", "only after payouts on chain 94 are paused");
     assertFalse(lapsed.contains("mallard deliver"), lapsed);
-    String stop = "council call Inbox.setPaused 93 true --at 94";
+    String stop = "pause --at 94 --with 93 --contract Inbox";
     assertContains(lapsed, stop, "TokenBridge.setLimit TOKEN 93 1 1 --at 94");
     run(stop + admin);
     Instant end =
@@ -416,7 +417,7 @@ final class RecoverCommandsTest {
     assertContains(
         runFailing("recover status --from 94"),
         "Deliveries are stopped only until " + end,
-        "Restore the limits");
+        "Delay forged refunds without a pause");
     source.rpc.order("evm_revert", snapshot);
     Forger relay = new Forger(origin, source, List.of(origin.key(0), origin.key(1)));
     relay.deliver(relay.pending(), 3);

@@ -61,15 +61,20 @@ final class StoredForgeryTest {
       bridge.run("recover report").expect(0);
       replaceValidators(chains.b, source);
       chain.asAdmin(destination.outbox, destination.outbox.announceReplacement(source.id));
-      assertContains(nextStep(status), "keep payouts held", WARNING, TINY_LIMIT);
+      assertContains(nextStep(status), "keep payouts held");
+      assertContains(TestCli.output(status), WARNING, TINY_LIMIT);
 
       for (int i = 0; i < 2; i++) {
         chain.advanceTime(Duration.ofDays(6));
         chain.asAdmin(payer, payer.prolongPause(source.id));
       }
-      assertContains(nextStep(status), WARNING, "cooldown", TINY_LIMIT, "setPaused 72 false");
+      String expired = TestCli.output(status);
+      assertContains(nextStep(status), TINY_LIMIT);
+      assertContains(expired, WARNING, "cooldown", "until the tiny rate limits are in force");
+      assertFalse(expired.contains("mallard resume"), expired);
 
       chain.asAdmin(payer, payer.setLimit(NATIVE, source.id, ONE, ONE));
+      assertContains(nextStep(status), "mallard resume --at 71 --with 72");
       chain.asAdmin(payer, payer.setPaused(source.id, false));
       chain.send(OTHER, destination.inbox, ZERO, destination.inbox.retry(source.id, stored));
       chain.advanceTime(Duration.ofDays(1));

@@ -201,6 +201,7 @@ public final class CouncilCommand extends CommandGroup {
                       + " Inbox.renewTable 1002")
           List<String> words,
       @Mixin ChainSelection at,
+      @Mixin EvidenceOptions evidence,
       @Mixin TransactionOptions options)
       throws IOException {
     List<String> what = withChainId(words, at);
@@ -210,7 +211,7 @@ public final class CouncilCommand extends CommandGroup {
         options,
         OptionalLong.empty(),
         (chain, council, wallet) -> {
-          AdminCalls calls = new AdminCalls(chain, openChains(), at::other, this::warn);
+          AdminCalls calls = calls(chain, at, evidence);
           String data = calls.encode(call, arguments(what), true);
           warnOfNominee(chain, call, what.getLast());
           return council.planProposal(wallet, call, data);
@@ -238,6 +239,7 @@ public final class CouncilCommand extends CommandGroup {
                       + " Inbox.reanchor 1002")
           List<String> words,
       @Mixin ChainSelection at,
+      @Mixin EvidenceOptions evidence,
       @Mixin TransactionOptions options)
       throws IOException {
     List<String> what = withChainId(words, at);
@@ -262,11 +264,16 @@ public final class CouncilCommand extends CommandGroup {
     }
     EvmDeployment deployment = at.open();
     DeployedChain chain = deployment.chain();
-    AdminCalls calls = new AdminCalls(chain, openChains(), at::other, this::warn);
+    AdminCalls calls = calls(chain, at, evidence);
     String data = calls.encode(call, arguments(what), false);
     warnOfNominee(chain, call, what.getLast());
     Wallet wallet = deployment.as(options.open()).chain().wallet();
     return execute(calls.planCall(wallet, call, data), deployment, what, options);
+  }
+
+  private AdminCalls calls(DeployedChain chain, ChainSelection at, EvidenceOptions evidence) {
+    return new AdminCalls(chain, openChains(), at::other, this::warn)
+        .withProofs(remote -> evidence.standing(remote, openChains().open(chain.file())));
   }
 
   /** Unlike {@code role set}, this only warns, because released scripts may make these calls. */
@@ -426,6 +433,7 @@ public final class CouncilCommand extends CommandGroup {
       @Option(names = "--not", description = "Withdraw an earlier approval of the proposal.")
           boolean isRefused,
       @Mixin ChainSelection at,
+      @Mixin EvidenceOptions evidence,
       @Mixin TransactionOptions options)
       throws IOException {
     return runAction(
@@ -438,12 +446,11 @@ public final class CouncilCommand extends CommandGroup {
             throw new IOException(proposal.text() + " was already executed");
           }
           if (proposal.isReady() && !isRefused) {
-            council.verifyTokenProposal(
-                id, new AdminCalls(chain, openChains(), at::other, this::warn));
+            council.verifyTokenProposal(id, calls(chain, at, evidence));
             return council.planExecution(wallet, id);
           }
           if (!isRefused) {
-            council.verifyProposal(id, new AdminCalls(chain, openChains(), at::other, this::warn));
+            council.verifyProposal(id, calls(chain, at, evidence));
           }
           return council.planApproval(wallet, id, !isRefused);
         });

@@ -6,7 +6,6 @@ import dev.mallard.family.model.stream.StandingProof;
 import dev.mallard.stake.StreamId;
 import dev.mallard.watch.evidence.DataFolder;
 import dev.mallard.watch.evidence.Evidence;
-import dev.mallard.watch.evidence.Sighting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,18 +51,18 @@ public final class EvidenceOptions {
     List<StandingProof> proofs = new ArrayList<>();
     for (DataFolder folder : covering(source, destination.file())) {
       for (Evidence one : folder.standing(source.id(), destination)) {
-        Sighting seen = one.proof().findings().getFirst().sighting();
-        proofs.add(
-            new StandingProof(
-                stream,
-                seen.accepted(),
-                seen.block(),
-                one.proof().provenAt(),
-                folder.path(one.name())));
+        proofs.add(one.proof().asStanding(stream, folder.path(one.name())));
       }
     }
     proofs.sort(Comparator.comparing(StandingProof::provenAt));
     return proofs;
+  }
+
+  /** Fails, without a request to a chain, if a folder is missing or belongs to another bridge. */
+  void requireReadable(List<StreamOptions.Route> routes) throws IOException {
+    for (StreamOptions.Route route : routes) {
+      var _ = covering(route.source(), route.destination());
+    }
   }
 
   /** Returns the folders of the connection between two chains. */

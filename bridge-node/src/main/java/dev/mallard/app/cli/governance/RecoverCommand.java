@@ -1,122 +1,78 @@
 package dev.mallard.app.cli.governance;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
-
-import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.mallard.app.cli.BridgeOptions;
-import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.CommandGroup;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TransactionOptions;
-import dev.mallard.evm.admin.RecoveryStatus;
-import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.app.cli.governance.StreamOptions.Route;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.recovery.Divergence;
 import dev.mallard.evm.recovery.FalseCertificates;
 import dev.mallard.evm.recovery.Rewind;
-import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.Plan;
 import dev.mallard.keys.AccountKey;
-import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
-/** {@code mallard recover}: the recovery steps after a forgery that need no administrator. */
+/** {@code mallard recover}: the recovery after a forgery. */
 @Command(
     name = "recover",
-    description = "Find a forgery, slash its signers, and finish the rewind of an Inbox.",
+    description = "Find a forgery, and recover from it.",
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
       "Each command needs both chain files, and up-to-date RPCs that have all logs since the",
-      "deployment. Start with `mallard recover status`; docs/reference/SECURITY.md has the runbook."
+      "deployment. Start with `mallard recover status`; docs/operate/RECOVERY.md has the details."
     })
 public final class RecoverCommand extends CommandGroup {
 
-  /**
-   * The work that a subcommand of {@code mallard recover} does for one stream. It returns false to
-   * make the command exit with a failure.
-   */
+  /** Plans the work of a subcommand for one stream. */
   @FunctionalInterface
-  private interface StreamAction {
-    boolean run(EvmDeployment source, EvmDeployment destination) throws IOException;
+  private interface StreamPlanner {
+    Plan plan(EvmDeployment source, EvmDeployment destination) throws IOException;
   }
 
-  /** The options that select the streams to process. */
-  static final class Streams {
-    @Option(
-        names = "--from",
-        paramLabel = "CHAIN",
-        converter = ChainName.class,
-        description = "Only the streams from this chain, by name or ID (default: all).")
-    private @Nullable Long from;
-
-    @Mixin private BridgeOptions bridge = new BridgeOptions();
-
-    private int forEach(StreamAction action) throws IOException {
-      List<EvmDeployment> chains = new ArrayList<>();
-      for (ChainFile file : bridge.chains(from, null)) {
-        chains.add(EvmDeployment.in(bridge.openChains(), file));
-      }
-      Long only = from;
-      boolean hasStream = false;
-      boolean isSuccess = true;
-      for (EvmDeployment source : chains) {
-        for (EvmDeployment destination : chains) {
-          if ((only == null || source.file().id().value() == only)
-              && destination.chain().receivesFrom(source.chain())) {
-            hasStream = true;
-            isSuccess &= action.run(source, destination);
-          }
-        }
-      }
-      if (!hasStream) {
-        throw new IOException(
-            only == null
-                ? "these chains are not connected"
-                : "none of these chains receives from " + chainLabel(only));
-      }
-      return isSuccess ? ExitCode.OK : ExitCode.FAILED;
-    }
+  @Override
+  public CommandLine withSubcommands() {
+    return new CommandLine(this)
+        .addSubcommand(new RecoverRunCommand())
+        .addSubcommand(new DismissCommand());
   }
-
-  record Report(
-      boolean ok,
-      List<RecoveryStatus.Report> streams,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RsmId> skippedChains) {}
 
   @Command(
       name = "status",
       description = {
-        "Compare each Inbox with the Outbox that sends to it, and name the next step.",
+        "Compare each Inbox with the Outbox that sends to it, and list the next steps.",
         "Exits with 1 while a recovery is unfinished, or a validator set has expired."
       },
       mixinStandardHelpOptions = true)
-  int status(@Mixin Streams streams, @Mixin JsonOption json) throws IOException {
-    List<RecoveryStatus.Report> rows = new ArrayList<>();
-    int code =
-        streams.forEach((source, destination) -> {
-          RecoveryStatus status = new RecoveryStatus(source, destination);
-          if (json.isChosen()) {
-            rows.add(status.report());
-          } else {
-            status.lines().forEach(json::printText);
-          }
-          return status.isHealthy();
-        });
+  int status(@Mixin StreamOptions streams, @Mixin EvidenceOptions evidence, @Mixin JsonOption json)
+      throws IOException {
+    List<StreamStatus> all = new ArrayList<>();
+    for (Route route : streams.routes()) {
+      Optional<StreamStatus> status = StreamStatus.read(openChains(), route, evidence);
+      status.ifPresent(all::add);
+      if (!json.isChosen()) {
+        status.ifPresent(one -> one.lines().forEach(json::printText));
+      }
+    }
+    if (all.isEmpty()) {
+      throw streams.notConnected();
+    }
+    boolean isHealthy = all.stream().allMatch(StreamStatus::isHealthy);
+    if (!isHealthy) {
+      json.printText("`mallard recover run --key FILE` takes the steps that a key may take.");
+    }
     json.print(
-        new Report(
-            code == ExitCode.OK,
-            rows,
-            streams.bridge.skipped().stream().map(ChainDescriptor::id).toList()));
-    return code;
+        new StreamStatus.Report(
+            isHealthy, all.stream().map(StreamStatus::report).toList(), streams.skipped()));
+    return isHealthy ? ExitCode.OK : ExitCode.FAILED;
   }
 
   @Command(
@@ -126,15 +82,17 @@ public final class RecoverCommand extends CommandGroup {
         "Any account on the signers' chain may do this; it earns 5 percent of their bonds."
       },
       mixinStandardHelpOptions = true)
-  int report(@Mixin Streams streams, @Mixin TransactionOptions options) throws IOException {
+  int report(@Mixin StreamOptions streams, @Mixin TransactionOptions options) throws IOException {
     AccountKey key = options.open();
-    return streams.forEach((source, destination) -> {
-      Wallet wallet = source.as(key).chain().wallet();
-      Plan plan =
-          FalseCertificates.read(Divergence.read(source.chain(), destination.chain()))
+    return execute(
+        streams,
+        options,
+        "no signer to slash",
+        (source, destination) -> {
+          Wallet wallet = source.as(key).chain().wallet();
+          return FalseCertificates.read(Divergence.read(source.chain(), destination.chain()))
               .planReport(wallet);
-      return execute(plan, options, name(source, destination) + ": no signer to slash");
-    });
+        });
   }
 
   @Command(
@@ -144,26 +102,40 @@ public final class RecoverCommand extends CommandGroup {
         "Any account on the Inbox's chain may do this. If interrupted, run it again."
       },
       mixinStandardHelpOptions = true)
-  int unwind(@Mixin Streams streams, @Mixin TransactionOptions options) throws IOException {
+  int unwind(@Mixin StreamOptions streams, @Mixin TransactionOptions options) throws IOException {
     AccountKey key = options.open();
-    return streams.forEach((source, destination) -> {
-      Wallet wallet = destination.as(key).chain().wallet();
-      Plan plan =
-          Rewind.planCompletion(Divergence.read(source.chain(), destination.chain()), wallet);
-      return execute(plan, options, name(source, destination) + ": nothing to unwind");
-    });
+    return execute(
+        streams,
+        options,
+        "nothing to unwind",
+        (source, destination) -> {
+          Wallet wallet = destination.as(key).chain().wallet();
+          return Rewind.planCompletion(
+              Divergence.read(source.chain(), destination.chain()), wallet);
+        });
   }
 
-  private static String name(EvmDeployment source, EvmDeployment destination) {
-    return source.file().title() + " to " + destination.file().label();
-  }
-
-  private boolean execute(Plan plan, TransactionOptions options, String ifEmpty)
+  private int execute(
+      StreamOptions streams, TransactionOptions options, String ifEmpty, StreamPlanner planner)
       throws IOException {
-    if (plan.steps().isEmpty()) {
-      println(ifEmpty);
-      return true;
+    boolean hasStream = false;
+    boolean isRefused = false;
+    for (Route route : streams.routes()) {
+      EvmDeployment source = EvmDeployment.in(openChains(), route.source());
+      EvmDeployment destination = EvmDeployment.in(openChains(), route.destination());
+      if (destination.chain().receivesFrom(source.chain())) {
+        hasStream = true;
+        Plan plan = planner.plan(source, destination);
+        if (plan.steps().isEmpty()) {
+          println(route.name() + ": " + ifEmpty);
+        } else {
+          isRefused |= options.execute(plan) == TransactionOptions.Result.REFUSED;
+        }
+      }
     }
-    return options.execute(plan) != TransactionOptions.Result.REFUSED;
+    if (!hasStream) {
+      throw streams.notConnected();
+    }
+    return isRefused ? ExitCode.FAILED : ExitCode.OK;
   }
 }

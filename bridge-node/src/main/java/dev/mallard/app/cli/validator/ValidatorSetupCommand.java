@@ -28,6 +28,7 @@ import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.setup.ConfigUpdate;
 import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.text.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -233,7 +234,7 @@ final class ValidatorSetupCommand extends BaseCommand {
   }
 
   private static String runCommand(String config) {
-    String quoted = config.matches("[\\w./-]+") ? config : "'" + config.replace("'", "'\\''") + "'";
+    String quoted = ShellWord.of(config);
     return config.equals("node.toml") ? "mallard run" : "mallard run --config " + quoted;
   }
 

@@ -1,0 +1,62 @@
+package dev.mallard.app.cli.governance;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.mallard.app.cli.governance.StreamOptions.Route;
+import dev.mallard.bridge.recover.RecoveryReport;
+import dev.mallard.bridge.recover.RecoveryText;
+import dev.mallard.bridge.recover.Runbook;
+import dev.mallard.evm.client.Erc20Metadata;
+import dev.mallard.evm.client.OpenedChain;
+import dev.mallard.evm.port.EvmDeployment;
+import dev.mallard.evm.runbook.FactsReader;
+import dev.mallard.family.Chains;
+import dev.mallard.family.model.claim.Payout;
+import dev.mallard.family.model.recover.RecoveryFacts;
+import dev.mallard.family.model.recover.RecoveryStep;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** One reading of a stream's recovery, with the steps that follow from it. */
+record StreamStatus(
+    Route route, FactsReader reader, RecoveryFacts facts, List<RecoveryStep> steps) {
+
+  /** The {@code --json} document of {@code recover status} and {@code recover run}. */
+  record Report(
+      boolean ok,
+      List<RecoveryReport> streams,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RsmId> skippedChains) {}
+
+  /** Reads a route's stream, or returns empty if its chains are not connected. */
+  static Optional<StreamStatus> read(Chains chains, Route route, EvidenceOptions evidence)
+      throws IOException {
+    EvmDeployment destination = EvmDeployment.in(chains, route.destination());
+    if (!destination.chain().receivesFrom(route.source().id())) {
+      return Optional.empty();
+    }
+    EvmDeployment source = EvmDeployment.in(chains, route.source());
+    FactsReader reader =
+        new FactsReader(chains, source, destination, evidence.standing(source, destination));
+    RecoveryFacts facts = reader.read();
+    return Optional.of(new StreamStatus(route, reader, facts, Runbook.steps(facts)));
+  }
+
+  boolean isHealthy() {
+    return steps.isEmpty();
+  }
+
+  RecoveryReport report() {
+    return RecoveryReport.of(facts, steps);
+  }
+
+  /** Returns the findings and the steps as text. It reads the listed tokens' symbols. */
+  List<String> lines() {
+    return RecoveryText.lines(route.name(), facts, steps, this::amount);
+  }
+
+  private String amount(Payout payout) {
+    OpenedChain payer = payout.chain().equals(route.source().id()) ? reader.from() : reader.to();
+    return Erc20Metadata.describe(payer.chain(), payout.token(), payout.amount());
+  }
+}

@@ -1,0 +1,63 @@
+package dev.mallard.family.model.recover;
+
+import dev.mallard.family.model.claim.Payout;
+import dev.mallard.family.model.recover.RecoveryStep.Actor;
+import dev.mallard.stake.RsmId;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * One chain of a recovery, as far as it concerns the traffic with the other chain.
+ *
+ * @param now the timestamp that a block produced now would have
+ * @param payouts the TokenBridge's pause
+ * @param councilRoles the roles that the chain's council holds
+ * @param proposals the council's open proposals; approved ones first, and then the oldest
+ */
+public record RecoverySide(
+    RsmId chain,
+    RsmId remote,
+    Instant now,
+    Switch payouts,
+    Switch inbox,
+    Set<Actor> councilRoles,
+    List<Proposal> proposals) {
+
+  /**
+   * The guardian's pause of one contract.
+   *
+   * @param pausedUntil the end of the running pause; empty if none is running
+   * @param cooldownEnd when the guardian can pause again, if it cannot now and the chain says when
+   */
+  public record Switch(
+      Optional<Instant> pausedUntil, boolean canPause, Optional<Instant> cooldownEnd) {
+    public boolean isPaused() {
+      return pausedUntil.isPresent();
+    }
+  }
+
+  /**
+   * A council proposal that can still execute.
+   *
+   * @param call the function and its arguments, as in {@link RecoveryStep#call}
+   * @param readyAt when it may execute; empty while it lacks approvals
+   */
+  public record Proposal(long id, List<String> call, Optional<Instant> readyAt) {}
+
+  /**
+   * The waiting payouts on one chain that a forgery has caused.
+   *
+   * @param payouts in the order of their numbers
+   * @param genuine the numbers of the same stream's other waiting payouts that lie between them
+   */
+  public record Forged(List<Payout> payouts, Set<BigInteger> genuine) {
+    public static final Forged NONE = new Forged(List.of(), Set.of());
+
+    public boolean isEmpty() {
+      return payouts.isEmpty();
+    }
+  }
+}
