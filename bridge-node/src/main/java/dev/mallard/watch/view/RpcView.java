@@ -5,9 +5,9 @@ import dev.mallard.bridge.audit.SourceCheck;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.family.Chains;
 import dev.mallard.family.Families;
+import dev.mallard.family.InboxPort;
 import dev.mallard.family.Snapshot;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.model.audit.TokenAccounts;
 import dev.mallard.family.model.pause.Part;
 import dev.mallard.family.model.pause.Pause;
 import dev.mallard.family.model.recover.RecoveryFacts;
@@ -69,10 +69,13 @@ public final class RpcView implements ChainView {
         accepted.last() > 0 && time.isAfter(trust.trustedUntil()) && paysAfterExpiry());
   }
 
-  /** Every older version of either family has this weakness. */
   private boolean paysAfterExpiry() throws IOException {
-    SetTrust set = chains.open(file).inbox().trust(remote);
-    return set.oldContracts().isPresent() && (!set.isAnnounced() || set.notice().isLapsed());
+    InboxPort inbox = chains.open(file).inbox();
+    if (!inbox.paysAfterExpiry()) {
+      return false;
+    }
+    SetTrust set = inbox.trust(remote);
+    return !set.isAnnounced() || set.notice().isLapsed();
   }
 
   @Override
@@ -109,12 +112,7 @@ public final class RpcView implements ChainView {
       newest = payoutSnapshots.next();
     }
     return new Payouts(
-        newest.time(),
-        newest.streams().accepted().last(),
-        newest.accounts().delayedPayouts().stream()
-            .filter(TokenAccounts.Payout::isFromRemote)
-            .map(TokenAccounts.Payout::waiting)
-            .toList());
+        newest.time(), newest.streams().accepted().last(), newest.accounts().waitingFromRemote());
   }
 
   @Override

@@ -20,6 +20,7 @@ import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.app.ForgedValues;
+import dev.mallard.watch.view.RpcView;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -57,6 +58,10 @@ final class AlgorandForgeryTest extends AlgorandAuditTestBase {
     asAdmin(1, resume, "2 payouts", theft);
     asAdmin(0, "council call TokenBridge.cancel " + theft + " --at 4160");
     asAdmin(1, resume, "could be released: 4160-31337-1");
+    assertTrue(
+        new RpcView(chains, bridge.algorand.file(), EVM)
+            .payouts().waiting().stream().anyMatch(payout -> payout.name().equals("4160-31337-1")),
+        "the watcher lists the unfunded refund");
     asAdmin(0, "council call TokenBridge.cancel 4160-31337-1 --at 4160");
     asAdmin(0, resume, "done: end the administrator's hold", "1 delayed payout");
   }
