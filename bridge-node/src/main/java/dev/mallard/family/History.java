@@ -62,6 +62,15 @@ public interface History {
   }
 
   /**
+   * Counts the refunds of forged transfers to another chain that wait on this one, or are in flight
+   * to it. After a rewind, the genuine transfer would be paid too. It is zero if the stream cannot
+   * be rewound.
+   */
+  default int provokedRefunds(Deployment destination) throws IOException {
+    return 0;
+  }
+
+  /**
    * Finds where this chain sent a message.
    *
    * @param near where a chain without a log index begins its search; by default its newest block

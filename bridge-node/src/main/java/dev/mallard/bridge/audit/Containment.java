@@ -60,6 +60,25 @@ public record Containment(
     return risks.isEmpty() ? List.of() : reasons;
   }
 
+  /**
+   * Describes the refunds that the destination's own validators have provoked, by forging transfers
+   * that failed on the source. These refunds arrive in genuine entries.
+   */
+  public Optional<String> provokedRefunds() {
+    try {
+      int count = source.isEmpty() ? 0 : destination.history().provokedRefunds(source.get());
+      if (count > 0) {
+        return Optional.of(
+            Plural.of(count, "refund")
+                + " of forged transfers would be paid on "
+                + destination.label());
+      }
+    } catch (IOException unreadable) {
+      warn("refunds", unreadable);
+    }
+    return Optional.empty();
+  }
+
   private Optional<String> falseEntries(Deployment chain, BundleEnd accepted) {
     if (accepted.sequence() > accepted.position().last()) {
       return Optional.of("the Inbox has accepted a bundle number above its number of entries");

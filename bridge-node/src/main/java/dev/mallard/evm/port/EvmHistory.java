@@ -18,10 +18,14 @@ import dev.mallard.evm.message.MessageReceipts;
 import dev.mallard.evm.node.PolledChain;
 import dev.mallard.evm.price.OutboxTerms;
 import dev.mallard.evm.price.RecentDeliveries;
+import dev.mallard.evm.recovery.Divergence;
+import dev.mallard.evm.recovery.ProvokedRefunds;
 import dev.mallard.evm.transfer.OverdueCheck;
 import dev.mallard.evm.transfer.TokenSender;
 import dev.mallard.evm.transfer.TransferPayout;
+import dev.mallard.family.Deployment;
 import dev.mallard.family.History;
+import dev.mallard.family.Snapshot;
 import dev.mallard.family.model.claim.EntryLog;
 import dev.mallard.family.model.claim.LoggedEntry;
 import dev.mallard.family.model.guide.MessageDetails;
@@ -100,6 +104,25 @@ record EvmHistory(DeployedChain chain, PolledChain polled) implements History {
         .events(chain.inbox(), Inbox.TABLEREPLACED_EVENT, number(source))
         .upTo(rewind.get().getBlockNumber().longValueExact())
         .size();
+  }
+
+  @Override
+  public int provokedRefunds(Deployment destination) throws IOException {
+    if (!(destination instanceof EvmDeployment other) || hasAcceptedOnlyGenuineEntries(other)) {
+      return 0;
+    }
+    ProvokedRefunds refunds = ProvokedRefunds.find(Divergence.read(chain, other.chain()));
+    return refunds.inFlight().size() + refunds.waiting().size();
+  }
+
+  /** Spares an honest bridge the comparison of both whole histories. */
+  private boolean hasAcceptedOnlyGenuineEntries(Deployment destination) throws IOException {
+    Snapshot inbox = destination.pin(chain.id(), Snapshot.Scope.STREAMS);
+    StreamPosition accepted = inbox.streams().accepted();
+    return inbox.trust().replacements() == 0
+        && (accepted.last() == 0
+            || accumulatorAt(destination.id(), accepted.last())
+                .equals(Optional.of(accepted.acc())));
   }
 
   @Override

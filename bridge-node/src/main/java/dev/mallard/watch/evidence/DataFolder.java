@@ -2,6 +2,7 @@ package dev.mallard.watch.evidence;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.mallard.config.FileErrors;
 import dev.mallard.config.SecretFile;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.ChainDescriptor;
@@ -74,13 +75,22 @@ public record DataFolder(Path root) {
         file
             + " is damaged: restore it, or keep the folder and start the watcher with another --data-dir";
     try {
-      T value = JSON.readValue(Files.readAllBytes(file), type);
+      T value = JSON.readValue(readBytes(file), type);
       if (value == null) {
         throw new IOException(error);
       }
       return Optional.of(value);
     } catch (JacksonException damaged) {
       throw new IOException(error, damaged);
+    }
+  }
+
+  private static byte[] readBytes(Path file) throws IOException {
+    try {
+      return Files.readAllBytes(file);
+    } catch (IOException unreadable) {
+      throw new IOException(
+          file + " cannot be read: " + FileErrors.describe(unreadable), unreadable);
     }
   }
 

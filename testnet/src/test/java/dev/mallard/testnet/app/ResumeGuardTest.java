@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.audit.SourceCheck;
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.family.model.stream.StreamPosition;
 import dev.mallard.family.model.trust.InboxTrust;
@@ -101,6 +102,35 @@ final class ResumeGuardTest {
   }
 
   @Test
+  void theSourceStaysPausedUntilTheForgersRefundIsCancelled() throws Exception {
+    bridge.transfer("--from 72 --amount 2 --token " + bridge.b.wrapped(bridge.a, NATIVE));
+    chains.b.asAdmin(source.bridge, source.bridge.setPaused(origin.id, true));
+    String files = String.join(" ", bridge.files("--chain"));
+    String[] resumeSource = ("resume --at 72 --yes --key " + guardian + " " + files).split(" ", -1);
+    Inbox.Entry copy = forger.pending().getFirst();
+    Inbox.Entry expired =
+        new Inbox.Entry(
+            copy.index,
+            copy.sender,
+            copy.recipient,
+            copy.gasLimit,
+            copy.flags,
+            ONE,
+            copy.fee,
+            copy.payload);
+    forger.deliver(List.of(expired), 3);
+    assertContains(TestCli.runFailing(resumeSource), "1 refund", "recover status --from 72");
+
+    bridge.deliver(bridge.a.lastMessageId(bridge.b)).expect(0);
+    assertContains(TestCli.runFailing(resumeSource), "1 refund");
+    assertTrue(source.bridge.isPaused(origin.id).send());
+
+    chains.b.asAdmin(source.bridge, source.bridge.cancel(ONE));
+    TestCli.run(resumeSource);
+    assertFalse(source.bridge.isPaused(origin.id).send());
+  }
+
+  @Test
   void aFalseBundleNumberIsAForgery() throws Exception {
     chains.b.asAdmin(source.outbox, source.outbox.setPaused(origin.id, true));
     forger.deliver(forger.pending(), 4);
@@ -150,6 +180,14 @@ final class ResumeGuardTest {
       assertContains(TestCli.run(command(files + " --dry-run")), UNCHECKED);
       assertRefused(command(files + " --evidence " + folder), UNCHECKED, "a watcher's proof");
     }
+  }
+
+  @Test
+  void missingOrUnreadableEvidenceIsExplained(@TempDir Path folder) throws Exception {
+    assertContains(TestCli.run(resume("--dry-run")), "no watcher's proofs were read", "--evidence");
+
+    Path identity = Files.createDirectory(folder.resolve("watcher.json"));
+    assertRefused(resume("--evidence " + folder), identity + " cannot be read");
   }
 
   @Test

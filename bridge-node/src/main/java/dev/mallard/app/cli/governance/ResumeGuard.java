@@ -32,6 +32,18 @@ final class ResumeGuard extends CommandSupport {
 
   @Mixin private EvidenceOptions evidence = new EvidenceOptions();
 
+  private boolean hasNotedMissingEvidence;
+
+  /** A reason not to resume, and the chain whose validators it concerns. */
+  private record Problem(RsmId forgers, String text) {
+    static Problem uncontained(RsmId source, RsmId destination, List<String> reasons) {
+      return new Problem(
+          source,
+          ("a forgery from " + chainLabel(source) + " on " + chainLabel(destination))
+              + (" is not contained:\n  " + String.join("\n  ", reasons)));
+    }
+  }
+
   /**
    * Returns why a chain's pauses for one remote chain must not end, or empty if they may.
    *
@@ -41,20 +53,20 @@ final class ResumeGuard extends CommandSupport {
   Optional<String> refusal(
       Deployment chain, RsmId remote, List<Part> parts, List<ChainDescriptor> files) {
     Optional<ChainDescriptor> file = ChainDescriptor.find(files, remote);
-    String stream = "from " + chainLabel(remote) + " on " + chain.label();
-    String problem;
+    Optional<Problem> found;
     try {
-      List<String> reasons =
-          freesPayouts(chain, remote, parts) ? reasons(chain, remote, file) : List.of();
-      if (reasons.isEmpty()) {
-        return Optional.empty();
-      }
-      problem = "a forgery " + stream + " is not contained:\n  " + String.join("\n  ", reasons);
+      found =
+          freesPayouts(chain, remote, parts) ? find(chain, remote, parts, file) : Optional.empty();
     } catch (IOException failure) {
-      problem = "the check for a forgery " + stream + " failed: " + failure.getMessage();
+      String check = "the check for a forgery from " + chainLabel(remote) + " on " + chain.label();
+      found = Optional.of(new Problem(remote, check + " failed: " + failure.getMessage()));
     }
+    if (found.isEmpty()) {
+      return Optional.empty();
+    }
+    Problem problem = found.get();
     if (isOverridden) {
-      warn(problem);
+      warn(problem.text());
       return Optional.empty();
     }
     boolean hasRecovery =
@@ -62,10 +74,10 @@ final class ResumeGuard extends CommandSupport {
             .allMatch(one -> one.family().equals(ChainDescriptor.DEFAULT_FAMILY));
     String runbook =
         hasRecovery
-            ? "`mallard recover status --from " + remote + "`"
+            ? "`mallard recover status --from " + problem.forgers() + "`"
             : "\"After a forgery\" in docs/operate/ALGORAND.md";
     return Optional.of(
-        ("not resumed, because " + problem + "\nFollow " + runbook)
+        ("not resumed, because " + problem.text() + "\nFollow " + runbook)
             + (". To resume anyway and risk the escrow, add " + OVERRIDE + "."));
   }
 
@@ -77,16 +89,30 @@ final class ResumeGuard extends CommandSupport {
             && !chain.pause(Part.TOKEN_BRIDGE, BigInteger.valueOf(remote.value())).isActive());
   }
 
-  private List<String> reasons(Deployment chain, RsmId remote, Optional<ChainDescriptor> file)
+  private Optional<Problem> find(
+      Deployment chain, RsmId remote, List<Part> parts, Optional<ChainDescriptor> file)
       throws IOException {
+    if (evidence.folders().isEmpty() && !hasNotedMissingEvidence) {
+      hasNotedMissingEvidence = true;
+      warn(
+          "no watcher's proofs were read, and only those show entries that were delivered before"
+              + " they were sent: give a watcher's data folder with --evidence");
+    }
     List<Path> evidenceFiles =
         file.isPresent()
             ? evidence.standing(file.get(), chain).stream().map(StandingProof::file).toList()
             : evidenceWithoutSource(chain, remote);
     List<String> proofs =
         evidenceFiles.stream().map(path -> "a watcher's proof stands in " + path).toList();
-    return new Containment(chain, remote, open(remote, file), this::warn)
-        .reasonsToStayPaused(proofs);
+    Containment containment = new Containment(chain, remote, open(remote, file), this::warn);
+    List<String> reasons = containment.reasonsToStayPaused(proofs);
+    if (!reasons.isEmpty()) {
+      return Optional.of(Problem.uncontained(remote, chain.id(), reasons));
+    }
+    // The Inbox must resume before these refunds can be delivered and cancelled.
+    Optional<String> refunds =
+        parts.contains(Part.TOKEN_BRIDGE) ? containment.provokedRefunds() : Optional.empty();
+    return refunds.map(reason -> Problem.uncontained(chain.id(), remote, List.of(reason)));
   }
 
   /**
