@@ -39,6 +39,7 @@ final class DeadlineWatch {
   private final StreamAlerts texts;
   private final Poller<ChainView, Reading> readings;
   private List<Alert> stepAlerts;
+  private Optional<Instant> failingSince = Optional.empty();
 
   /** Whether the last reading has shown steps. Some of them can outlast the proof. */
   private boolean isRecovering;
@@ -82,12 +83,22 @@ final class DeadlineWatch {
 
   /** Returns a warning if too few endpoints can show the steps. The earlier alerts then stand. */
   private Optional<Alert> readSteps(List<StandingProof> proofs) {
-    Duration interval = context.settings().auditInterval().multipliedBy(AUDITS_PER_READING);
+    Duration interval =
+        context
+            .settings()
+            .auditInterval()
+            .multipliedBy(failingSince.isEmpty() ? AUDITS_PER_READING : 1);
     readings.start(Collections.min(List.of(interval, INTERVAL_MAX)), view -> read(view, proofs));
     List<Reading> found = readings.values();
     if (found.size() < context.quorum()) {
-      return readings.error().map(this::unreadableAlert);
+      Instant since = failingSince.orElse(context.now());
+      failingSince = readings.error().map(_ -> since);
+      return readings
+          .error()
+          .filter(_ -> context.hasPassed(context.settings().grace(), since))
+          .map(this::unreadableAlert);
     }
+    failingSince = Optional.empty();
     List<String> agreed =
         context.agreed(
             found.stream().map(one -> one.alerts().stream().map(Alert::key).toList()).toList());

@@ -33,8 +33,10 @@ final class FakeView implements ChainView {
   boolean isDown;
   boolean failsToList;
   boolean lacksFinality;
+  boolean lacksOldLogs;
   InboxTrust trust = new InboxTrust(Instant.MAX, 0, false);
   StreamPosition failsFor = StreamPosition.START;
+  Optional<RecoveryFacts> recovery = Optional.empty();
   long sent;
   long prunedBelow;
   Set<Hash32> sentHashes = Set.of();
@@ -108,10 +110,10 @@ final class FakeView implements ChainView {
   @Override
   public Optional<RecoveryFacts> recovery(ChainView source, List<StandingProof> proofs)
       throws IOException {
-    if (failsToList) {
-      throw new IOException("missing trie node");
+    if (lacksOldLogs) {
+      throw new IOException("history has been pruned");
     }
-    return respond(Optional.empty());
+    return respond(recovery);
   }
 
   @Override

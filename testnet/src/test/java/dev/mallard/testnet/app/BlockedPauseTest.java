@@ -185,6 +185,23 @@ final class BlockedPauseTest {
     assertPaused(Part.TOKEN_BRIDGE);
   }
 
+  @Test
+  void aRecoverysPauseReplacesItToo() throws Exception {
+    try (RecoveryChain destination = new RecoveryChain(network.folder(), 91);
+        RecoveryChain source = new RecoveryChain(network.folder(), 92)) {
+      Forger forger = new Forger(source, destination, List.of(source.key(0)));
+      forger.deliver(List.of(forger.noOpMessage(1)), 1);
+    }
+    stuck.put(first, gethRule(5, 5));
+    Path toml = Files.writeString(folder.resolve("a.toml"), file.toToml());
+    String options =
+        (" --chain " + toml + " --chain " + network.folder().chainFile(92))
+            + (" --key " + TestCli.account(folder, "guardian", 0));
+    String printed = TestCli.output(("recover run --from 92 --yes" + options).split(" "));
+    assertContains(printed, "takes nonce " + first, "done: pause");
+    assertPaused(Part.TOKEN_BRIDGE);
+  }
+
   /** geth replaces a transaction only for 10 % more on both the tip and the fee cap. */
   private static Predicate<SentTransaction> gethRule(long tipGwei, long capGwei) {
     return next ->

@@ -188,7 +188,9 @@ public final class EvmStory {
       Forger forger = new Forger(source, destination, List.of(HolderBridge.VALIDATOR));
       forger.deliver(List.of(forger.noOpMessage(2), forger.noOpMessage(3)), 2);
       run(bridge, "recover report --from 71" + holder);
-      chains.b.asAdmin(destination.outbox, destination.outbox.announceReplacement(source.id));
+      run(bridge, "recover run --from 71" + admin);
+      // These forgers deliver nothing more, so the notice need not wait for their set to expire.
+      chains.b.asAdmin(destination.bridge, destination.bridge.setPaused(source.id, false));
       BridgeKey successor = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(4));
       // The cap on new stake admits one wei a week, and the floor is five.
       for (int bond = 1; bond <= 5; bond++) {

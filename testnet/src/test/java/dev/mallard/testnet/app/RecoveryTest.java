@@ -3,6 +3,7 @@ package dev.mallard.testnet.app;
 import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.app.RecoveryChain.NATIVE;
 import static dev.mallard.testnet.app.RecoveryChain.coins;
+import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -27,9 +28,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows the recovery runbook of docs/reference/SECURITY.md with real node processes and commands.
- * During the bridge's first epoch, an attacker uses one chain's validator keys to forge a payout
- * from the escrow on the other chain, which is the token's origin.
+ * Follows docs/operate/RECOVERY.md with real node processes and commands. During the bridge's first
+ * epoch, an attacker uses one chain's validator keys to forge a payout from the escrow on the other
+ * chain, which is the token's origin.
  */
 @Tag("system")
 final class RecoveryTest {
@@ -49,7 +50,6 @@ final class RecoveryTest {
   @AutoClose private RecoveryChain source;
   private String guardian;
   private String thirdParty;
-  private int proposals;
 
   @BeforeEach
   void start(@TempDir Path temp) throws Exception {
@@ -109,21 +109,26 @@ final class RecoveryTest {
   }
 
   private void stopTheForgery() throws Exception {
-    assertNext("TokenBridge.setPaused " + source.id + " true");
-    run("council call TokenBridge.setPaused " + source.id + " true --yes --key " + guardian);
-    int cancel = propose("TokenBridge.cancel 1");
-    assertNext("mallard recover report");
-    assertEquals(BigInteger.ONE, source.registry.epoch().send());
-    run("recover report --yes --key " + thirdParty);
+    assertNext("mallard pause --at " + origin.id);
+    assertContains(recover(" --confirm slash --key " + guardian), "done: pause", "done: slash");
     assertTrue(source.registry.isSlashed(source.key(0).address().toHex()).send());
     assertNext("propose TokenBridge.cancel 1");
-    executeProposal(cancel);
+    // The validator's node runs meanwhile, with the same key.
+    assertContains(
+        recover(" --confirm cancel --key " + origin.keystore(0)),
+        "done: propose TokenBridge.cancel 1",
+        "done: propose Outbox.announceReplacement");
+    await(
+        "any account executes both proposals",
+        () -> {
+          recover(" --confirm cancel --key " + thirdParty);
+          return origin.outbox.isUnderNotice(source.id).send();
+        });
     assertEquals(coins(10), origin.bridge.escrowed(NATIVE, source.id).send());
   }
 
   private void replaceTheValidators() throws Exception {
     assertNext("new validators bond");
-    int announcement = propose("Outbox.announceReplacement " + source.id);
     NetworkState.Node node = network.addNode(SOURCE, BigInteger.TWO);
     TestCli.run(
         words(
@@ -133,25 +138,26 @@ final class RecoveryTest {
                 + node.config()));
     network.restartNode(SOURCE, node.index());
     await("the new node starts an epoch", () -> source.registry.isActive(node.key()).send());
-    executeProposal(announcement);
   }
 
   private void reanchor() throws Exception {
     assertNext("TokenBridge.prolongPause " + source.id);
     // This forger delivers nothing more, so the test does not wait for its set to expire.
-    run("council call TokenBridge.setPaused " + source.id + " false --yes --key " + guardian);
+    run("resume --despite-forgery --at " + origin.id + " --yes --key " + guardian);
     await("the notice passes", () -> status().contains("the notice has passed"));
-    assertTrue(status().contains("re-anchor at once, and pause only if"), this::status);
+    assertNext("Inbox.reanchor");
     String reanchor = "council propose Inbox.reanchor " + source.id + asValidator();
     await(
         "the new epoch is final",
         () -> TestCli.execute(words(reanchor + " --dry-run" + dir())) == 0);
-    int anchor = propose("Inbox.reanchor " + source.id);
-    int limit = propose(limit(10));
-    executeProposal(anchor);
-    executeProposal(limit);
-    assertNext("mallard recover unwind");
-    run("recover unwind --yes --key " + thirdParty);
+    executeProposal(propose(limit(10)));
+    await(
+        "the council re-anchors, and the Inbox is rewound",
+        () -> recover(" --confirm reanchor --key " + origin.keystore(0)).contains("done: unwind"));
+  }
+
+  private String recover(String options) {
+    return run("recover run --yes --from " + source.id + options);
   }
 
   private String limit(int capacity) {
@@ -170,8 +176,8 @@ final class RecoveryTest {
   }
 
   private int propose(String call) {
-    run("council propose " + call + asValidator());
-    return ++proposals;
+    String output = run("council propose " + call + asValidator());
+    return Integer.parseInt(output.replaceFirst("(?s).*recorded it as proposal ([0-9]+).*", "$1"));
   }
 
   private void executeProposal(int proposal) {

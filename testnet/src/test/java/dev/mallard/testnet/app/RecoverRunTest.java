@@ -1,0 +1,374 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.fixture.Waiter.waitForProcess;
+import static dev.mallard.testnet.app.HolderBridge.NATIVE;
+import static dev.mallard.testnet.app.HolderBridge.VALIDATOR;
+import static dev.mallard.testnet.app.HolderChains.tokens;
+import static dev.mallard.testnet.app.TestCli.assertContains;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.validator.Registration;
+import dev.mallard.family.Access;
+import dev.mallard.family.Chains;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.watch.SteppedWatcher;
+import dev.mallard.watch.WatchedEndpoints;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.web3j.protocol.core.methods.response.Log;
+import picocli.CommandLine;
+
+/** Tests {@code mallard recover run}. Chain 72 forges on chain 71, which escrows 10 tokens. */
+@Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class RecoverRunTest {
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+  /** The gas limit that one step of a rewind also stays below. */
+  private static final long TRANSACTION_GAS_MAX = 4_000_000;
+
+  @AutoClose private final Chains opened = new Chains(Access.COMMAND);
+  @AutoClose private HolderChains chains;
+  @AutoClose private HolderBridge bridge;
+  @AutoClose private RecoveryChain origin;
+  @AutoClose private RecoveryChain source;
+  private Forger forger;
+  private String admin;
+
+  @BeforeAll
+  void deposit(@TempDir Path temp) throws Exception {
+    chains = new HolderChains(temp, 0);
+    bridge = new HolderBridge(chains, /* isReleased= */ false);
+    origin = new RecoveryChain(bridge.a.file());
+    source = new RecoveryChain(bridge.b.file());
+    forger = new Forger(source, origin, List.of(VALIDATOR));
+    admin = " --key " + TestCli.account(temp, "admin", HolderChains.ADMIN);
+    bridge.deliver(bridge.transfer("--from 71 --amount 10")).expect(0);
+    forger.deliver(forger.pending(), 1);
+    chains.save();
+  }
+
+  @AfterEach
+  void restore() throws IOException {
+    chains.restore();
+  }
+
+  @Test
+  void yesAloneNeitherSlashesNorCancels() throws Exception {
+    chains.a.asAdmin(
+        origin.bridge, origin.bridge.setLimit(NATIVE, source.id, BigInteger.ONE, BigInteger.ONE));
+    forger.deliver(List.of(forger.payout(2, tokens(9))), 2);
+    assertContains(run("recover run --dry-run" + admin), "pause the", "cancel 1", "slash 0x");
+    assertContains(TestCli.runFailing(words("recover run" + admin)), "no terminal");
+    assertFalse(origin.bridge.isPaused(source.id).send());
+
+    assertContains(
+        TestCli.runFailing(words("recover run --yes" + admin)),
+        "--confirm slash",
+        "--confirm cancel");
+    assertTrue(origin.bridge.isPaused(source.id).send());
+    assertTrue(origin.outbox.isUnderNotice(source.id).send());
+    assertEquals(tokens(1), escrow());
+    assertFalse(isSlashed());
+
+    bridge
+        .run("recover run --confirm slash,cancel")
+        .expect(0, "Next: cancel the forged payouts", "(the administrator of chain 71, before ");
+    assertTrue(isSlashed());
+    assertEquals(tokens(1), escrow());
+    JsonReport.assertHas(
+        JsonReport.of(0, words("recover run --yes --confirm cancel" + admin)),
+        "/ok=false",
+        "/streams/1/steps/0/action='replace_validators'");
+    assertEquals(tokens(10), escrow());
+  }
+
+  @Test
+  void contradictoryOptionsAreRefused() {
+    for (String options :
+        List.of(
+            "--confirm cancel",
+            "--yes --confirm everything",
+            "--yes --wait --confirm slash",
+            "--wait --dry-run",
+            "--interval 5",
+            "--wait --interval 0")) {
+      assertEquals(2, TestCli.execute(words("recover run " + options + admin)), options);
+    }
+    assertContains(
+        TestCli.runFailing(words("recover run --wait --yes --evidence missing" + admin)),
+        "is not a folder");
+    assertContains(run("recover run --wait --yes" + admin), "No stream needs a recovery");
+  }
+
+  @Test
+  void afterAFloodEveryCancellationFitsAndTheLargestComesFirst() throws Exception {
+    pause(chains.a, origin, source);
+    for (int bundle = 0; bundle < 9; bundle++) {
+      long first = 2 + 100L * bundle;
+      forger.deliver(
+          LongStream.range(first, first + 100)
+              .mapToObj(index -> forger.payout(index, BigInteger.ONE))
+              .toList(),
+          2L + bundle);
+    }
+    forger.deliver(List.of(forger.payout(902, tokens(9))), 11);
+
+    run("recover run --from 72 --yes --confirm slash,cancel" + admin);
+    assertEquals(tokens(10), escrow());
+    List<Log> logs =
+        origin.client.logs(
+            origin.bridge.getContractAddress(), TokenBridge.DELAYEDCANCELLED_EVENT, 0);
+    assertEquals(tokens(9), TokenBridge.getDelayedCancelledEventFromLog(logs.getFirst()).amount);
+    for (String hash : logs.stream().map(Log::getTransactionHash).distinct().toList()) {
+      BigInteger gas =
+          origin.client.web3j().ethGetTransactionByHash(hash).send().getResult().getGas();
+      assertTrue(gas.longValueExact() <= TRANSACTION_GAS_MAX, gas::toString);
+    }
+  }
+
+  @Test
+  void waitingProlongsThePauseAlsoWhileTheSourceIsUnreachable(@TempDir Path temp) throws Exception {
+    pause(chains.a, origin, source);
+    forger.deliver(List.of(forger.payout(2, tokens(9))), 2);
+    ChainFile direct = ChainFile.read(bridge.b.file());
+    try (DialectProxy proxy = new DialectProxy(direct.rpc())) {
+      Path file = temp.resolve("b.toml");
+      Files.writeString(file, direct.withRpc(URI.create(proxy.url())).toToml());
+      try (Waiting waiting = new Waiting("--chain " + bridge.a.file() + " --chain " + file)) {
+        waiting.awaitOutput("Later: keep payouts held");
+        awaitProlongation(waiting);
+        awaitProlongation(waiting);
+        proxy.setRules(List.of(DialectRules.http(_ -> true, 403, "gone")));
+        waiting.awaitOutput("could not be checked");
+        awaitProlongation(waiting);
+      }
+    }
+    assertEquals(tokens(1), escrow());
+    assertFalse(isSlashed() || origin.outbox.isUnderNotice(source.id).send());
+  }
+
+  private void awaitProlongation(Waiting waiting) throws Exception {
+    BigInteger end = origin.bridge.pausedUntil(source.id).send();
+    advance(Duration.ofDays(3));
+    waiting.await(() -> origin.bridge.pausedUntil(source.id).send().compareTo(end) > 0);
+  }
+
+  @Test
+  void waitingDeliversRefundsOnlyIntoAPausedBridge(@TempDir Path data) throws Exception {
+    pause(chains.a, origin, source);
+    bridge.transfer("--from 72 --amount 3 --token " + bridge.b.wrapped(bridge.a, NATIVE));
+    forger.deliver(List.of(expiredCopy(forger.pending().getFirst())), 2);
+    startEpoch(origin, VALIDATOR);
+    long delivered = bridge.b.delivered(bridge.a);
+
+    String options = String.join(" ", bridge.files("--chain")) + " --node " + bridge.node.url();
+    try (SteppedWatcher watcher = watcher(data);
+        Waiting waiting = new Waiting(options)) {
+      waiting.awaitOutput("a person must act: pause payouts, so that the forgers' refunds wait");
+      assertContains(poll(watcher).getOrDefault("deadline", ""), "mallard pause --at 72");
+      assertEquals(delivered, bridge.b.delivered(bridge.a));
+
+      pause(chains.b, source, origin);
+      waiting.await(
+          () -> source.inbox.stream(origin.id).send().component3().equals(BigInteger.TWO));
+      waiting.awaitOutput("cancel the refunds");
+      assertEquals(tokens(3), source.bridge.delayed(BigInteger.ONE).send().component5());
+    }
+  }
+
+  @Test
+  void aProofOfAnEarlyDeliveryLeadsThroughTheRewind(@TempDir Path data) throws Exception {
+    String evidence = " --evidence " + data;
+    String step = "recover run --from 72 --yes --confirm resume,reanchor" + evidence + admin;
+    try (SteppedWatcher watcher = watcher(data)) {
+      poll(watcher);
+      String snapshot = source.rpc.ask("evm_snapshot");
+      sendMessage();
+      forger.deliver(forger.pending(), 2);
+      source.rpc.order("evm_revert", snapshot);
+      assertTrue(poll(watcher).containsKey("forgery"));
+      sendMessage();
+      run("recover status");
+      assertContains(
+          TestCli.runFailing(words("recover status" + evidence)), "FORGED", "Next: pause payouts");
+
+      assertContains(run(step), "done: pause", "Next: new validators bond");
+      for (int week = 0; week < 5; week++) {
+        advance(Duration.ofHours(150));
+        boolean hasExpired = week == 4;
+        assertEquals(
+            !hasExpired, poll(watcher).getOrDefault("deadline", "").contains("held only until"));
+        assertContains(
+            run(step), hasExpired ? "done: resume" : "done: call TokenBridge.prolongPause");
+      }
+      advance(Duration.ofDays(42));
+      assertContains(poll(watcher).getOrDefault("deadline", ""), "re-anchor the Inbox");
+      String reanchor = "council call Inbox.reanchor 72 --at 71 --yes" + admin;
+      startEpoch(source, VALIDATOR);
+      assertContains(TestCli.runFailing(words(reanchor)), "nothing to rewind", "--evidence");
+      assertContains(TestCli.runFailing(words(reanchor + evidence)), "signed a forgery");
+
+      replaceValidator();
+      assertContains(run(step), "done: call Inbox.reanchor 72 2 2", "the Inbox agrees");
+      Map<String, String> alerts = poll(watcher);
+      assertFalse(
+          alerts.containsKey("forgery") || alerts.containsKey("deadline"), alerts::toString);
+    }
+  }
+
+  private void sendMessage() throws Exception {
+    BigInteger gas = BigInteger.valueOf(10_000);
+    BigInteger zero = BigInteger.ZERO;
+    chains.b.send(
+        HolderChains.OTHER,
+        source.outbox,
+        source.outbox.quote(origin.id, gas, zero, zero).send(),
+        source.outbox.send(origin.id, Forger.ACCOUNT, gas, zero, zero, new byte[0], zero));
+  }
+
+  /** Lets a new validator outweigh the signer. The cap on new stake admits one wei a week. */
+  private void replaceValidator() throws Exception {
+    BridgeKey key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(HolderChains.OTHER));
+    // The destination's clock stands still meanwhile, so that its announcement does not lapse.
+    for (int bond = 1; bond <= 21; bond++) {
+      new Registration(
+              ChainFile.read(bridge.b.file()).registry(),
+              Wallet.open(source.client, key),
+              key.address())
+          .planJoin(key, new Endpoint("127.0.0.1", 700), BigInteger.valueOf(bond))
+          .remaining()
+          .execute();
+      source.advanceTime(Duration.ofDays(7));
+    }
+    startEpoch(source, key, VALIDATOR);
+  }
+
+  private static void startEpoch(RecoveryChain chain, BridgeKey... validators) throws IOException {
+    chain.advanceTime(Duration.ofDays(1));
+    for (BridgeKey validator : validators) {
+      chain.send(validator, chain.registry, chain.registry.awake());
+    }
+    chain.send(VALIDATOR, chain.registry, chain.registry.endEpoch());
+  }
+
+  private static Inbox.Entry expiredCopy(Inbox.Entry entry) {
+    return new Inbox.Entry(
+        entry.index,
+        entry.sender,
+        entry.recipient,
+        entry.gasLimit,
+        entry.flags,
+        BigInteger.ONE,
+        entry.fee,
+        entry.payload);
+  }
+
+  private SteppedWatcher watcher(Path data) throws IOException {
+    ChainFile destination = ChainFile.read(bridge.a.file());
+    return new SteppedWatcher(
+        data,
+        opened,
+        List.of(
+            new WatchedEndpoints(List.of(ChainFile.read(bridge.b.file())), Optional.empty()),
+            new WatchedEndpoints(List.of(destination), Optional.empty())),
+        1,
+        Duration.ZERO,
+        opened.open(destination).time());
+  }
+
+  /** Polls twice, so that the clock margin passes and the steps are read again. */
+  private Map<String, String> poll(SteppedWatcher watcher) throws IOException {
+    for (int polls = 0; polls < 2; polls++) {
+      advance(Duration.ofHours(1));
+      watcher.pollFirst(opened.open(ChainFile.read(bridge.a.file())).time());
+    }
+    return watcher.alerts();
+  }
+
+  private static void pause(HolderChains.Chain chain, RecoveryChain payer, RecoveryChain remote)
+      throws IOException {
+    chain.asAdmin(payer.bridge, payer.bridge.setPaused(remote.id, true));
+  }
+
+  private void advance(Duration time) throws IOException {
+    chains.a.advanceTime(time);
+    chains.b.advanceTime(time);
+  }
+
+  private BigInteger escrow() throws Exception {
+    return origin.bridge.escrowed(NATIVE, source.id).send();
+  }
+
+  private boolean isSlashed() throws Exception {
+    return source.registry.isSlashed(VALIDATOR.address().toHex()).send();
+  }
+
+  private String run(String command) {
+    return TestCli.run(words(command));
+  }
+
+  private String[] words(String command) {
+    return bridge.readOnlyCommand(command.split(" ", -1));
+  }
+
+  /** A running {@code recover run --wait} with the administrator's key. */
+  private final class Waiting implements AutoCloseable {
+    private final StringWriter output = new StringWriter();
+    private final Thread thread;
+
+    Waiting(String options) {
+      String[] words = ("recover run --wait --interval 1 --yes " + options + admin).split(" ", -1);
+      CommandLine command = MallardTestnet.commandLineFor(words);
+      command.setOut(new PrintWriter(output, true)).setErr(new PrintWriter(output, true));
+      thread = Thread.ofPlatform().start(() -> command.execute(words));
+    }
+
+    void awaitOutput(String text) {
+      await(() -> output.toString().contains(text));
+    }
+
+    void await(Callable<Boolean> condition) {
+      waitForProcess(
+          output::toString,
+          TIMEOUT,
+          Duration.ofMillis(100),
+          () -> assertDoesNotThrow(condition::call));
+    }
+
+    @Override
+    public void close() {
+      await(() -> {
+        thread.interrupt();
+        return !thread.isAlive();
+      });
+    }
+  }
+}
