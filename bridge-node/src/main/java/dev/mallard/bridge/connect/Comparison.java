@@ -29,7 +29,7 @@ public final class Comparison {
   private static final String WRONG_ADDRESS =
       "check both chain files; if they are right, this connection cannot work: deploy again";
   private static final String FORGED =
-      "check that both RPC nodes are in sync; if they are, see the runbook in docs/reference/SECURITY.md";
+      "check that both RPC nodes are in sync; if they are, see the runbook in docs/operate/RECOVERY.md";
 
   private final Deployment source;
   private final Deployment destination;

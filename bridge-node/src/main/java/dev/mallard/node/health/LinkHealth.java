@@ -29,7 +29,7 @@ final class LinkHealth {
   private static final long UNSENT_MILLIS_MAX = 60_000;
 
   private static final String FORGERY_REMEDY =
-      "follow the recovery runbook in docs/reference/SECURITY.md; keep the node running and keep its data"
+      "follow the recovery runbook in docs/operate/RECOVERY.md; keep the node running and keep its data"
           + " folder";
 
   static final String RECEIPT_REMEDY =

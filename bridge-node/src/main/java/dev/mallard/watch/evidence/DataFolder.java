@@ -105,11 +105,12 @@ public record DataFolder(Path root) {
 
   /**
    * Returns whether the folder is that of the connection between two chains. It returns false for
-   * the connection of one of them with a third chain.
+   * any other connection of these chains, or of the known ones.
    *
    * @throws IOException if it is no watcher's folder, or that of another bridge
    */
-  public boolean covers(ChainDescriptor first, ChainDescriptor second) throws IOException {
+  public boolean covers(ChainDescriptor first, ChainDescriptor second, List<ChainDescriptor> known)
+      throws IOException {
     if (!Files.isDirectory(root)) {
       throw new IOException(
           root + " is not a folder: give a watcher's data folder, or a copy of it");
@@ -124,7 +125,9 @@ public record DataFolder(Path root) {
         Stream.of(first, second)
             .filter(chain -> inboxes.stream().anyMatch(inbox -> inbox.startsWith(chain.id() + ":")))
             .toList();
-    if (shared.isEmpty() || !shared.stream().map(DataFolder::inboxOf).allMatch(inboxes::contains)) {
+    boolean isKnown =
+        !shared.isEmpty() || known.stream().map(DataFolder::inboxOf).anyMatch(inboxes::contains);
+    if (!isKnown || !shared.stream().map(DataFolder::inboxOf).allMatch(inboxes::contains)) {
       throw new IOException(
           root
               + " belongs to the watcher of another bridge than that of "

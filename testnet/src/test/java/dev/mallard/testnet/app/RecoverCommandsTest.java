@@ -147,7 +147,8 @@ final class RecoverCommandsTest {
     }
 
     run("council call Outbox.announceReplacement 94" + admin);
-    run("council call TokenBridge.setPaused 94 false" + admin);
+    assertContains(
+        run("council call TokenBridge.setPaused 94 false" + admin), "does not check for a forgery");
     origin.advanceTime(DAY.multipliedBy(29));
     source.advanceTime(DAY.multipliedBy(29));
     BridgeKey successor = newEpoch(5);

@@ -11,6 +11,7 @@ import dev.mallard.family.Access;
 import dev.mallard.family.Chains;
 import dev.mallard.family.model.stream.StandingProof;
 import dev.mallard.watch.SteppedWatcher;
+import dev.mallard.watch.evidence.DataFolder;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -88,7 +89,7 @@ final class WatchEvidenceTest {
 
   private List<StandingProof> standing(Path data) throws IOException {
     return CommandLine.populateCommand(new EvidenceOptions(), "--evidence=" + data)
-        .standing(chains.open(a.file()), chains.open(b.file()));
+        .standing(a.file(), chains.open(b.file()), List.of());
   }
 
   private String dismiss(String... options) {
@@ -173,6 +174,16 @@ final class WatchEvidenceTest {
       Files.writeString(copied, damaged);
       assertRefused(copy, copied + " is damaged");
     }
+  }
+
+  @Test
+  void theFolderOfAnotherKnownConnectionIsSkipped(@TempDir Path copy) throws Exception {
+    Files.writeString(
+        copy.resolve("watcher.json"),
+        Files.readString(folder.resolve("watcher.json")).replace('"' + (b.id + ":"), "\"9:"));
+    DataFolder other = new DataFolder(copy);
+    assertThrows(IOException.class, () -> other.covers(b.file(), b.file(), List.of(b.file())));
+    assertFalse(other.covers(b.file(), b.file(), List.of(a.file(), b.file())));
   }
 
   private void assertRefused(Path data, String error) {

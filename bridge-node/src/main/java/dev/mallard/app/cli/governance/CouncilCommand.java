@@ -214,6 +214,7 @@ public final class CouncilCommand extends CommandGroup {
           AdminCalls calls = calls(chain, at, evidence);
           String data = calls.encode(call, arguments(what), true);
           warnOfNominee(chain, call, what.getLast());
+          warnOfUncheckedResumption(call, what.getLast());
           return council.planProposal(wallet, call, data);
         });
   }
@@ -267,13 +268,22 @@ public final class CouncilCommand extends CommandGroup {
     AdminCalls calls = calls(chain, at, evidence);
     String data = calls.encode(call, arguments(what), false);
     warnOfNominee(chain, call, what.getLast());
+    warnOfUncheckedResumption(call, what.getLast());
     Wallet wallet = deployment.as(options.open()).chain().wallet();
     return execute(calls.planCall(wallet, call, data), deployment, what, options);
   }
 
   private AdminCalls calls(DeployedChain chain, ChainSelection at, EvidenceOptions evidence) {
     return new AdminCalls(chain, openChains(), at::other, this::warn)
-        .withProofs(remote -> evidence.standing(remote, openChains().open(chain.file())));
+        .withProofs(remote ->
+            evidence.standing(
+                remote.file(), openChains().open(chain.file()), at.bridge.findDescriptors()));
+  }
+
+  private void warnOfUncheckedResumption(CouncilCall call, String isPaused) {
+    if (call.name().equals("TokenBridge.setPaused") && isPaused.equals("false")) {
+      warn("unlike `mallard resume` and `mallard recover run`, this does not check for a forgery");
+    }
   }
 
   /** Unlike {@code role set}, this only warns, because released scripts may make these calls. */

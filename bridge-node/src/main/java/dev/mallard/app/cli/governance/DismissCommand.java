@@ -113,7 +113,7 @@ public final class DismissCommand extends BaseCommand {
   private List<Found> find(ChainDescriptor source, ChainDescriptor destination) throws IOException {
     StreamId stream = new StreamId(source.id(), destination.id());
     List<Found> found = new ArrayList<>();
-    for (DataFolder folder : evidence.covering(source, destination)) {
+    for (DataFolder folder : evidence.covering(source, destination, bridge.descriptors())) {
       // A chain without proofs need not be reachable.
       if (!folder.evidence(stream).isEmpty()) {
         folder

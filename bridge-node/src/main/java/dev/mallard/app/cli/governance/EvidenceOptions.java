@@ -37,19 +37,15 @@ public final class EvidenceOptions {
    * Returns a stream's proofs that are neither dismissed nor ended by a completed rewind, oldest
    * first. It sends requests only to the destination.
    *
+   * @param known all chains of the command, whose other connections may have watchers too
    * @throws IOException if a folder is missing, is damaged or belongs to another bridge
    */
-  public List<StandingProof> standing(Deployment source, Deployment destination)
-      throws IOException {
-    return standing(source.file(), destination);
-  }
-
-  /** Like {@link #standing(Deployment, Deployment)}, for a source that may be unreachable. */
-  public List<StandingProof> standing(ChainDescriptor source, Deployment destination)
+  public List<StandingProof> standing(
+      ChainDescriptor source, Deployment destination, List<ChainDescriptor> known)
       throws IOException {
     StreamId stream = new StreamId(source.id(), destination.id());
     List<StandingProof> proofs = new ArrayList<>();
-    for (DataFolder folder : covering(source, destination.file())) {
+    for (DataFolder folder : covering(source, destination.file(), known)) {
       for (Evidence one : folder.standing(source.id(), destination)) {
         proofs.add(one.proof().asStanding(stream, folder.path(one.name())));
       }
@@ -61,16 +57,18 @@ public final class EvidenceOptions {
   /** Fails, without a request to a chain, if a folder is missing or belongs to another bridge. */
   void requireReadable(List<StreamOptions.Route> routes) throws IOException {
     for (StreamOptions.Route route : routes) {
-      var _ = covering(route.source(), route.destination());
+      var _ = covering(route.source(), route.destination(), route.known());
     }
   }
 
   /** Returns the folders of the connection between two chains. */
-  List<DataFolder> covering(ChainDescriptor first, ChainDescriptor second) throws IOException {
+  List<DataFolder> covering(
+      ChainDescriptor first, ChainDescriptor second, List<ChainDescriptor> known)
+      throws IOException {
     List<DataFolder> covering = new ArrayList<>();
     for (Path path : folders()) {
       DataFolder folder = new DataFolder(path);
-      if (folder.covers(first, second)) {
+      if (folder.covers(first, second, known)) {
         covering.add(folder);
       }
     }

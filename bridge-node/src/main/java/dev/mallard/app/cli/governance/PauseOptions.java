@@ -240,7 +240,7 @@ final class PauseOptions extends CommandSupport {
     }
     String advice =
         ". Once the pause ends, any account can release those that are due. After a forgery,"
-            + " cancel the forged ones first: see `mallard release --list` and docs/reference/SECURITY.md";
+            + " cancel the forged ones first: see `mallard release --list` and docs/operate/RECOVERY.md";
     try {
       List<Payout> waiting = openChains().open(file).tokenBridge().payoutsOf(Payout.Selection.ALL);
       for (PauseSwitch pauseSwitch : resumed) {

@@ -56,7 +56,7 @@ final class ResumeGuard extends CommandSupport {
     Optional<Problem> found;
     try {
       found =
-          freesPayouts(chain, remote, parts) ? find(chain, remote, parts, file) : Optional.empty();
+          freesPayouts(chain, remote, parts) ? find(chain, remote, parts, files) : Optional.empty();
     } catch (IOException failure) {
       String check = "the check for a forgery from " + chainLabel(remote) + " on " + chain.label();
       found = Optional.of(new Problem(remote, check + " failed: " + failure.getMessage()));
@@ -90,8 +90,9 @@ final class ResumeGuard extends CommandSupport {
   }
 
   private Optional<Problem> find(
-      Deployment chain, RsmId remote, List<Part> parts, Optional<ChainDescriptor> file)
+      Deployment chain, RsmId remote, List<Part> parts, List<ChainDescriptor> files)
       throws IOException {
+    Optional<ChainDescriptor> file = ChainDescriptor.find(files, remote);
     if (evidence.folders().isEmpty() && !hasNotedMissingEvidence) {
       hasNotedMissingEvidence = true;
       warn(
@@ -100,8 +101,8 @@ final class ResumeGuard extends CommandSupport {
     }
     List<Path> evidenceFiles =
         file.isPresent()
-            ? evidence.standing(file.get(), chain).stream().map(StandingProof::file).toList()
-            : evidenceWithoutSource(chain, remote);
+            ? evidence.standing(file.get(), chain, files).stream().map(StandingProof::file).toList()
+            : evidenceWithoutSource(chain, remote, files);
     List<String> proofs =
         evidenceFiles.stream().map(path -> "a watcher's proof stands in " + path).toList();
     Containment containment = new Containment(chain, remote, open(remote, file), this::warn);
@@ -118,9 +119,10 @@ final class ResumeGuard extends CommandSupport {
   /**
    * Without the source's chain file, only the destination's Inbox can identify a folder's bridge.
    */
-  private List<Path> evidenceWithoutSource(Deployment chain, RsmId remote) throws IOException {
+  private List<Path> evidenceWithoutSource(
+      Deployment chain, RsmId remote, List<ChainDescriptor> known) throws IOException {
     List<Path> files = new ArrayList<>();
-    for (DataFolder folder : evidence.covering(chain.file(), chain.file())) {
+    for (DataFolder folder : evidence.covering(chain.file(), chain.file(), known)) {
       folder.standing(remote, chain).forEach(one -> files.add(folder.path(one.name())));
     }
     return files;

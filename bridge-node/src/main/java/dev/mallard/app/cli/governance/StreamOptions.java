@@ -26,8 +26,12 @@ final class StreamOptions {
 
   @Mixin private BridgeOptions bridge = new BridgeOptions();
 
-  /** Two EVM chains, which need not be connected. */
-  record Route(ChainFile source, ChainFile destination) {
+  /**
+   * Two EVM chains, which need not be connected.
+   *
+   * @param known the files of all chains that the command has found
+   */
+  record Route(ChainFile source, ChainFile destination, List<ChainDescriptor> known) {
     String name() {
       return source.title() + " to " + destination.label();
     }
@@ -37,11 +41,12 @@ final class StreamOptions {
   List<Route> routes() throws IOException {
     Long only = from;
     List<ChainFile> chains = bridge.chains(only, null);
+    List<ChainDescriptor> known = bridge.findDescriptors();
     List<Route> routes = new ArrayList<>();
     for (ChainFile source : chains) {
       for (ChainFile destination : chains) {
         if (!source.equals(destination) && (only == null || source.id().value() == only)) {
-          routes.add(new Route(source, destination));
+          routes.add(new Route(source, destination, known));
         }
       }
     }

@@ -37,7 +37,11 @@ record StreamStatus(
     }
     EvmDeployment source = EvmDeployment.in(chains, route.source());
     FactsReader reader =
-        new FactsReader(chains, source, destination, evidence.standing(source, destination));
+        new FactsReader(
+            chains,
+            source,
+            destination,
+            evidence.standing(route.source(), destination, route.known()));
     RecoveryFacts facts = reader.read();
     return Optional.of(new StreamStatus(route, reader, facts, Runbook.steps(facts)));
   }

@@ -25,7 +25,7 @@ public record StreamFault(StreamId stream, String text, boolean isReorg) {
             + (" executed did not match what " + source + " sent: ")
             + ("a reorg of finalized blocks on " + source + " or a forgery")
             + (stream.executed() > stream.sent() ? ", unless the source's RPC is out of sync" : "")
-            + ("; see " + REORG_RUNBOOK + ", and the runbook in docs/reference/SECURITY.md"),
+            + ("; see " + REORG_RUNBOOK + ", and the runbook in docs/operate/RECOVERY.md"),
         /* isReorg= */ false);
   }
 
