@@ -54,17 +54,13 @@ final class Cancellations {
     }
   }
 
-  /**
-   * Returns the cancellations, the most valuable and urgent first.
-   *
-   * @param hasRanges whether the contracts can cancel a range
-   */
-  static List<RecoveryStep> of(RecoverySide side, RecoverySide.Forged forged, boolean hasRanges) {
+  /** Returns the cancellations, the most valuable and urgent first. */
+  static List<RecoveryStep> of(RecoverySide side, RecoverySide.Forged forged) {
     Cancellations all = new Cancellations(side, forged);
     // New payouts change the best division, so a council's votes would never meet without this.
     side.proposals().forEach(proposal -> all.adopt(proposal.call()));
     while (!all.open.isEmpty()) {
-      all.addNext(hasRanges ? PAYOUTS_MAX : 1);
+      all.addNext(forged.hasRanges() ? PAYOUTS_MAX : 1);
     }
     return all.batches.stream()
         .sorted(Comparator.comparingDouble(Batch::priority).reversed())

@@ -65,7 +65,7 @@ public record RecoveryReport(
           step.chain(),
           step.action().actor(),
           step.isDue(),
-          step.notBefore().map(Instant::toString),
+          step.dueAt().map(Instant::toString),
           step.deadline().map(Instant::toString),
           step.proposal().stream().mapToLong(one -> one.id()).findFirst(),
           text.commands(),

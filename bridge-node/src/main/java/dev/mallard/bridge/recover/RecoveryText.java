@@ -16,6 +16,11 @@ import java.util.function.Function;
 
 /** Words the state of a stream's recovery for the operator, as lines of text. */
 public final class RecoveryText {
+  /** The finding for a paused stream that seems to need no recovery. */
+  public static final String UNEXPLAINED_PAUSE =
+      "payouts are paused, but the chains show no forgery. Only a watcher's proof shows entries that"
+          + " were delivered before they were sent: give its data folder with --evidence";
+
   private static final int LISTED_MAX = 50;
   private static final int CANCELLATIONS_MAX = 5;
 
@@ -135,6 +140,9 @@ public final class RecoveryText {
       add(
           notice.describeLapse(destination, source)
               + (history.isForged() ? "" : "; " + withdrawal));
+    }
+    if (!history.isForged() && facts.destination().payouts().isPaused()) {
+      add(UNEXPLAINED_PAUSE);
     }
     if (!history.isForged() && facts.trust().isExpired()) {
       add(facts.trust().describeExpiry() + ", so this stream is stuck");

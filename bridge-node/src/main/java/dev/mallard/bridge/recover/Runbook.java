@@ -5,6 +5,7 @@ import dev.mallard.family.model.recover.RecoveryFacts;
 import dev.mallard.family.model.recover.RecoverySide;
 import dev.mallard.family.model.recover.RecoveryStep;
 import dev.mallard.family.model.recover.RecoveryStep.Action;
+import dev.mallard.family.model.recover.RecoveryStep.Actor;
 import dev.mallard.family.model.trust.ReplacementNotice;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,6 +31,9 @@ public final class Runbook {
   /** The time that an administrator gets for a step, including a council's vote and delay. */
   static final Duration REACTION_TIME = Duration.ofDays(1);
 
+  /** The time that an administrator gets for a single transaction. */
+  private static final Duration SIGNING_TIME = Duration.ofHours(1);
+
   private static final Duration ALERT_LEAD = Duration.ofDays(3);
   private static final Set<Action> UNDELAYABLE = Set.of(Action.PAUSE, Action.DELAY_REFUNDS);
 
@@ -53,7 +57,12 @@ public final class Runbook {
   public static List<RecoveryStep> steps(RecoveryFacts facts) {
     Runbook runbook = new Runbook(facts);
     runbook.addAll();
-    return runbook.steps.stream().sorted(Comparator.comparing(step -> !step.isDue())).toList();
+    return runbook.steps.stream()
+        .sorted(
+            Comparator.comparing((RecoveryStep step) -> !step.isDue())
+                // Re-anchoring stops all forged payouts at once.
+                .thenComparing(step -> !step.isDue() || step.action() != Action.REANCHOR))
+        .toList();
   }
 
   /**
@@ -101,7 +110,7 @@ public final class Runbook {
     if (isPaused) {
       cancelPayouts();
     }
-    steps.addAll(Cancellations.of(source, facts.reverse().refunds(), /* hasRanges= */ true));
+    steps.addAll(Cancellations.of(source, facts.reverse().refunds()));
     if (facts.history().isRewinding() || (!awaitsReanchor() && !facts.payouts().isEmpty())) {
       steps.add(RecoveryStep.of(Action.UNWIND, destination));
     }
@@ -143,7 +152,13 @@ public final class Runbook {
       return true;
     }
     Instant ready = notice.readyAt().filter(destination.now()::isBefore).orElse(destination.now());
-    return firstPayout().orElseThrow().isBefore(ready.plus(REACTION_TIME));
+    boolean needsNoVote =
+        !destination.councilRoles().contains(Actor.ADMINISTRATOR)
+            || reanchor().proposal().filter(RecoverySide.Proposal::isReady).isPresent();
+    boolean isImmediate = needsNoVote && ready.equals(destination.now());
+    return firstPayout()
+        .orElseThrow()
+        .isBefore(ready.plus(isImmediate ? SIGNING_TIME : REACTION_TIME));
   }
 
   private Optional<Instant> firstPayout() {
@@ -202,26 +217,26 @@ public final class Runbook {
 
   private static RecoveryStep prolong(RecoverySide side) {
     Instant end = side.payouts().pausedUntil().orElseThrow();
-    return call(Action.PROLONG, side, "TokenBridge.prolongPause")
+    return callStep(Action.PROLONG, side, "TokenBridge.prolongPause")
         .from(end.minus(PROLONG_LEAD), side.now())
         .by(Optional.of(end));
   }
 
   private static RecoveryStep pause(RecoverySide side) {
-    return call(Action.PAUSE, side, "TokenBridge.setPaused", "true")
+    return callStep(Action.PAUSE, side, "TokenBridge.setPaused", "true")
         .blockedIf(!side.payouts().canPause())
         .from(side.payouts().cooldownEnd().orElse(side.now()), side.now());
   }
 
   private void pauseInbox(RecoverySide side) {
     if (side.inbox().canPause()) {
-      steps.add(call(Action.PAUSE_INBOX, side, "Inbox.setPaused", "true"));
+      steps.add(callStep(Action.PAUSE_INBOX, side, "Inbox.setPaused", "true"));
     }
   }
 
   private void cancelPayouts() {
     if (mustCancel()) {
-      steps.addAll(Cancellations.of(destination, facts.payouts(), facts.contracts().canRewind()));
+      steps.addAll(Cancellations.of(destination, facts.payouts()));
     }
   }
 
@@ -280,16 +295,16 @@ public final class Runbook {
     }
     if (destination.payouts().isPaused()) {
       steps.add(
-          call(Action.RESUME, destination, "TokenBridge.setPaused", "false")
+          callStep(Action.RESUME, destination, "TokenBridge.setPaused", "false")
               .blockedIf(mustHold() || facts.reverse().hasOwnRefunds()));
     } else if (isAnnounced()) {
-      replaceAfterNotice(call(Action.REANCHOR, destination, "Inbox.reanchor"));
+      replaceAfterNotice(reanchor());
     }
   }
 
   private void renew() {
     requireNewSet();
-    RecoveryStep renewal = call(Action.RENEW, destination, "Inbox.renewTable");
+    RecoveryStep renewal = callStep(Action.RENEW, destination, "Inbox.renewTable");
     if (!facts.contracts().canRewind()) {
       steps.add(renewal.blockedIf(!hasNewSet()));
     } else if (isAnnounced()) {
@@ -307,8 +322,12 @@ public final class Runbook {
     }
   }
 
+  private RecoveryStep reanchor() {
+    return callStep(Action.REANCHOR, destination, "Inbox.reanchor");
+  }
+
   private RecoveryStep announce() {
-    return call(Action.ANNOUNCE, destination, "Outbox.announceReplacement");
+    return callStep(Action.ANNOUNCE, destination, "Outbox.announceReplacement");
   }
 
   private void replaceAfterNotice(RecoveryStep replacement) {
@@ -320,14 +339,14 @@ public final class Runbook {
     steps.add(
         replacement
             .from(ready, destination.now())
-            .blockedIf(!hasNewSet() || mustCancel())
+            .blockedIf(!hasNewSet())
             .by(
                 Stream.concat(notice.lapsesAt().stream(), payout.stream())
                     .min(Instant::compareTo)));
   }
 
   /** Returns a step that calls a function whose first argument is the other chain. */
-  private static RecoveryStep call(
+  private static RecoveryStep callStep(
       Action action, RecoverySide side, String function, String... arguments) {
     List<String> words = new ArrayList<>(List.of(function, side.remote().toString()));
     words.addAll(List.of(arguments));

@@ -31,7 +31,7 @@ public record StepText(String text, List<String> commands) {
 
   /** Words one of {@link Runbook#precautions}. */
   public static StepText ofPrecaution(RecoveryStep step, RecoverySide side) {
-    String task = "keep payouts held until the stream can be checked";
+    String task = "keep payouts held as a precaution";
     return of(step, side, task, commands(step, side, ""));
   }
 
@@ -39,7 +39,7 @@ public record StepText(String text, List<String> commands) {
       RecoveryStep step, RecoverySide side, String task, List<String> commands) {
     String list = commands.stream().map(one -> "`" + one + "`").collect(Collectors.joining(", "));
     String when =
-        step.notBefore().map(time -> ", from " + time).orElse("")
+        step.dueAt().map(time -> ", from " + time).orElse("")
             + step.deadline()
                 .map(time -> time.isAfter(side.now()) ? ", before " + time : ", at once")
                 .orElse("");
@@ -53,7 +53,7 @@ public record StepText(String text, List<String> commands) {
   private static String actor(RecoveryStep step, RecoverySide side) {
     String chain = chainLabel(step.chain());
     Actor actor = step.action().actor();
-    if (step.proposal().isPresent()) {
+    if (step.proposal().isPresent() && step.isOpen()) {
       return step.proposal().get().readyAt().isPresent()
           ? "any account on " + chain + ", because the council has approved"
           : "further validators of " + chain + ", whose council has too few approvals";
@@ -92,7 +92,7 @@ public record StepText(String text, List<String> commands) {
       case START_EPOCH -> "run the nodes, which start an epoch with an unexpired validator set";
       case DISMISS -> dismissalTask(facts);
       case ANNOUNCE ->
-          step.isDue() || step.proposal().isPresent()
+          step.isOpen()
               ? "start the notice"
               : "start the notice if the validator set expires, or the signers forge again";
       case RESUME -> resumptionTask(step, facts);
@@ -159,7 +159,7 @@ public record StepText(String text, List<String> commands) {
     if (facts.reverse().hasOwnRefunds()) {
       return "resume once the refunds of the other stream's forgery are cancelled";
     }
-    return step.isDue() || step.proposal().isPresent()
+    return step.isOpen()
         ? "the forgery is contained: resume, so that the notice runs"
         : "resume once payouts need no longer be held, so that the notice runs";
   }
@@ -179,7 +179,7 @@ public record StepText(String text, List<String> commands) {
   private static List<String> commands(RecoveryStep step, RecoverySide side, String evidence) {
     String at = " --at " + step.chain();
     String checked = step.action() == Action.REANCHOR ? evidence : "";
-    if (step.proposal().isPresent()) {
+    if (step.proposal().isPresent() && step.isOpen()) {
       return List.of("mallard council approve " + step.proposal().get().id() + at + checked);
     }
     boolean isByCouncil = side.councilRoles().contains(step.action().actor());

@@ -63,6 +63,9 @@ public final class Runner {
   private final RepeatedPayments repeated;
   private boolean isPaid;
 
+  /** The runner of this command's newest round, or of its urgent part. */
+  private volatile Optional<Runner> part = Optional.empty();
+
   /** Creates a runner that keeps its records in the given folder. It does no I/O yet. */
   public Runner(Path folder, Invocation invocation, InstantSource clock) {
     this.folder = folder;
@@ -103,7 +106,13 @@ public final class Runner {
    * own, and continues those of failed rounds as a repeated command would.
    */
   public int runRound(ScopedValue.CallableOp<Integer, IOException> round) throws IOException {
-    return new Runner(folder, invocation, clock).run(round);
+    return startPart(invocation).run(round);
+  }
+
+  private Runner startPart(Invocation properties) {
+    Runner runner = new Runner(folder, properties, clock);
+    part = Optional.of(runner);
+    return runner;
   }
 
   /**
@@ -116,7 +125,7 @@ public final class Runner {
       return;
     }
     int _ =
-        new Runner(folder, invocation.urgently(), clock)
+        startPart(invocation.urgently())
             .run(() -> {
               task.execute();
               return 0;
@@ -576,24 +585,8 @@ public final class Runner {
 
   /** Prevents new transactions, and returns lines that say what is pending. Thread-safe. */
   public List<String> interrupt() {
-    List<String> lines = new ArrayList<>();
-    for (RunRecord run : journal.stop()) {
-      for (TransactionRecord one : run.transactions()) {
-        if (one.status().isOpen() || one.counts()) {
-          lines.add("Interrupted: " + one.describe() + ".");
-          if (one.label().equals(TRANSFER) && !one.signed().reference().isEmpty()) {
-            lines.add("Follow it with: mallard transfer --follow " + one.signed().reference());
-          }
-        }
-      }
-    }
-    if (!lines.isEmpty()) {
-      boolean hasBegun = !invocation.isPayment() || !journal.own().transactions().isEmpty();
-      lines.add(
-          hasBegun
-              ? journal.advice(journal.own().key()) + "."
-              : "This run has sent no new payment.");
-    }
+    List<String> lines = new ArrayList<>(Interruption.stop(journal, invocation));
+    part.ifPresent(running -> lines.addAll(running.interrupt()));
     return lines;
   }
 }

@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.utils.Numeric;
 
@@ -241,20 +242,40 @@ public final class CouncilClient {
     return all;
   }
 
-  /** Returns the proposals that are neither executed nor expired, newest first. */
-  public List<Proposal> pendingProposals() throws IOException {
+  /**
+   * A proposal that is neither executed nor expired.
+   *
+   * @param isApproved whether a quorum has started its delay
+   */
+  public record Pending(
+      long id, CouncilCall.Invocation invocation, boolean isApproved, Instant closesAt) {}
+
+  /** Returns the pending proposals of the calls that a filter accepts, oldest first. */
+  public List<Pending> pending(Predicate<CouncilCall.Invocation> filter) throws IOException {
     BigInteger now = now();
-    List<Proposal> pending = new ArrayList<>();
+    List<Pending> pending = new ArrayList<>();
     for (long id = callView(council.count()).longValueExact(); id > 0; id--) {
       Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id)));
       if (stored.closesAt.compareTo(now) < 0) {
         break;
       }
-      if (!stored.isMade) {
-        pending.add(proposal(id));
+      Optional<CouncilCall.Invocation> invocation =
+          CouncilCall.read(CouncilCall.nameOf(deployment.file(), stored.target), stored.data);
+      if (!stored.isMade && invocation.filter(filter).isPresent()) {
+        pending.add(
+            new Pending(
+                id,
+                invocation.get(),
+                stored.readyAt.signum() > 0,
+                ChainTime.instant(stored.closesAt)));
       }
     }
-    return pending;
+    return pending.reversed();
+  }
+
+  /** Returns how long an approved proposal waits. */
+  public Duration delay() throws IOException {
+    return Duration.ofSeconds(callView(council.delaySeconds()).longValueExact());
   }
 
   /**
@@ -262,12 +283,10 @@ public final class CouncilClient {
    * oldest approved one or, if none is approved, the oldest.
    */
   Optional<Proposal> find(CouncilCall call, String data) throws IOException {
-    return pendingProposals().reversed().stream()
-        .filter(one ->
-            one.invocation()
-                .filter(known -> known.call().equals(call) && known.data().equals(data))
-                .isPresent())
-        .min(Comparator.comparing(one -> one.readyAt().isEmpty()));
+    Optional<Pending> best =
+        pending(known -> known.call().equals(call) && known.data().equals(data)).stream()
+            .min(Comparator.comparing(one -> !one.isApproved()));
+    return best.isPresent() ? Optional.of(proposal(best.get().id())) : Optional.empty();
   }
 
   /** Reads the proposal with the given id. */

@@ -6,6 +6,7 @@ import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.PayloadHash;
+import dev.mallard.chain.TokenTransfer;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.SentSearch;
@@ -35,8 +36,7 @@ import org.web3j.protocol.core.methods.response.Log;
  *
  * @param inFlight the indices of the failure responses to forged transfers that the source has not
  *     received yet, and would refund; ascending
- * @param waiting the refunds that are delayed payouts on the source; empty on version 1, which does
- *     not record a payout's cause
+ * @param waiting the refunds that are delayed payouts on the source
  */
 public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting) {
 
@@ -53,15 +53,20 @@ public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting) {
     long received = source.acceptedFrom(divergence.destination());
     Set<Long> answered =
         answers.values().stream().map(ProvokedRefunds::answeredIndex).collect(Collectors.toSet());
+    boolean hasCauses = source.version().has(CLAIMS);
     DelayedPayouts.Filter isProvoked =
         event ->
             answered.contains(event.index.longValue())
-                && answers.containsKey(Hash32.of(callView(source.bridge().causeOf(event.id))));
+                && (!hasCauses
+                    || answers.containsKey(Hash32.of(callView(source.bridge().causeOf(event.id)))));
     List<Payout> waiting =
-        source.version().has(CLAIMS)
-            ? new DelayedPayouts(source)
+        new DelayedPayouts(source)
                 .waiting(divergence.destination().id(), source.file().deploymentBlock(), isProvoked)
-            : List.of();
+                .stream()
+                .filter(payout ->
+                    hasCauses
+                        || answers.values().stream().anyMatch(answer -> refunds(answer, payout)))
+                .toList();
     List<Long> inFlight =
         answers.values().stream()
             .map(OutboxEntry::index)
@@ -69,6 +74,18 @@ public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting) {
             .sorted()
             .toList();
     return new ProvokedRefunds(inFlight, waiting);
+  }
+
+  /**
+   * Returns whether a payout has the index, amount and recipient of a response's refund. Version 1
+   * contracts need this comparison, because they do not record which entry caused a payout.
+   */
+  private static boolean refunds(OutboxEntry answer, Payout payout) {
+    return answeredIndex(answer) == payout.index()
+        && TokenTransfer.read(new AnswerPayload(answer.payload()).echo())
+            .filter(sent ->
+                sent.amount().equals(payout.amount()) && sent.refundTo().equals(payout.recipient()))
+            .isPresent();
   }
 
   private static void addAnswers(

@@ -1,5 +1,6 @@
 package dev.mallard.evm.runbook;
 
+import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
 import static dev.mallard.chain.evm.ContractsFeature.EXPIRY_STOPS_RETRIES;
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
 import static dev.mallard.evm.client.ContractViews.callView;
@@ -62,6 +63,7 @@ public record FactsReader(
     DeployedChain source = from.chain();
     DeployedChain destination = to.chain();
     Instant blockTime = to.time();
+    Instant start = ChainTime.instant(ChainTime.now(destination.chain()));
     SetTrust trust = TrustReader.read(destination, source.id());
     OptionalLong update = waitingUpdate();
 
@@ -73,8 +75,7 @@ public record FactsReader(
 
     RecoverySide side = SideReader.read(destination, source.id(), Optional.of(calls()));
     Instant end = trust.trustedUntil().orElseThrow();
-    boolean acceptsDeliveries =
-        !blockTime.isAfter(end) && !side.now().isAfter(end.plus(CLOCK_MARGIN));
+    boolean acceptsDeliveries = !blockTime.isAfter(end) && !start.isAfter(end.plus(CLOCK_MARGIN));
     boolean mayResume = history.isForged() && !acceptsDeliveries && side.payouts().isPaused();
     RecoverySide sourceSide = SideReader.read(source, destination.id());
     return new RecoveryFacts(
@@ -212,6 +213,8 @@ public record FactsReader(
                         && event.id.compareTo(last) < 0
                         && !numbers.contains(event.id));
     return new RecoverySide.Forged(
-        forged, others.stream().map(Payout::key).collect(Collectors.toSet()));
+        forged,
+        others.stream().map(Payout::key).collect(Collectors.toSet()),
+        payer.version().has(CLAIMS));
   }
 }

@@ -15,18 +15,40 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reads one chain's pauses and council for a recovery. It needs neither logs nor another chain. */
 public final class SideReader {
   private static final RecoverySide.Switch MISSING =
       new RecoverySide.Switch(Optional.empty(), /* canPause= */ false, Optional.empty());
+
+  private static final Set<String> FUNCTIONS =
+      Set.of(
+          "setPaused",
+          "prolongPause",
+          "cancel",
+          "cancelRange",
+          "announceReplacement",
+          "reanchor",
+          "renewTable");
+
+  /**
+   * The choice among equal proposals changes only at multiples of this time. Otherwise one
+   * validator could split the votes, with proposals that run out of time one after another.
+   */
+  private static final Duration VOTING_PERIOD = Duration.ofDays(7);
+
+  /** How long a proposal must stay open after its delay. */
+  private static final Duration EXECUTION_TIME = Duration.ofDays(1);
 
   private SideReader() {}
 
@@ -54,7 +76,7 @@ public final class SideReader {
       if (hasBridge && admin.equalsIgnoreCase(callView(chain.bridge().guardian()))) {
         roles.add(Actor.GUARDIAN);
       }
-      proposals = proposals(council.get(), remote, calls);
+      proposals = proposals(council.get(), remote, now, calls);
     }
     return new RecoverySide(
         chain.id(),
@@ -66,31 +88,59 @@ public final class SideReader {
         proposals);
   }
 
+  /** Returns one proposal of each call: an approved one, or else the oldest that has time left. */
   private static List<RecoverySide.Proposal> proposals(
-      CouncilClient council, RsmId remote, Optional<AdminCalls> calls) throws IOException {
-    List<RecoverySide.Proposal> open = new ArrayList<>();
-    for (CouncilClient.Proposal one : council.pendingProposals().reversed()) {
-      boolean hasQuorum = one.approved().stake().compareTo(one.quorum().stake()) >= 0;
-      // A new epoch can give a proposal its quorum, but only a vote starts its delay.
-      if (one.invocation().isEmpty() || (hasQuorum && one.readyAt().isEmpty())) {
+      CouncilClient council, RsmId remote, Instant now, Optional<AdminCalls> calls)
+      throws IOException {
+    List<CouncilClient.Pending> pending =
+        council.pending(known -> FUNCTIONS.contains(known.call().function()));
+    if (pending.isEmpty()) {
+      return List.of();
+    }
+    long period = VOTING_PERIOD.toSeconds();
+    Instant periodEnd = Instant.ofEpochSecond((now.getEpochSecond() / period + 1) * period);
+    Instant closesAtMin = periodEnd.plus(council.delay()).plus(EXECUTION_TIME);
+    Map<List<String>, RecoverySide.Proposal> chosen = new LinkedHashMap<>();
+    for (CouncilClient.Pending one :
+        pending.stream().sorted(Comparator.comparing(one -> !one.isApproved())).toList()) {
+      List<String> words = words(one.invocation());
+      boolean hasTime = !one.closesAt().isBefore(closesAtMin);
+      if (chosen.containsKey(words) || !(hasTime || one.isApproved())) {
         continue;
       }
-      CouncilCall call = one.invocation().get().call();
-      List<String> words = new ArrayList<>(List.of(call.name()));
-      words.addAll(one.invocation().get().arguments());
-      if (call.hasValidatorSet()) {
-        if (!words.get(1).equals(remote.toString()) || !isVerified(council, one.id(), calls)) {
-          continue;
-        }
-        // The other arguments come from the chains, and the epoch may end during the vote.
-        words = words.subList(0, 2);
+      CouncilClient.Proposal read = council.proposal(one.id());
+      boolean hasQuorum = read.approved().stake().compareTo(read.quorum().stake()) >= 0;
+      // A new epoch can give a proposal its quorum, but only a vote starts its delay.
+      boolean isUsable =
+          hasQuorum
+              ? read.readyAt()
+                  .filter(at -> at.plus(EXECUTION_TIME).isBefore(one.closesAt()))
+                  .isPresent()
+              : hasTime;
+      boolean isGenuine =
+          !one.invocation().call().hasValidatorSet()
+              || (words.getLast().equals(remote.toString())
+                  && isVerified(council, one.id(), calls));
+      if (isUsable && isGenuine) {
+        chosen.put(
+            words,
+            new RecoverySide.Proposal(
+                one.id(),
+                words,
+                read.readyAt().filter(_ -> hasQuorum),
+                hasQuorum && read.isReady()));
       }
-      open.add(
-          new RecoverySide.Proposal(
-              one.id(), List.copyOf(words), one.readyAt().filter(_ -> hasQuorum)));
     }
-    open.sort(Comparator.comparing(one -> one.readyAt().isEmpty()));
-    return open;
+    return List.copyOf(chosen.values());
+  }
+
+  /** Leaves out what a replacement reads from the chains, whose epoch may end during the vote. */
+  private static List<String> words(CouncilCall.Invocation invocation) {
+    List<String> arguments = invocation.arguments();
+    return Stream.concat(
+            Stream.of(invocation.call().name()),
+            arguments.stream().limit(invocation.call().hasValidatorSet() ? 1 : arguments.size()))
+        .toList();
   }
 
   private static boolean isVerified(CouncilClient council, long id, Optional<AdminCalls> calls) {

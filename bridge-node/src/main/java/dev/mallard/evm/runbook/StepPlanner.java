@@ -22,6 +22,7 @@ import dev.mallard.evm.recovery.Rewind;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.deliver.SelfDelivery;
 import dev.mallard.family.model.pause.Part;
+import dev.mallard.family.model.recover.RecoverySide;
 import dev.mallard.family.model.recover.RecoveryStep;
 import dev.mallard.family.model.recover.RecoveryStep.Action;
 import dev.mallard.family.model.recover.RecoveryStep.Actor;
@@ -117,11 +118,12 @@ public record StepPlanner(WritableChain chain) {
     if (council.isEmpty()) {
       return Optional.empty();
     }
-    if (step.proposal().flatMap(proposal -> proposal.readyAt()).isPresent()) {
+    if (step.proposal().filter(RecoverySide.Proposal::isReady).isPresent()) {
       return canPay()
           ? Optional.of(council.get().planExecution(wallet(), step.proposal().get().id()))
           : Optional.empty();
     }
+    // A validator also approves during the delay, so that no other can restart that by withdrawing.
     if (!council.get().isValidator(wallet())) {
       return Optional.empty();
     }
@@ -132,6 +134,16 @@ public record StepPlanner(WritableChain chain) {
                 .get()
                 .planProposal(
                     wallet(), call, encoder.encode(call, arguments, /* isByCouncil= */ true)));
+  }
+
+  /** Returns whether the account can prolong a pause, or vote for that. */
+  public boolean canProlong() throws IOException {
+    String admin = callView(chain.bridge().admin());
+    Optional<CouncilClient> council = CouncilClient.at(chain, admin);
+    return (council.isPresent()
+            ? council.get().isValidator(wallet())
+            : admin.equalsIgnoreCase(wallet().address()))
+        && canPay();
   }
 
   /** Returns false for an account without funds on a chain that charges for gas. */

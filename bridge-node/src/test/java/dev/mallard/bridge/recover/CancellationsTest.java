@@ -70,7 +70,8 @@ final class CancellationsTest {
   void withoutRangesEachPayoutHasItsOwnCall() {
     side.forge(1, 1, NOW);
     side.forge(2, 1, NOW);
-    assertEquals(2, Cancellations.of(side.build(), side.payouts(), false).size());
+    side.hasRanges = false;
+    assertEquals(List.of("cancel 1", "cancel 2"), calls());
   }
 
   @Test
@@ -110,7 +111,7 @@ final class CancellationsTest {
   }
 
   private List<RecoveryStep> steps() {
-    return Cancellations.of(side.build(), side.payouts(), true);
+    return Cancellations.of(side.build(), side.payouts());
   }
 
   private List<String> calls() {

@@ -55,6 +55,7 @@ public final class Incident {
     final List<RecoverySide.Proposal> proposals = new ArrayList<>();
     Optional<Instant> cooldownEnd = Optional.empty();
     boolean hasCouncil;
+    boolean hasRanges = true;
 
     Side(long chain, long remote) {
       this.chain = new RsmId(chain);
@@ -83,7 +84,11 @@ public final class Incident {
     void propose(String call, Optional<Instant> readyAt) {
       hasCouncil = true;
       proposals.add(
-          new RecoverySide.Proposal(proposals.size() + 1L, List.of(call.split(" ")), readyAt));
+          new RecoverySide.Proposal(
+              proposals.size() + 1L,
+              List.of(call.split(" ")),
+              readyAt,
+              readyAt.filter(at -> !at.isAfter(NOW)).isPresent()));
     }
 
     RecoverySide build() {
@@ -99,7 +104,7 @@ public final class Incident {
     }
 
     RecoverySide.Forged payouts() {
-      return new RecoverySide.Forged(forged, genuine);
+      return new RecoverySide.Forged(forged, genuine, hasRanges);
     }
   }
 

@@ -106,6 +106,18 @@ final class RunbookTest {
   }
 
   @Test
+  void onceTheNoticeHasPassedTheAnchorComesBeforeACancellation() {
+    incident.expiry = day(-30);
+    incident.noticeEnd = Optional.of(day(-1));
+    destination.forge(1, 5, NOW.plusSeconds(5 * 3_600));
+    assertDue("reanchor@1");
+    destination.hasCouncil = true;
+    assertDue("reanchor@1 pause@1 cancel@1");
+    destination.propose("Inbox.reanchor 2", Optional.of(NOW));
+    assertDue("reanchor@1");
+  }
+
+  @Test
   void aRewindNeedsNoPause() {
     incident.isRewinding = true;
     destination.forge(1, 5, NOW);
@@ -206,7 +218,8 @@ final class RunbookTest {
     destination.pausedUntil = Optional.of(day(4));
     destination.propose("TokenBridge.prolongPause 2", Optional.of(day(1)));
     assertDue("");
-    assertEquals(Optional.of(day(1)), step(Action.PROLONG).notBefore());
+    assertEquals(Optional.of(day(1)), step(Action.PROLONG).dueAt());
+    assertTrue(step(Action.PROLONG).isOpen(), "further validators approve during the delay");
     assertEquals(
         List.of("mallard council approve 1 --at 1"),
         StepText.of(step(Action.PROLONG), incident.facts()).commands());
@@ -224,7 +237,10 @@ final class RunbookTest {
       if (isOpen
           && facts.destination().payouts().isPaused()
           && (facts.acceptsDeliveries() || !facts.payouts().isEmpty())) {
-        assertTrue(steps.stream().anyMatch(step -> step.action() == Action.PROLONG), text);
+        assertTrue(
+            steps.stream()
+                .anyMatch(step -> step.action() == Action.PROLONG && step.chain().value() == 1),
+            text);
         assertFalse(text.contains("mallard resume"), text);
       }
     }

@@ -1,11 +1,9 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderBridge.VALIDATOR;
 import static dev.mallard.testnet.app.HolderChains.tokens;
 import static dev.mallard.testnet.app.TestCli.assertContains;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,8 +21,6 @@ import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.watch.SteppedWatcher;
 import dev.mallard.watch.WatchedEndpoints;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Files;
@@ -33,7 +29,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -43,14 +38,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.protocol.core.methods.response.Log;
-import picocli.CommandLine;
 
 /** Tests {@code mallard recover run}. Chain 72 forges on chain 71, which escrows 10 tokens. */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class RecoverRunTest {
-  private static final Duration TIMEOUT = Duration.ofMinutes(2);
-
   /** The gas limit that one step of a rewind also stays below. */
   private static final long TRANSACTION_GAS_MAX = 4_000_000;
 
@@ -162,12 +154,16 @@ final class RecoverRunTest {
     try (DialectProxy proxy = new DialectProxy(direct.rpc())) {
       Path file = temp.resolve("b.toml");
       Files.writeString(file, direct.withRpc(URI.create(proxy.url())).toToml());
-      try (Waiting waiting = new Waiting("--chain " + bridge.a.file() + " --chain " + file)) {
+      try (WaitingRecovery waiting =
+          new WaitingRecovery("--chain " + bridge.a.file() + " --chain " + file + admin)) {
         waiting.awaitOutput("Later: keep payouts held");
         awaitProlongation(waiting);
         awaitProlongation(waiting);
         proxy.setRules(List.of(DialectRules.http(_ -> true, 403, "gone")));
         waiting.awaitOutput("could not be checked");
+        awaitProlongation(waiting);
+        proxy.setRules(List.of(DialectRules.result("eth_blockNumber", "0xffffffffffffffffff")));
+        waiting.awaitOutput("the pause on chain 72 could not be checked: BigInteger");
         awaitProlongation(waiting);
       }
     }
@@ -175,7 +171,53 @@ final class RecoverRunTest {
     assertFalse(isSlashed() || origin.outbox.isUnderNotice(source.id).send());
   }
 
-  private void awaitProlongation(Waiting waiting) throws Exception {
+  @Test
+  void waitingKeepsThePauseAfterTheSourceHasSentTheEntries() throws Exception {
+    deliverEarly();
+    pause(chains.a, origin, source);
+    try (WaitingRecovery waiting = startWaiting(bridge, admin)) {
+      waiting.awaitOutput("keep payouts held");
+      sendMessage();
+      waiting.awaitOutput("the chains show no forgery");
+      awaitProlongation(waiting);
+      chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, false));
+      waiting.awaitOutput("No stream needs a recovery");
+    }
+  }
+
+  @Test
+  void waitingWarnsOfAKeyThatCannotProlong(@TempDir Path temp) throws Exception {
+    pause(chains.a, origin, source);
+    forger.deliver(List.of(forger.noOpMessage(2)), 2);
+    String other = " --key " + TestCli.account(temp, "other", HolderChains.OTHER);
+    try (WaitingRecovery waiting = startWaiting(bridge, other)) {
+      assertContains(waiting.awaitOutput("Next:"), "cannot prolong the pause on chain 71");
+    }
+  }
+
+  @Test
+  void aRefundOnAVersion1SourceIsCancelledAfterItsDelivery() throws Exception {
+    try (HolderBridge old = new HolderBridge(chains, /* isReleased= */ true);
+        RecoveryChain to = new RecoveryChain(old.a.file());
+        RecoveryChain from = new RecoveryChain(old.b.file())) {
+      Forger signer = new Forger(from, to, List.of(VALIDATOR));
+      old.deliver(old.transfer("--from 71 --amount 10")).expect(0);
+      signer.deliver(signer.pending(), 1);
+      old.transfer("--from 72 --amount 3 --token " + old.b.wrapped(old.a, NATIVE));
+      // This genuine arrival gets the same index as the refund.
+      old.transfer("--from 71 --amount 2");
+      signer.deliver(List.of(expiredCopy(signer.pending().getFirst())), 2);
+
+      String command = "recover run --from 72 --yes --confirm cancel --node " + old.node.url();
+      assertContains(
+          TestCli.run(old.readOnlyCommand((command + admin).split(" ", -1))),
+          "done: deliver",
+          "done: call TokenBridge.cancel 2");
+      assertEquals(tokens(2), from.bridge.delayed(BigInteger.ONE).send().component5());
+    }
+  }
+
+  private void awaitProlongation(WaitingRecovery waiting) throws Exception {
     BigInteger end = origin.bridge.pausedUntil(source.id).send();
     advance(Duration.ofDays(3));
     waiting.await(() -> origin.bridge.pausedUntil(source.id).send().compareTo(end) > 0);
@@ -189,9 +231,8 @@ final class RecoverRunTest {
     startEpoch(origin, VALIDATOR);
     long delivered = bridge.b.delivered(bridge.a);
 
-    String options = String.join(" ", bridge.files("--chain")) + " --node " + bridge.node.url();
     try (SteppedWatcher watcher = watcher(data);
-        Waiting waiting = new Waiting(options)) {
+        WaitingRecovery waiting = startWaiting(bridge, " --node " + bridge.node.url() + admin)) {
       waiting.awaitOutput("a person must act: pause payouts, so that the forgers' refunds wait");
       assertContains(poll(watcher).getOrDefault("deadline", ""), "mallard pause --at 72");
       assertEquals(delivered, bridge.b.delivered(bridge.a));
@@ -210,10 +251,7 @@ final class RecoverRunTest {
     String step = "recover run --from 72 --yes --confirm resume,reanchor" + evidence + admin;
     try (SteppedWatcher watcher = watcher(data)) {
       poll(watcher);
-      String snapshot = source.rpc.ask("evm_snapshot");
-      sendMessage();
-      forger.deliver(forger.pending(), 2);
-      source.rpc.order("evm_revert", snapshot);
+      deliverEarly();
       assertTrue(poll(watcher).containsKey("forgery"));
       sendMessage();
       run("recover status");
@@ -242,6 +280,13 @@ final class RecoverRunTest {
       assertFalse(
           alerts.containsKey("forgery") || alerts.containsKey("deadline"), alerts::toString);
     }
+  }
+
+  private void deliverEarly() throws Exception {
+    String snapshot = source.rpc.ask("evm_snapshot");
+    sendMessage();
+    forger.deliver(forger.pending(), 2);
+    source.rpc.order("evm_revert", snapshot);
   }
 
   private void sendMessage() throws Exception {
@@ -339,36 +384,7 @@ final class RecoverRunTest {
     return bridge.readOnlyCommand(command.split(" ", -1));
   }
 
-  /** A running {@code recover run --wait} with the administrator's key. */
-  private final class Waiting implements AutoCloseable {
-    private final StringWriter output = new StringWriter();
-    private final Thread thread;
-
-    Waiting(String options) {
-      String[] words = ("recover run --wait --interval 1 --yes " + options + admin).split(" ", -1);
-      CommandLine command = MallardTestnet.commandLineFor(words);
-      command.setOut(new PrintWriter(output, true)).setErr(new PrintWriter(output, true));
-      thread = Thread.ofPlatform().start(() -> command.execute(words));
-    }
-
-    void awaitOutput(String text) {
-      await(() -> output.toString().contains(text));
-    }
-
-    void await(Callable<Boolean> condition) {
-      waitForProcess(
-          output::toString,
-          TIMEOUT,
-          Duration.ofMillis(100),
-          () -> assertDoesNotThrow(condition::call));
-    }
-
-    @Override
-    public void close() {
-      await(() -> {
-        thread.interrupt();
-        return !thread.isAlive();
-      });
-    }
+  private WaitingRecovery startWaiting(HolderBridge on, String options) {
+    return new WaitingRecovery(String.join(" ", on.files("--chain")) + options);
   }
 }

@@ -6,18 +6,10 @@ import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.NodeUrlOptions;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.app.cli.governance.StreamOptions.Route;
-import dev.mallard.bridge.recover.RecoveryText;
-import dev.mallard.bridge.recover.Runbook;
-import dev.mallard.bridge.recover.StepText;
-import dev.mallard.bridge.send.Runner;
 import dev.mallard.client.NodeApi;
-import dev.mallard.family.Access;
-import dev.mallard.family.Chains;
-import dev.mallard.family.model.recover.RecoveryStep;
 import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Command;
@@ -55,8 +47,8 @@ public final class RecoverRunCommand extends BaseCommand {
   @Option(
       names = "--wait",
       description =
-          "Keep running until the recovery has ended, and take only its protective steps: prolong"
-              + " pauses, and deliver the reverse stream.")
+          "Keep running while a stream is paused or needs a recovery, and take only the protective"
+              + " steps: prolong pauses, and deliver the reverse stream.")
   private boolean waits;
 
   @Option(
@@ -75,15 +67,16 @@ public final class RecoverRunCommand extends BaseCommand {
     evidence.requireReadable(routes);
     List<NodeApi> nodes = nodeOptions.nodes(streams.folder());
     AccountKey key = options.open();
-    RecoveryRound.Terms terms =
-        new RecoveryRound.Terms(
+    RecoveryRound.Permissions permissions =
+        new RecoveryRound.Permissions(
             key, nodes, evidence, waits, isGiven("--yes") ? consents : Set.of(Consent.values()));
     if (waits) {
-      return protect(routes, terms);
+      return protect(routes, permissions);
     }
-    RecoveryRound round = new RecoveryRound(openChains(), options, terms);
+    RecoveryRound round = new RecoveryRound(openChains(), options, permissions);
     round.run(routes);
     requireStream(round);
+    round.notes().forEach(this::tell);
     round.statuses().forEach(status -> status.lines().forEach(this::tell));
     printReport(round);
     return round.hasFailed() ? ExitCode.FAILED : ExitCode.OK;
@@ -102,67 +95,25 @@ public final class RecoverRunCommand extends BaseCommand {
         "--interval " + intervalSeconds + " is not between 1 and " + INTERVAL_MAX.toSeconds());
   }
 
-  /** Opens the chains again for each round, because nonces, fees and endpoints change in weeks. */
-  private int protect(List<Route> routes, RecoveryRound.Terms terms) throws IOException {
-    if (terms.nodes().isEmpty()) {
+  private int protect(List<Route> routes, RecoveryRound.Permissions permissions)
+      throws IOException {
+    if (permissions.nodes().isEmpty()) {
       warn("without --node, this command cannot keep the reverse stream alive");
     }
     if (!options.confirmsAll("Prolong pauses and deliver messages until the recovery ends?")) {
       return ExitCode.FAILED;
     }
-    List<String> printed = List.of();
-    do {
-      try (Chains chains = new Chains(Access.COMMAND)) {
-        RecoveryRound round = new RecoveryRound(chains, options, terms);
-        int _ =
-            Runner.current()
-                .orElseThrow()
-                .runRound(() -> {
-                  round.run(routes);
-                  return round.hasUnfinishedPlan() ? ExitCode.FAILED : ExitCode.OK;
-                });
-        requireStream(round);
-        if (round.isHealthy()) {
-          tell("No stream needs a recovery.");
-          printReport(round);
-          return ExitCode.OK;
-        }
-        List<String> lines = stepLines(round);
-        if (!lines.equals(printed)) {
-          lines.forEach(this::tell);
-          printed = lines;
-        }
-        round.statuses().forEach(this::warnOfUrgentSteps);
-      }
-    } while (sleep());
-    return ExitCode.FAILED;
-  }
-
-  private static List<String> stepLines(RecoveryRound round) {
-    List<String> lines = new ArrayList<>();
-    for (StreamStatus status : round.statuses()) {
-      if (!status.isHealthy()) {
-        lines.add(status.route().name() + ":");
-        lines.addAll(RecoveryText.steps(status.facts(), status.steps()));
-      }
-    }
-    return lines;
-  }
-
-  private void warnOfUrgentSteps(StreamStatus status) {
-    for (RecoveryStep step : Runbook.urgent(status.facts(), status.steps())) {
-      warn("a person must act: " + StepText.of(step, status.facts()).text());
-    }
-  }
-
-  /** Returns false if the thread was interrupted. */
-  private boolean sleep() {
     try {
-      Thread.sleep(Duration.ofSeconds(intervalSeconds));
-      return true;
+      RecoveryRound last =
+          new UnattendedRecovery(options, permissions)
+              .run(routes, Duration.ofSeconds(intervalSeconds));
+      requireStream(last);
+      tell("No stream needs a recovery.");
+      printReport(last);
+      return ExitCode.OK;
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      return false;
+      return ExitCode.FAILED;
     }
   }
 

@@ -7,6 +7,7 @@ import dev.mallard.app.cli.governance.StreamOptions.Route;
 import dev.mallard.bridge.recover.RecoveryText;
 import dev.mallard.bridge.recover.Runbook;
 import dev.mallard.bridge.recover.StepText;
+import dev.mallard.bridge.send.Exported;
 import dev.mallard.client.NodeApi;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.port.EvmDeployment;
@@ -24,6 +25,7 @@ import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -42,7 +44,7 @@ final class RecoveryRound {
 
   private final Chains chains;
   private final TransactionOptions options;
-  private final Terms terms;
+  private final Permissions permissions;
   private final List<StreamStatus> statuses = new ArrayList<>();
 
   /** A step that is unchanged after its attempt is not taken again, in case the RPC lags. */
@@ -54,6 +56,7 @@ final class RecoveryRound {
   /** The chains on which a pending transaction would delay any later one. */
   private final Set<RsmId> blocked = new HashSet<>();
 
+  private final Set<String> notes = new LinkedHashSet<>();
   private boolean hasFailed;
   private boolean hasUnreadStream;
   private boolean hasUnfinishedPlan;
@@ -64,7 +67,7 @@ final class RecoveryRound {
    * @param nodes supply the bundles of the reverse stream
    * @param consents the steps that the user has confirmed, or will be asked to confirm
    */
-  record Terms(
+  record Permissions(
       AccountKey key,
       List<NodeApi> nodes,
       EvidenceOptions evidence,
@@ -77,15 +80,20 @@ final class RecoveryRound {
     }
   }
 
-  RecoveryRound(Chains chains, TransactionOptions options, Terms terms) {
+  RecoveryRound(Chains chains, TransactionOptions options, Permissions permissions) {
     this.chains = chains;
     this.options = options;
-    this.terms = terms;
+    this.permissions = permissions;
   }
 
   /** Returns the streams that could be read, as they are after this round. */
   List<StreamStatus> statuses() {
     return statuses;
+  }
+
+  /** Returns lines for the user that belong to no stream's steps. */
+  List<String> notes() {
+    return List.copyOf(notes);
   }
 
   boolean isHealthy() {
@@ -110,6 +118,21 @@ final class RecoveryRound {
         status = read(route);
       }
       status.ifPresent(statuses::add);
+      if (permissions.isProtectiveOnly()) {
+        status.ifPresent(this::keepPaused);
+      }
+    }
+  }
+
+  /**
+   * Forgers can make the chains agree by sending what they have delivered early. So an unattended
+   * round keeps a pause that has no visible reason, and leaves its end to the guardian.
+   */
+  private void keepPaused(StreamStatus status) {
+    Route route = status.route();
+    if (status.isHealthy() && status.isPaused()) {
+      notes.add(route.name() + ": " + RecoveryText.UNEXPLAINED_PAUSE);
+      takePrecautions(route.destination(), route.source().id());
     }
   }
 
@@ -117,20 +140,20 @@ final class RecoveryRound {
   private void finishEarlierRuns(ChainFile file) {
     try {
       StepPlanner _ = planner(file);
-    } catch (IOException failure) {
-      // Reading the chain or planning a step reports it, if it matters.
+    } catch (IOException | RuntimeException failure) {
+      // Reading the chain or planning a step reports the failure, if it matters.
+      passOnExport(failure);
     }
   }
 
   private StepPlanner planner(ChainFile file) throws IOException {
-    return new StepPlanner(EvmDeployment.in(chains, file).as(terms.key()).chain());
+    return new StepPlanner(EvmDeployment.in(chains, file).as(permissions.key()).chain());
   }
 
   private Optional<StreamStatus> read(Route route) {
     try {
-      return StreamStatus.read(chains, route, terms.evidence());
+      return StreamStatus.read(chains, route, permissions.evidence());
     } catch (IOException | RuntimeException failure) {
-      // Decoders report a malformed response with unchecked exceptions.
       hasUnreadStream = true;
       fail(route.name() + " could not be checked", failure);
     }
@@ -139,24 +162,28 @@ final class RecoveryRound {
     return Optional.empty();
   }
 
-  private void takePrecautions(ChainFile file, RsmId remote) {
+  /** Prolongs a chain's pause for a remote chain, if one is running, without any comparison. */
+  void takePrecautions(ChainFile file, RsmId remote) {
     try {
       for (int pass = 0; pass < PASSES_MAX; pass++) {
         RecoverySide side = SideReader.read(EvmDeployment.in(chains, file).chain(), remote);
         List<RecoveryStep> steps = Runbook.precautions(side);
+        noteMissingRole(steps, file);
         if (!take(steps, step -> planner(file).planCall(step))) {
           steps.forEach(
-              step -> tell(RecoveryText.line(step, StepText.ofPrecaution(step, side), true)));
+              step -> notes.add(RecoveryText.line(step, StepText.ofPrecaution(step, side), true)));
           return;
         }
       }
-    } catch (IOException failure) {
+    } catch (IOException | RuntimeException failure) {
       fail("the pause on " + file.label() + " could not be checked", failure);
     }
   }
 
   private boolean takeSteps(StreamStatus status) {
     Route route = status.route();
+    noteMissingRole(status.steps(), route.destination());
+    noteMissingRole(status.steps(), route.source());
     return take(
         status.steps(),
         step -> {
@@ -164,9 +191,25 @@ final class RecoveryRound {
               planner(
                   step.chain().equals(route.source().id()) ? route.source() : route.destination());
           return canTake(step, planner)
-              ? planner.plan(step, status.reader(), terms.nodes())
+              ? planner.plan(step, status.reader(), permissions.nodes())
               : Optional.empty();
         });
+  }
+
+  /** An operator who runs this unattended must not rely on a key that has no say. */
+  private void noteMissingRole(List<RecoveryStep> steps, ChainFile file) {
+    Kind prolongation = new Kind(Action.PROLONG, file.id());
+    try {
+      if (permissions.isProtectiveOnly()
+          && steps.stream().map(Kind::of).anyMatch(prolongation::equals)
+          && !planner(file).canProlong()) {
+        notes.add(
+            ("Warning: this key cannot prolong the pause on " + file.label())
+                + ": it must have funds there, and be the administrator's or a council member's");
+      }
+    } catch (IOException | RuntimeException failure) {
+      fail("the administrator of " + file.label() + " could not be read", failure);
+    }
   }
 
   private boolean canTake(RecoveryStep step, StepPlanner planner) throws IOException {
@@ -175,7 +218,7 @@ final class RecoveryRound {
     }
     if (!planner.canPay()) {
       skip(step, "this account has no funds there");
-    } else if (step.action() == Action.DELIVER && terms.nodes().isEmpty()) {
+    } else if (step.action() == Action.DELIVER && permissions.nodes().isEmpty()) {
       skip(step, "name a node of " + chainLabel(step.remote()) + " with --node");
     }
     return !skipped.contains(Kind.of(step));
@@ -197,14 +240,17 @@ final class RecoveryRound {
       if (!batch.isEmpty() && (!hasMore || batch.size() == CANCELLATIONS_PER_PLAN)) {
         hasSent |= execute(step, batch.stream().reduce(Plan::and).orElseThrow());
         batch.clear();
+        if (hasSent && step.action() == Action.REANCHOR) {
+          break; // The remaining steps were for the forgers' validator set.
+        }
       }
     }
     return hasSent;
   }
 
   private boolean isWanted(RecoveryStep step) {
-    return step.isDue()
-        && (step.action().isProtective() || !terms.isProtectiveOnly())
+    return step.isOpen()
+        && (step.action().isProtective() || !permissions.isProtectiveOnly())
         // A Safe signs only for its roles, and may not exist on the other chain.
         && !(options.isExporting() && step.action().actor() == Actor.ANY_ACCOUNT)
         && !skipped.contains(Kind.of(step))
@@ -218,7 +264,7 @@ final class RecoveryRound {
         return Optional.empty();
       }
       Optional<Consent> missing =
-          Consent.neededFor(step.action()).filter(one -> !terms.consents().contains(one));
+          Consent.neededFor(step.action()).filter(one -> !permissions.consents().contains(one));
       if (missing.isEmpty()) {
         return plan;
       }
@@ -226,7 +272,7 @@ final class RecoveryRound {
       skip(
           step,
           "it needs a person's confirmation. Leave out --yes, or add --confirm " + missing.get());
-    } catch (IOException failure) {
+    } catch (IOException | RuntimeException failure) {
       fail(name(step) + " is not possible", failure);
     }
     return Optional.empty();
@@ -240,10 +286,10 @@ final class RecoveryRound {
         skipped.add(Kind.of(step));
       }
       return result.isDone();
-    } catch (IOException failure) {
-      hasUnfinishedPlan = true;
+    } catch (IOException | RuntimeException failure) {
       fail(name(step) + " failed", failure);
-      if (plan.blocksPayer(failure)) {
+      hasUnfinishedPlan = true;
+      if (failure instanceof IOException checked && plan.blocksPayer(checked)) {
         blocked.add(step.chain());
       }
       if (failure instanceof TransactionOptions.NoTerminalException) {
@@ -259,16 +305,24 @@ final class RecoveryRound {
     options.warn(name(step) + " was left out: " + reason);
   }
 
+  /** An export ends the command with an unchecked exception, which is no failure. */
+  private static void passOnExport(Exception end) {
+    if (end instanceof Exported exported) {
+      throw exported;
+    }
+    if (end instanceof Exported.Complete complete) {
+      throw complete;
+    }
+  }
+
+  /** The cause may be unchecked, because decoders report a malformed response that way. */
   private void fail(String problem, Exception cause) {
+    passOnExport(cause);
     hasFailed = true;
     options.warn(problem + ": " + Objects.requireNonNullElse(cause.getMessage(), cause.toString()));
   }
 
   private static String name(RecoveryStep step) {
     return "the step \"" + step.action().label() + "\" on " + chainLabel(step.chain());
-  }
-
-  private void tell(String line) {
-    options.progressWriter().println(line);
   }
 }

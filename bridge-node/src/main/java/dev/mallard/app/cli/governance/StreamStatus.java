@@ -50,6 +50,10 @@ record StreamStatus(
     return steps.isEmpty();
   }
 
+  boolean isPaused() {
+    return facts.destination().payouts().isPaused();
+  }
+
   RecoveryReport report() {
     return RecoveryReport.of(facts, steps);
   }

@@ -30,7 +30,7 @@ public record RecoveryFacts(
    * What the contracts allow. Unless noted, this is about the destination's.
    *
    * @param hasTokens whether tokens can have crossed the connection
-   * @param canRewind false for version 1, which also has no notice and cannot cancel a range
+   * @param canRewind false for version 1, which also has no notice
    * @param paysAfterExpiry whether stored forgeries stay payable once the set has expired
    * @param hasTinyLimits whether every payout waits; read only where stored forgeries are payable
    */

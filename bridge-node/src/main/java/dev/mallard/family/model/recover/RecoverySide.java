@@ -15,7 +15,8 @@ import java.util.Set;
  * @param now the timestamp that a block produced now would have
  * @param payouts the TokenBridge's pause
  * @param councilRoles the roles that the chain's council holds
- * @param proposals the council's open proposals; approved ones first, and then the oldest
+ * @param proposals the council's proposals that have time to execute; approved ones first, and then
+ *     the oldest
  */
 public record RecoverySide(
     RsmId chain,
@@ -44,17 +45,19 @@ public record RecoverySide(
    *
    * @param call the function and its arguments, as in {@link RecoveryStep#call}
    * @param readyAt when it may execute; empty while it lacks approvals
+   * @param isReady whether that time has come
    */
-  public record Proposal(long id, List<String> call, Optional<Instant> readyAt) {}
+  public record Proposal(long id, List<String> call, Optional<Instant> readyAt, boolean isReady) {}
 
   /**
    * The waiting payouts on one chain that a forgery has caused.
    *
    * @param payouts in the order of their numbers
    * @param genuine the numbers of the same stream's other waiting payouts that lie between them
+   * @param hasRanges whether the chain's contracts can cancel a range
    */
-  public record Forged(List<Payout> payouts, Set<BigInteger> genuine) {
-    public static final Forged NONE = new Forged(List.of(), Set.of());
+  public record Forged(List<Payout> payouts, Set<BigInteger> genuine, boolean hasRanges) {
+    public static final Forged NONE = new Forged(List.of(), Set.of(), /* hasRanges= */ true);
 
     public boolean isEmpty() {
       return payouts.isEmpty();

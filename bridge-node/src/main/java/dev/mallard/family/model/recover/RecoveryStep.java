@@ -6,14 +6,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * One step of a recovery.
  *
  * @param chain the chain on which the actor takes it
  * @param remote the stream's other chain
- * @param isDue whether it can and should be taken now
- * @param notBefore when it becomes due, if only time has to pass
+ * @param isOpen whether it is needed now, although its proposal may be in the council's delay
+ * @param notBefore when it opens, if only time has to pass
  * @param deadline the time by which it must have executed
  * @param call the contract's function and its arguments, as {@code mallard council call} takes
  *     them; empty if the step is no single call
@@ -24,7 +25,7 @@ public record RecoveryStep(
     Action action,
     RsmId chain,
     RsmId remote,
-    boolean isDue,
+    boolean isOpen,
     Optional<Instant> notBefore,
     Optional<Instant> deadline,
     List<String> call,
@@ -88,7 +89,7 @@ public record RecoveryStep(
         action,
         side.chain(),
         side.remote(),
-        /* isDue= */ true,
+        /* isOpen= */ true,
         Optional.empty(),
         Optional.empty(),
         List.of(),
@@ -102,23 +103,34 @@ public record RecoveryStep(
         side.proposals().stream()
             .filter(one -> side.councilRoles().contains(action.actor()) && one.call().equals(words))
             .findFirst();
-    RecoveryStep step =
-        new RecoveryStep(action, chain, remote, isDue, notBefore, deadline, words, open, lastEntry);
-    return open.flatMap(RecoverySide.Proposal::readyAt)
-        .map(ready -> step.from(ready, side.now()))
-        .orElse(step);
+    return new RecoveryStep(
+        action, chain, remote, isOpen, notBefore, deadline, words, open, lastEntry);
+  }
+
+  /** Returns whether the step can and should be taken now. */
+  public boolean isDue() {
+    return isOpen && delayEnd().isEmpty();
+  }
+
+  /** Returns when the step becomes due, if only time has to pass. */
+  public Optional<Instant> dueAt() {
+    return Stream.concat(notBefore.stream(), delayEnd().stream()).max(Instant::compareTo);
+  }
+
+  private Optional<Instant> delayEnd() {
+    return proposal.filter(one -> !one.isReady()).flatMap(RecoverySide.Proposal::readyAt);
   }
 
   /** Returns this step with a time before which it is not due. */
   public RecoveryStep from(Instant time, Instant now) {
-    if (!time.isAfter(now) || notBefore.filter(time::isBefore).isPresent()) {
+    if (!time.isAfter(now)) {
       return this;
     }
     return new RecoveryStep(
         action,
         chain,
         remote,
-        /* isDue= */ false,
+        /* isOpen= */ false,
         Optional.of(time),
         deadline,
         call,
@@ -129,18 +141,26 @@ public record RecoveryStep(
   /** Returns this step as not due if it must wait for another step. */
   public RecoveryStep blockedIf(boolean isBlocked) {
     return new RecoveryStep(
-        action, chain, remote, isDue && !isBlocked, notBefore, deadline, call, proposal, lastEntry);
+        action,
+        chain,
+        remote,
+        isOpen && !isBlocked,
+        notBefore,
+        deadline,
+        call,
+        proposal,
+        lastEntry);
   }
 
   /** Returns this step with a deadline, or with none. */
   public RecoveryStep by(Optional<Instant> time) {
     return new RecoveryStep(
-        action, chain, remote, isDue, notBefore, time, call, proposal, lastEntry);
+        action, chain, remote, isOpen, notBefore, time, call, proposal, lastEntry);
   }
 
   /** Returns this delivery with the last entry to deliver. */
   public RecoveryStep upTo(long index) {
     return new RecoveryStep(
-        action, chain, remote, isDue, notBefore, deadline, call, proposal, OptionalLong.of(index));
+        action, chain, remote, isOpen, notBefore, deadline, call, proposal, OptionalLong.of(index));
   }
 }

@@ -1,0 +1,96 @@
+package dev.mallard.app.cli.governance;
+
+import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.app.cli.governance.StreamOptions.Route;
+import dev.mallard.bridge.recover.RecoveryText;
+import dev.mallard.bridge.recover.Runbook;
+import dev.mallard.bridge.recover.StepText;
+import dev.mallard.bridge.send.Runner;
+import dev.mallard.family.Access;
+import dev.mallard.family.Chains;
+import dev.mallard.family.model.recover.RecoveryStep;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Repeats the protective steps of recoveries for weeks, as {@code recover run --wait} does. */
+final class UnattendedRecovery {
+  /** A pause is prolonged days before its end, so several rounds can take this long. */
+  private static final TimeLimit ROUND = new TimeLimit(Duration.ofHours(6));
+
+  private static final TimeLimit PRECAUTION = new TimeLimit(Duration.ofHours(1));
+
+  private final Runner runner = Runner.current().orElseThrow();
+  private final TransactionOptions options;
+  private final RecoveryRound.Permissions permissions;
+  private List<String> printed = List.of();
+
+  UnattendedRecovery(TransactionOptions options, RecoveryRound.Permissions permissions) {
+    this.options = options;
+    this.permissions = permissions;
+  }
+
+  /** Returns the first round in which no stream needs a recovery, and none is paused. */
+  RecoveryRound run(List<Route> routes, Duration interval) throws InterruptedException {
+    while (true) {
+      Optional<RecoveryRound> round = attempt(ROUND, one -> one.run(routes));
+      if (round.isEmpty()) {
+        for (Route route : routes) {
+          var _ =
+              attempt(
+                  PRECAUTION, one -> one.takePrecautions(route.destination(), route.source().id()));
+          var _ =
+              attempt(
+                  PRECAUTION, one -> one.takePrecautions(route.source(), route.destination().id()));
+        }
+      } else if (round.get().statuses().stream().noneMatch(StreamStatus::isPaused)
+          && round.get().isHealthy()) {
+        return round.get();
+      } else {
+        report(round.get());
+      }
+      Thread.sleep(interval);
+    }
+  }
+
+  /** Opens the chains again for each round, because nonces, fees and endpoints change in weeks. */
+  private Optional<RecoveryRound> attempt(TimeLimit limit, Consumer<RecoveryRound> work)
+      throws InterruptedException {
+    try (Chains chains = new Chains(Access.COMMAND)) {
+      RecoveryRound round = new RecoveryRound(chains, options, permissions);
+      int _ =
+          limit.call(() ->
+              runner.runRound(() -> {
+                work.accept(round);
+                return round.hasUnfinishedPlan() ? 1 : 0;
+              }));
+      return Optional.of(round);
+    } catch (IOException failure) {
+      options.warn("a check of the recovery was abandoned: " + failure.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  /** Prints the steps when they have changed, and warns of the urgent ones each time. */
+  private void report(RecoveryRound round) {
+    List<String> lines = new ArrayList<>(round.notes());
+    for (StreamStatus status : round.statuses()) {
+      if (!status.isHealthy()) {
+        lines.add(status.route().name() + ":");
+        lines.addAll(RecoveryText.steps(status.facts(), status.steps()));
+      }
+    }
+    if (!lines.equals(printed)) {
+      lines.forEach(options.progressWriter()::println);
+      printed = lines;
+    }
+    for (StreamStatus status : round.statuses()) {
+      for (RecoveryStep step : Runbook.urgent(status.facts(), status.steps())) {
+        options.warn("a person must act: " + StepText.of(step, status.facts()).text());
+      }
+    }
+  }
+}
