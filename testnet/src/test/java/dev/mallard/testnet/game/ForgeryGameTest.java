@@ -1,0 +1,71 @@
+package dev.mallard.testnet.game;
+
+import dev.mallard.testnet.localnet.NodelessNetwork;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Plays seeded games in which forgers keep acting, and the defenders do only what the watcher and
+ * {@code mallard recover} say.
+ */
+@Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class ForgeryGameTest {
+  private static final long FIRST = Long.getLong("mallard.game.first", 1);
+  private static final long SEEDS = Long.getLong("mallard.game.seeds", 2);
+
+  private final Map<String, Integer> counts = new TreeMap<>();
+  @AutoClose private NodelessNetwork chains;
+  @AutoClose private GameNetwork network;
+
+  @BeforeAll
+  void start(@TempDir Path temp) throws Exception {
+    chains = GameNetwork.startChains(temp);
+    network = new GameNetwork(chains, temp);
+  }
+
+  @AfterAll
+  void printCounts() {
+    counts.forEach((kind, count) -> System.out.println(count + "\t" + kind));
+  }
+
+  static LongStream seeds() {
+    return LongStream.range(FIRST, FIRST + SEEDS);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void aForgeryEndsSafely(long seed, @TempDir Path folder) throws Exception {
+    network.reset();
+    Trace trace = new Trace(network, counts);
+    try (Game game = new Game(network, seed, folder, trace)) {
+      try {
+        game.play();
+      } catch (Exception | AssertionError failure) {
+        String report =
+            String.join(
+                "\n",
+                "seed " + seed + ": " + failure.getMessage(),
+                trace.toString(),
+                game.describe(),
+                "Repeat it with: ./mvnw verify -Psystem -pl testnet -am -Dtest=ForgeryGameTest"
+                    + " -Dsurefire.failIfNoSpecifiedTests=false -DskipITs"
+                    + (" -Dmallard.game.first=" + seed + " -Dmallard.game.seeds=1"));
+        // A long run shows each failure at once.
+        System.out.println(report);
+        throw new AssertionError(report, failure);
+      }
+    }
+    System.out.println(SEEDS == 1 ? trace : "seed " + seed + " has passed");
+  }
+}
