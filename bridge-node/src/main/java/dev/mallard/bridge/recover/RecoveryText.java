@@ -169,6 +169,11 @@ public final class RecoveryText {
       add(
           "Payouts are not held, and the forgers' validator set is trusted until "
               + facts.trust().trustedUntil().orElseThrow());
+      if (history.hasOnlyFalseNumber() && facts.contracts().canRewind()) {
+        add(
+            "A false bundle number pays nothing. Save the pause for a forged entry, and keep a"
+                + " watcher with the guardian's key running");
+      }
     }
     if (!facts.contracts().canRewind()) {
       return;

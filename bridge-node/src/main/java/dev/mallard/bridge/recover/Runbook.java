@@ -183,10 +183,22 @@ public final class Runbook {
         && !mustCancel();
   }
 
+  /**
+   * Just before the re-anchoring, a pause would delay the forgers' removal by a whole notice. And
+   * their next genuine delivery can correct a false bundle number, which ends the recovery: the
+   * pause would run out, and their first forged payout would fall into its cooldown.
+   */
+  private boolean shouldSavePause() {
+    return canReanchorNow()
+        || (facts.history().hasOnlyFalseNumber()
+            && facts.contracts().canRewind()
+            && facts.payouts().isEmpty());
+  }
+
   private void holdDestination() {
     if (destination.payouts().isPaused()) {
       steps.add(prolong(destination));
-    } else if (!canReanchorNow()) { // A pause would delay the forgers' removal by a whole notice.
+    } else if (!shouldSavePause()) {
       steps.add(pause(destination));
       if (!destination.payouts().canPause() && facts.acceptsDeliveries()) {
         pauseInbox(destination);

@@ -35,6 +35,7 @@ public final class Incident {
   OptionalLong update = OptionalLong.empty();
   List<Long> refundsInFlight = List.of();
   List<BridgeAddress> slashable = List.of();
+  boolean hasForgedEntry = true;
   boolean hasProof;
   boolean isRewinding;
   boolean areFaulty;
@@ -127,7 +128,9 @@ public final class Incident {
             2,
             2,
             Optional.of(new RecoveryFacts.Anchor(1, 1)).filter(_ -> hasDiverged),
-            List.of(),
+            hasDiverged && hasForgedEntry
+                ? List.of(new RecoveryFacts.ForgedEntry(2, "0x00"))
+                : List.of(),
             OptionalLong.empty(),
             hasProof
                 ? List.of(new StandingProof(stream, StreamPosition.START, 1, NOW, file))

@@ -42,6 +42,17 @@ final class RunbookTest {
   }
 
   @Test
+  void aFalseBundleNumberAloneDoesNotUseUpThePause() {
+    incident.hasForgedEntry = false;
+    assertDue("announce@1");
+    destination.pausedUntil = Optional.of(day(4));
+    assertDue("prolong@1 announce@1");
+    destination.pausedUntil = Optional.empty();
+    incident.hasProof = true;
+    assertDue("pause@1 announce@1");
+  }
+
+  @Test
   void aPauseIsProlongedTwoDaysBeforeItsAlert() {
     incident.noticeEnd = Optional.of(day(37));
     destination.pausedUntil = Optional.of(day(7));

@@ -67,6 +67,14 @@ public record RecoveryFacts(
     public boolean isForged() {
       return hasDiverged() || !proofs.isEmpty();
     }
+
+    /** Returns whether the only known forgery is a false bundle number, which pays nothing. */
+    public boolean hasOnlyFalseNumber() {
+      return anchor.isPresent()
+          && forgedEntries.isEmpty()
+          && forgedSet.isEmpty()
+          && proofs.isEmpty();
+    }
   }
 
   /** The entry count and the bundle number to which a rewind returns. */
