@@ -252,7 +252,10 @@ public final class Runbook {
     }
   }
 
-  /** The source's nodes may be the forgers', so another account must deliver the reverse stream. */
+  /**
+   * The source's nodes may be the forgers', or offline if their set has expired, so another account
+   * must deliver the reverse stream.
+   */
   private void deliverReverse() {
     RecoveryFacts.Reverse reverse = facts.reverse();
     List<Long> refunds = reverse.refundsInFlight();
@@ -260,7 +263,7 @@ public final class Runbook {
     boolean isOpen = reverse.trustedUntil().isPresent();
     boolean isBlocked = !isOpen || source.inbox().isPaused();
     boolean takesRefunds = holdsRefunds(source);
-    if (isOpen && facts.history().isForged()) {
+    if (isOpen && (facts.history().isForged() || facts.trust().isExpired())) {
       long update = reverse.update().orElse(0);
       boolean hasRefundsFirst = !refunds.isEmpty() && refunds.getFirst() <= update;
       steps.add(

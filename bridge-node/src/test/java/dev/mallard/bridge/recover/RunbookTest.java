@@ -53,6 +53,16 @@ final class RunbookTest {
   }
 
   @Test
+  void theReverseStreamIsKeptAliveDuringARenewal() {
+    incident.hasDiverged = false;
+    incident.expiry = day(-1);
+    incident.noticeEnd = Optional.of(day(29));
+    incident.update = OptionalLong.of(3);
+    assertDue("deliver@2");
+    assertEquals(incident.reverseExpiry, step(Action.DELIVER).deadline());
+  }
+
+  @Test
   void aPauseIsProlongedTwoDaysBeforeItsAlert() {
     incident.noticeEnd = Optional.of(day(37));
     destination.pausedUntil = Optional.of(day(7));
