@@ -28,10 +28,10 @@ final class Game implements AutoCloseable {
   private static final int ROUNDS_MAX = 80;
 
   /**
-   * The forgery begins within 27 days. The forgers renew for up to 35, their last set lasts 31, and
-   * the notice 30. A forged disturbance or a late defender adds some weeks.
+   * In the longest game, the source's set expires and is renewed after a notice. The forgers then
+   * use it, and a second notice follows its expiry. Late defenders add some weeks to each part.
    */
-  private static final int DAYS_MAX = 160;
+  private static final int DAYS_MAX = 220;
 
   /** How long before a deadline the laziest defenders act. */
   private static final Duration LAST_MOMENT = Duration.ofHours(1);

@@ -73,6 +73,8 @@ final class HonestNodes extends FakeBundleNode {
     }
     if (chain.attempt(Account.RELAYER.address(), chain.registry, chain.registry.endEpoch())) {
       trace.add("nodes: epoch", chain.registry.epoch().send() + " of chain " + chain.id);
+      // Commands install only a finalized set.
+      network.advance(Duration.ZERO);
     }
   }
 
