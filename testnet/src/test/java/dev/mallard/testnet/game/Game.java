@@ -230,6 +230,7 @@ final class Game implements AutoCloseable {
       oracle.checkRedeemed(asset, shortfalls.get(asset));
     }
     new Commands(network).run(audit.toString());
+    network.advance(Duration.ofHours(1)); // The watcher reads the steps hourly.
     watch();
     assertTrue(isOver(), "the recovery has begun again");
     assertFalse(network.forward.isPaused() || network.reverse.isPaused(), "a pause remains");
