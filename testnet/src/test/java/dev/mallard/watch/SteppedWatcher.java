@@ -83,6 +83,14 @@ public final class SteppedWatcher implements AutoCloseable {
             Collectors.toMap(alert -> alert.kind().label(), Alert::detail, (a, b) -> a + "\n" + b));
   }
 
+  /** Returns the active deadline alerts, each as its chain and its subject. */
+  public Set<String> deadlines() {
+    return context.alerts().active().stream()
+        .filter(alert -> alert.kind() == AlertKind.DEADLINE)
+        .map(alert -> alert.chain() + " " + alert.subject())
+        .collect(Collectors.toSet());
+  }
+
   @Override
   public void close() throws IOException {
     context.store().close();

@@ -185,7 +185,8 @@ public final class AdminCalls {
     return List.of(remote.id().toString(), outbox.toHex(), remote.file().inbox().toHex());
   }
 
-  private static List<String> reanchorArguments(Divergence divergence) {
+  /** Returns the arguments of the right re-anchoring, without its validator set. */
+  public static List<String> reanchorArguments(Divergence divergence) {
     Divergence.RewindTarget anchor = divergence.rewindTarget();
     return List.of(
         divergence.source().id().toString(),

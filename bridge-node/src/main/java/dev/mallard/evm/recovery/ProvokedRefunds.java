@@ -6,8 +6,9 @@ import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.PayloadHash;
-import dev.mallard.chain.TokenTransfer;
+import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
@@ -18,10 +19,14 @@ import dev.mallard.family.model.claim.Payout;
 import dev.mallard.family.model.guide.AnswerPayload;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
+import java.math.BigInteger;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import org.web3j.protocol.core.methods.response.Log;
 
@@ -53,20 +58,19 @@ public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting) {
     long received = source.acceptedFrom(divergence.destination());
     Set<Long> answered =
         answers.values().stream().map(ProvokedRefunds::answeredIndex).collect(Collectors.toSet());
-    boolean hasCauses = source.version().has(CLAIMS);
-    DelayedPayouts.Filter isProvoked =
-        event ->
-            answered.contains(event.index.longValue())
-                && (!hasCauses
-                    || answers.containsKey(Hash32.of(callView(source.bridge().causeOf(event.id)))));
+    DelayedPayouts.Filter isProvoked;
+    if (source.version().has(CLAIMS)) {
+      isProvoked =
+          event ->
+              answered.contains(event.index.longValue())
+                  && answers.containsKey(Hash32.of(callView(source.bridge().causeOf(event.id))));
+    } else {
+      Set<BigInteger> numbers = numbersOnVersion1(divergence, answers.values());
+      isProvoked = event -> numbers.contains(event.id);
+    }
     List<Payout> waiting =
         new DelayedPayouts(source)
-                .waiting(divergence.destination().id(), source.file().deploymentBlock(), isProvoked)
-                .stream()
-                .filter(payout ->
-                    hasCauses
-                        || answers.values().stream().anyMatch(answer -> refunds(answer, payout)))
-                .toList();
+            .waiting(divergence.destination().id(), source.file().deploymentBlock(), isProvoked);
     List<Long> inFlight =
         answers.values().stream()
             .map(OutboxEntry::index)
@@ -77,15 +81,46 @@ public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting) {
   }
 
   /**
-   * Returns whether a payout has the index, amount and recipient of a response's refund. Version 1
-   * contracts need this comparison, because they do not record which entry caused a payout.
+   * Returns the numbers of the payouts that the responses have caused. Version 1 contracts do not
+   * record a payout's cause, so this compares the events of the transactions that delivered them.
    */
-  private static boolean refunds(OutboxEntry answer, Payout payout) {
-    return answeredIndex(answer) == payout.index()
-        && TokenTransfer.read(new AnswerPayload(answer.payload()).echo())
-            .filter(sent ->
-                sent.amount().equals(payout.amount()) && sent.refundTo().equals(payout.recipient()))
-            .isPresent();
+  private static Set<BigInteger> numbersOnVersion1(
+      Divergence divergence, Collection<OutboxEntry> answers) throws IOException {
+    DeployedChain source = divergence.source();
+    BigInteger remote = divergence.destination().number();
+    Map<String, List<TokenBridge.TransferDelayedEventResponse>> delays =
+        source.events(source.bridge(), TokenBridge.TRANSFERDELAYED_EVENT, remote).all().stream()
+            .map(TokenBridge::getTransferDelayedEventFromLog)
+            .collect(Collectors.groupingBy(event -> event.log.getTransactionHash()));
+    Set<BigInteger> numbers = new HashSet<>();
+    for (Log log : source.events(source.inbox(), Inbox.DELIVERED_EVENT, remote).all()) {
+      Inbox.DeliveredEventResponse delivery = Inbox.getDeliveredEventFromLog(log);
+      LongPredicate includes =
+          index -> index >= delivery.firstIndex.longValue() && index <= delivery.count.longValue();
+      for (OutboxEntry answer :
+          answers.stream().filter(one -> includes.test(one.index())).toList()) {
+        long index = answeredIndex(answer);
+        List<BigInteger> found =
+            delays.getOrDefault(log.getTransactionHash(), List.of()).stream()
+                .filter(event -> event.index.longValue() == index)
+                .map(event -> event.id)
+                .toList();
+        // A genuine arrival with that index has an equal event, and could not be claimed back.
+        if (found.size() == 2) {
+          numbers.add(index < answer.index() ? found.getLast() : found.getFirst());
+        } else if (!includes.test(index) || !isTransfer(divergence, index)) {
+          numbers.addAll(found);
+        }
+      }
+    }
+    return numbers;
+  }
+
+  /** Returns whether the destination's TokenBridge has sent this entry of the reverse stream. */
+  private static boolean isTransfer(Divergence divergence, long index) throws IOException {
+    DeployedChain sender = divergence.destination();
+    Sent sent = new SentSearch(sender, divergence.source().number()).require(index);
+    return sent.forInbox().sender.equalsIgnoreCase(sender.file().bridge().toHex());
   }
 
   private static void addAnswers(

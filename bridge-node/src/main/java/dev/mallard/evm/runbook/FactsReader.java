@@ -73,7 +73,9 @@ public record FactsReader(
     List<Payout> payouts = ForgedPayouts.find(divergence, forged);
     ProvokedRefunds refunds = ProvokedRefunds.find(divergence);
 
-    RecoverySide side = SideReader.read(destination, source.id(), Optional.of(calls()));
+    RecoverySide side =
+        SideReader.read(
+            destination, source.id(), Optional.of(new SetProposals(calls(), divergence)));
     Instant end = trust.trustedUntil().orElseThrow();
     boolean acceptsDeliveries = !blockTime.isAfter(end) && !start.isAfter(end.plus(CLOCK_MARGIN));
     boolean mayResume = history.isForged() && !acceptsDeliveries && side.payouts().isPaused();

@@ -2,7 +2,6 @@ package dev.mallard.evm.runbook;
 
 import static dev.mallard.evm.client.ContractViews.callView;
 
-import dev.mallard.evm.admin.AdminCalls;
 import dev.mallard.evm.admin.CouncilCall;
 import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.admin.EvmPauseSwitch;
@@ -60,9 +59,9 @@ public final class SideReader {
   /**
    * Reads a side.
    *
-   * @param calls verifies the proposals of a validator set
+   * @param sets verifies the proposals of a validator set
    */
-  static RecoverySide read(DeployedChain chain, RsmId remote, Optional<AdminCalls> calls)
+  static RecoverySide read(DeployedChain chain, RsmId remote, Optional<SetProposals> sets)
       throws IOException {
     BigInteger number = BigInteger.valueOf(remote.value());
     Instant now = ChainTime.instant(ChainTime.now(chain.chain()));
@@ -76,7 +75,7 @@ public final class SideReader {
       if (hasBridge && admin.equalsIgnoreCase(callView(chain.bridge().guardian()))) {
         roles.add(Actor.GUARDIAN);
       }
-      proposals = proposals(council.get(), remote, now, calls);
+      proposals = proposals(council.get(), now, sets);
     }
     return new RecoverySide(
         chain.id(),
@@ -90,8 +89,7 @@ public final class SideReader {
 
   /** Returns one proposal of each call: an approved one, or else the oldest that has time left. */
   private static List<RecoverySide.Proposal> proposals(
-      CouncilClient council, RsmId remote, Instant now, Optional<AdminCalls> calls)
-      throws IOException {
+      CouncilClient council, Instant now, Optional<SetProposals> sets) throws IOException {
     List<CouncilClient.Pending> pending =
         council.pending(known -> FUNCTIONS.contains(known.call().function()));
     if (pending.isEmpty()) {
@@ -108,6 +106,10 @@ public final class SideReader {
       if (chosen.containsKey(words) || !(hasTime || one.isApproved())) {
         continue;
       }
+      if (one.invocation().call().hasValidatorSet()
+          && sets.filter(check -> check.isGenuine(council, one)).isEmpty()) {
+        continue;
+      }
       CouncilClient.Proposal read = council.proposal(one.id());
       boolean hasQuorum = read.approved().stake().compareTo(read.quorum().stake()) >= 0;
       // A new epoch can give a proposal its quorum, but only a vote starts its delay.
@@ -117,11 +119,7 @@ public final class SideReader {
                   .filter(at -> at.plus(EXECUTION_TIME).isBefore(one.closesAt()))
                   .isPresent()
               : hasTime;
-      boolean isGenuine =
-          !one.invocation().call().hasValidatorSet()
-              || (words.getLast().equals(remote.toString())
-                  && isVerified(council, one.id(), calls));
-      if (isUsable && isGenuine) {
+      if (isUsable) {
         chosen.put(
             words,
             new RecoverySide.Proposal(
@@ -141,16 +139,5 @@ public final class SideReader {
             Stream.of(invocation.call().name()),
             arguments.stream().limit(invocation.call().hasValidatorSet() ? 1 : arguments.size()))
         .toList();
-  }
-
-  private static boolean isVerified(CouncilClient council, long id, Optional<AdminCalls> calls) {
-    try {
-      if (calls.isPresent()) {
-        council.verifyProposal(id, calls.get());
-      }
-      return calls.isPresent();
-    } catch (IOException refuted) {
-      return false;
-    }
   }
 }

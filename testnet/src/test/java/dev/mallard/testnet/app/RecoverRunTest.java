@@ -23,6 +23,7 @@ import dev.mallard.watch.WatchedEndpoints;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -173,16 +174,39 @@ final class RecoverRunTest {
 
   @Test
   void waitingKeepsThePauseAfterTheSourceHasSentTheEntries() throws Exception {
-    deliverEarly();
+    String snapshot = source.rpc.ask("evm_snapshot");
+    sendMessage();
+    // The false bundle number stays slashable, so the stream keeps a step after its correction.
+    forger.deliver(forger.pending(), 3);
+    source.rpc.order("evm_revert", snapshot);
     pause(chains.a, origin, source);
     try (WaitingRecovery waiting = startWaiting(bridge, admin)) {
       waiting.awaitOutput("keep payouts held");
-      sendMessage();
+      for (int messages = 0; messages < 3; messages++) {
+        sendMessage();
+      }
+      forger.deliver(forger.pending(), 4);
       waiting.awaitOutput("the chains show no forgery");
+      awaitProlongation(waiting);
+      bridge.run("recover report").expect(0, "done: slash");
       awaitProlongation(waiting);
       chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, false));
       waiting.awaitOutput("No stream needs a recovery");
     }
+  }
+
+  @Test
+  void waitingLetsTheSourcesPauseEndOnceNoRefundCanCome() throws Exception {
+    byte[] table = source.registry.tableUpdate(BigInteger.ONE).send();
+    ByteBuffer.wrap(table).putLong(1, 2).putLong(9, 0);
+    forger.deliver(List.of(forger.validatorSet(2, table)), 2);
+    pause(chains.b, source, origin);
+    BigInteger end = source.bridge.pausedUntil(origin.id).send();
+    advance(Duration.ofDays(3));
+    try (WaitingRecovery waiting = startWaiting(bridge, admin)) {
+      waiting.awaitOutput("Next:");
+    }
+    assertEquals(end, source.bridge.pausedUntil(origin.id).send());
   }
 
   @Test
@@ -204,8 +228,8 @@ final class RecoverRunTest {
       old.deliver(old.transfer("--from 71 --amount 10")).expect(0);
       signer.deliver(signer.pending(), 1);
       old.transfer("--from 72 --amount 3 --token " + old.b.wrapped(old.a, NATIVE));
-      // This genuine arrival gets the same index as the refund.
-      old.transfer("--from 71 --amount 2");
+      // This genuine arrival has the refund's index, token, amount and recipient.
+      old.transfer("--from 71 --amount 3");
       signer.deliver(List.of(expiredCopy(signer.pending().getFirst())), 2);
 
       String command = "recover run --from 72 --yes --confirm cancel --node " + old.node.url();
@@ -213,7 +237,7 @@ final class RecoverRunTest {
           TestCli.run(old.readOnlyCommand((command + admin).split(" ", -1))),
           "done: deliver",
           "done: call TokenBridge.cancel 2");
-      assertEquals(tokens(2), from.bridge.delayed(BigInteger.ONE).send().component5());
+      assertEquals(tokens(3), from.bridge.delayed(BigInteger.ONE).send().component5());
     }
   }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ForgeryGameTest {
-  private static final long FIRST = Long.getLong("mallard.game.first", 1);
+  private static final long FIRST = Long.getLong("mallard.game.first", 7);
   private static final long SEEDS = Long.getLong("mallard.game.seeds", 2);
 
   private final Map<String, Integer> counts = new TreeMap<>();

@@ -127,7 +127,7 @@ final class Game implements AutoCloseable {
     advice = defenders.consult();
     oracle.check(advice);
     if (isWatcherCurrent) {
-      oracle.checkDeadlineAlert(advice, watcher.alerts());
+      oracle.checkDeadlineAlerts(advice, watcher);
     }
     isWatcherCurrent = false;
     return advice.isHealthy() && !forgers.canDeliver();

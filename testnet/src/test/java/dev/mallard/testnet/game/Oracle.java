@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.watch.SteppedWatcher;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -100,12 +102,18 @@ final class Oracle {
     }
   }
 
-  /** Checks that the watcher alerts if a step of a known forgery has under three days left. */
-  void checkDeadlineAlert(Advice advice, Map<String, String> alerts) throws Exception {
+  /** Checks that the watcher alerts for each step of a known forgery with under three days left. */
+  void checkDeadlineAlerts(Advice advice, SteppedWatcher watcher) throws Exception {
+    if (!forward.hasDiverged() && !watcher.alerts().containsKey("forgery")) {
+      return;
+    }
     Instant near = network.now().plus(Duration.ofDays(3)).minus(Duration.ofMinutes(5));
-    if (advice.firstDeadline().filter(near::isAfter).isPresent()
-        && (forward.hasDiverged() || alerts.containsKey("forgery"))) {
-      assertTrue(alerts.containsKey("deadline"), "a deadline is near, and the watcher is silent");
+    String stream = network.source.id + "-" + network.destination.id;
+    for (Advice.Step step : advice.steps()) {
+      String alert = step.chain() + " " + stream + "-" + step.action().toLowerCase(Locale.ROOT);
+      assertTrue(
+          step.deadline().filter(near::isAfter).isEmpty() || watcher.deadlines().contains(alert),
+          () -> "a deadline is near, and the watcher is silent: " + step.text());
     }
   }
 

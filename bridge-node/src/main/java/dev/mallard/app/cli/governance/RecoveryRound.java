@@ -118,9 +118,9 @@ final class RecoveryRound {
         status = read(route);
       }
       status.ifPresent(statuses::add);
-      if (permissions.isProtectiveOnly()) {
-        status.ifPresent(this::keepPaused);
-      }
+    }
+    if (permissions.isProtectiveOnly()) {
+      statuses.forEach(this::keepPaused);
     }
   }
 
@@ -130,8 +130,15 @@ final class RecoveryRound {
    */
   private void keepPaused(StreamStatus status) {
     Route route = status.route();
-    if (status.isHealthy() && status.isPaused()) {
-      notes.add(route.name() + ": " + RecoveryText.UNEXPLAINED_PAUSE);
+    // A forgery of the stream itself, or of the opposite one, decides about the pause by its steps.
+    boolean isExplained =
+        statuses.stream()
+            .filter(one -> one.route().joinsSameChains(route))
+            .anyMatch(one -> one.facts().history().isForged());
+    if (status.isPaused() && status.facts().acceptsDeliveries() && !isExplained) {
+      notes.add(
+          (route.name() + ": " + RecoveryText.UNEXPLAINED_PAUSE)
+              + ". This command prolongs the pause until the guardian resumes");
       takePrecautions(route.destination(), route.source().id());
     }
   }

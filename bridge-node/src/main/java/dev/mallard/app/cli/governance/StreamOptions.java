@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,6 +33,12 @@ final class StreamOptions {
    * @param known the files of all chains that the command has found
    */
   record Route(ChainFile source, ChainFile destination, List<ChainDescriptor> known) {
+    /** Returns whether another route is this one, or its opposite. */
+    boolean joinsSameChains(Route other) {
+      return Set.of(source.id(), destination.id())
+          .equals(Set.of(other.source.id(), other.destination.id()));
+    }
+
     String name() {
       return source.title() + " to " + destination.label();
     }

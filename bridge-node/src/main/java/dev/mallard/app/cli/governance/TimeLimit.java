@@ -1,5 +1,6 @@
 package dev.mallard.app.cli.governance;
 
+import dev.mallard.family.chain.ChainNames;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
@@ -17,7 +18,7 @@ record TimeLimit(Duration limit) {
    * @throws IOException if the work ends with any exception or error, or takes too long
    */
   <T> T call(Callable<T> work) throws IOException, InterruptedException {
-    FutureTask<T> task = new FutureTask<>(work);
+    FutureTask<T> task = new FutureTask<>(ChainNames.inherit(work));
     Thread.ofPlatform().name("limited").daemon().start(task);
     try {
       return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);

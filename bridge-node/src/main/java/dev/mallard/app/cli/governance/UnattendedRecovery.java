@@ -6,6 +6,7 @@ import dev.mallard.bridge.recover.RecoveryText;
 import dev.mallard.bridge.recover.Runbook;
 import dev.mallard.bridge.recover.StepText;
 import dev.mallard.bridge.send.Runner;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.family.Access;
 import dev.mallard.family.Chains;
 import dev.mallard.family.model.recover.RecoveryStep;
@@ -39,12 +40,8 @@ final class UnattendedRecovery {
       Optional<RecoveryRound> round = attempt(ROUND, one -> one.run(routes));
       if (round.isEmpty()) {
         for (Route route : routes) {
-          var _ =
-              attempt(
-                  PRECAUTION, one -> one.takePrecautions(route.destination(), route.source().id()));
-          var _ =
-              attempt(
-                  PRECAUTION, one -> one.takePrecautions(route.source(), route.destination().id()));
+          takePrecautions(route.destination(), route.source());
+          takePrecautions(route.source(), route.destination());
         }
       } else if (round.get().statuses().stream().noneMatch(StreamStatus::isPaused)
           && round.get().isHealthy()) {
@@ -54,6 +51,10 @@ final class UnattendedRecovery {
       }
       Thread.sleep(interval);
     }
+  }
+
+  private void takePrecautions(ChainFile chain, ChainFile remote) throws InterruptedException {
+    attempt(PRECAUTION, round -> round.takePrecautions(chain, remote.id())).ifPresent(this::report);
   }
 
   /** Opens the chains again for each round, because nonces, fees and endpoints change in weeks. */
