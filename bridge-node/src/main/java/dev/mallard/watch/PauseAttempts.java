@@ -139,6 +139,7 @@ final class PauseAttempts {
                 AlertKind.GUARDIAN,
                 chain,
                 "the watcher could not pause " + chainLabel(chain) + " if it had to: " + error,
-                "correct that; if the key is the guardian of only one chain, name that chain with --at"));
+                "correct that. A cooldown ends only with time: see \"In a cooldown\" in docs/operate/WATCHER.md."
+                    + " If the key is the guardian of only one chain, name that chain with --at"));
   }
 }

@@ -9,6 +9,7 @@ import dev.mallard.family.model.recover.RecoveryStep.Action;
 import dev.mallard.family.model.trust.ReplacementNotice;
 import dev.mallard.family.model.trust.ReplacementText;
 import dev.mallard.stake.RsmId;
+import dev.mallard.text.Plural;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -59,14 +60,14 @@ public final class RecoveryText {
   /** Returns a line for each step. After a flood, most cancellations are only counted. */
   public static List<String> steps(RecoveryFacts facts, List<RecoveryStep> steps) {
     List<String> lines = new ArrayList<>();
+    long all = steps.stream().filter(step -> step.action() == Action.CANCEL).count();
     int cancellations = 0;
     for (RecoveryStep step : steps) {
       if (step.action() != Action.CANCEL || ++cancellations <= CANCELLATIONS_MAX) {
         lines.add(line(step, StepText.of(step, facts), lines.isEmpty()));
+      } else if (cancellations == CANCELLATIONS_MAX + 1) {
+        lines.add("  and " + Plural.of(all - CANCELLATIONS_MAX, "more cancellation"));
       }
-    }
-    if (cancellations > CANCELLATIONS_MAX) {
-      lines.add("  and " + (cancellations - CANCELLATIONS_MAX) + " more cancellations");
     }
     return lines;
   }
@@ -169,6 +170,11 @@ public final class RecoveryText {
       add(
           "Payouts are not held, and the forgers' validator set is trusted until "
               + facts.trust().trustedUntil().orElseThrow());
+      facts
+          .destination()
+          .inbox()
+          .pausedUntil()
+          .ifPresent(end -> add("Deliveries are stopped only until " + end));
       if (history.hasOnlyFalseNumber() && facts.contracts().canRewind()) {
         add(
             "A false bundle number pays nothing. Save the pause for a forged entry, and keep a"

@@ -76,7 +76,11 @@ public record StepText(String text, List<String> commands) {
     return switch (step.action()) {
       case PAUSE -> pauseTask(paused, step, facts);
       case PAUSE_INBOX -> "stop deliveries during the cooldown; waiting payouts still fall due";
-      case PROLONG -> "keep payouts held " + (isOnSource ? "for the refunds" : holdReason(facts));
+      case PROLONG ->
+          "keep payouts held "
+              + (isOnSource
+                  ? "while the forgers have refunds, or can cause some"
+                  : holdReason(facts));
       case SLASH -> "slash the signers, unless their chain has lost finalized blocks";
       case CANCEL -> isOnSource ? "cancel the refunds" : "cancel the forged payouts";
       case DELIVER -> deliveryTask(step, facts);
@@ -87,8 +91,8 @@ public record StepText(String text, List<String> commands) {
           "set a tiny rate limit for each token before payouts resume, and restore it only after"
               + " the rewind";
       case REPLACE_VALIDATORS ->
-          "new validators bond until the signers hold less than a third of the stake, and run their"
-              + " nodes, which start an epoch";
+          "new validators bond until the stake floor is reached and the signers hold less than a"
+              + " third, and run their nodes, which start an epoch";
       case START_EPOCH -> "run the nodes, which start an epoch with an unexpired validator set";
       case DISMISS -> dismissalTask(facts);
       case ANNOUNCE ->

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
@@ -63,8 +64,8 @@ public final class Runner {
   private final RepeatedPayments repeated;
   private boolean isPaid;
 
-  /** The runner of this command's newest round, or of its urgent part. */
-  private volatile Optional<Runner> part = Optional.empty();
+  /** The runners of this command's rounds and urgent parts that are running. */
+  private final Set<Runner> parts = ConcurrentHashMap.newKeySet();
 
   /** Creates a runner that keeps its records in the given folder. It does no I/O yet. */
   public Runner(Path folder, Invocation invocation, InstantSource clock) {
@@ -106,13 +107,18 @@ public final class Runner {
    * own, and continues those of failed rounds as a repeated command would.
    */
   public int runRound(ScopedValue.CallableOp<Integer, IOException> round) throws IOException {
-    return startPart(invocation).run(round);
+    return runPart(invocation, round);
   }
 
-  private Runner startPart(Invocation properties) {
+  private int runPart(Invocation properties, ScopedValue.CallableOp<Integer, IOException> work)
+      throws IOException {
     Runner runner = new Runner(folder, properties, clock);
-    part = Optional.of(runner);
-    return runner;
+    parts.add(runner);
+    try {
+      return runner.run(work);
+    } finally {
+      parts.remove(runner);
+    }
   }
 
   /**
@@ -125,8 +131,9 @@ public final class Runner {
       return;
     }
     int _ =
-        startPart(invocation.urgently())
-            .run(() -> {
+        runPart(
+            invocation.urgently(),
+            () -> {
               task.execute();
               return 0;
             });
@@ -586,7 +593,7 @@ public final class Runner {
   /** Prevents new transactions, and returns lines that say what is pending. Thread-safe. */
   public List<String> interrupt() {
     List<String> lines = new ArrayList<>(Interruption.stop(journal, invocation));
-    part.ifPresent(running -> lines.addAll(running.interrupt()));
+    parts.forEach(running -> lines.addAll(running.interrupt()));
     return lines;
   }
 }

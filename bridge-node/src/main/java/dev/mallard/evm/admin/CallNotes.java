@@ -1,5 +1,7 @@
 package dev.mallard.evm.admin;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.bridge.register.PermanentEffects;
 import dev.mallard.bridge.register.TokenSetup;
 import dev.mallard.config.input.Amounts;
@@ -45,6 +47,15 @@ public record CallNotes(String amounts, List<String> permanentEffects) {
       case "Outbox.setPrice" ->
           new CallNotes(
               " (" + Amounts.gwei(new BigInteger(arguments.get(1))) + " per gas)", effects);
+      case "Inbox.reanchor" ->
+          new CallNotes(
+              "",
+              List.of(
+                  ("the Inbox trusts the validators of epoch " + invocation.get().epoch())
+                      + (" of "
+                          + chainLabel(arguments.getFirst())
+                          + ", and its entries after number ")
+                      + (arguments.get(1) + " become void")));
       default -> new CallNotes("", effects);
     };
   }

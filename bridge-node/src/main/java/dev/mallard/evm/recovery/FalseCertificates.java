@@ -235,14 +235,15 @@ public final class FalseCertificates {
                 .map(signed -> signed.getValue().compact())
                 .toList());
     return new Step(
-        "slash "
-            + keys.stream().map(BridgeAddress::toHex).collect(Collectors.joining(", "))
-            + " for the certificate in transaction "
-            + forgery.delivery().transaction(),
-        SIGNER_GAS * (keys.size() + 1),
-        () -> slashable(forgery).stream().noneMatch(keys::contains),
-        reporter.transaction(
-            registry, registry.report(forgery.attestation(), signatures.toArray())));
+            "slash "
+                + keys.stream().map(BridgeAddress::toHex).collect(Collectors.joining(", "))
+                + " for the certificate in transaction "
+                + forgery.delivery().transaction(),
+            SIGNER_GAS * (keys.size() + 1),
+            () -> slashable(forgery).stream().noneMatch(keys::contains),
+            reporter.transaction(
+                registry, registry.report(forgery.attestation(), signatures.toArray())))
+        .permanent("the signers are slashed, even if their chain has only lost finalized blocks");
   }
 
   /**

@@ -78,7 +78,11 @@ final class RecoverRunTest {
     chains.a.asAdmin(
         origin.bridge, origin.bridge.setLimit(NATIVE, source.id, BigInteger.ONE, BigInteger.ONE));
     forger.deliver(List.of(forger.payout(2, tokens(9))), 2);
-    assertContains(run("recover run --dry-run" + admin), "pause the", "cancel 1", "slash 0x");
+    assertContains(
+        run("recover run --dry-run" + admin),
+        "pause the",
+        "cancel 1",
+        "Permanent: the signers are slashed");
     assertContains(TestCli.runFailing(words("recover run" + admin)), "no terminal");
     assertFalse(origin.bridge.isPaused(source.id).send());
 
@@ -299,7 +303,11 @@ final class RecoverRunTest {
       assertContains(TestCli.runFailing(words(reanchor + evidence)), "signed a forgery");
 
       replaceValidator();
-      assertContains(run(step), "done: call Inbox.reanchor 72 2 2", "the Inbox agrees");
+      assertContains(
+          run(step),
+          "its entries after number 2 become void",
+          "done: call Inbox.reanchor 72 2 2",
+          "the Inbox agrees");
       Map<String, String> alerts = poll(watcher);
       assertFalse(
           alerts.containsKey("forgery") || alerts.containsKey("deadline"), alerts::toString);
