@@ -39,7 +39,7 @@ final class CommandTreeTest {
           gateway deploy, gateway link, gateway deposit, gateway withdraw, gateway pay, gateway retry,
           validator authorize, validator join, validator leave, validator rotate-key,
           validator withdraw, validator setup,
-          council propose, council call, council approve, recover report, recover unwind,
+          council propose, council call, council approve, recover report, recover unwind, recover dismiss,
           ledger init, ledger members, ledger describe, ledger connect, ledger publish,
           ledger unshare, ledger send, mirror start, mirror promote, reconcile start,
           testnet up, testnet down, testnet kill, testnet restart, testnet halt, testnet resume,
