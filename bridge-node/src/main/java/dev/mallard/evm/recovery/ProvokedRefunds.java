@@ -8,7 +8,6 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.PayloadHash;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
@@ -22,11 +21,9 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import org.web3j.protocol.core.methods.response.Log;
 
@@ -65,8 +62,11 @@ public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting) {
               answered.contains(event.index.longValue())
                   && answers.containsKey(Hash32.of(callView(source.bridge().causeOf(event.id))));
     } else {
-      Set<BigInteger> numbers = numbersOnVersion1(divergence, answers.values());
-      isProvoked = event -> numbers.contains(event.id);
+      Set<LogPosition> positions = positionsOnVersion1(divergence, answers.values());
+      isProvoked =
+          event ->
+              answered.contains(event.index.longValue())
+                  && positions.contains(LogPosition.of(event.log));
     }
     List<Payout> waiting =
         new DelayedPayouts(source)
@@ -81,46 +81,32 @@ public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting) {
   }
 
   /**
-   * Returns the numbers of the payouts that the responses have caused. Version 1 contracts do not
-   * record a payout's cause, so this compares the events of the transactions that delivered them.
+   * Returns the positions at which the responses would have logged a delayed payout. Version 1
+   * contracts do not record a payout's cause. But its event directly precedes the Inbox's event for
+   * the response, in a delivery and in a retry.
    */
-  private static Set<BigInteger> numbersOnVersion1(
+  private static Set<LogPosition> positionsOnVersion1(
       Divergence divergence, Collection<OutboxEntry> answers) throws IOException {
     DeployedChain source = divergence.source();
-    BigInteger remote = divergence.destination().number();
-    Map<String, List<TokenBridge.TransferDelayedEventResponse>> delays =
-        source.events(source.bridge(), TokenBridge.TRANSFERDELAYED_EVENT, remote).all().stream()
-            .map(TokenBridge::getTransferDelayedEventFromLog)
-            .collect(Collectors.groupingBy(event -> event.log.getTransactionHash()));
-    Set<BigInteger> numbers = new HashSet<>();
-    for (Log log : source.events(source.inbox(), Inbox.DELIVERED_EVENT, remote).all()) {
-      Inbox.DeliveredEventResponse delivery = Inbox.getDeliveredEventFromLog(log);
-      LongPredicate includes =
-          index -> index >= delivery.firstIndex.longValue() && index <= delivery.count.longValue();
-      for (OutboxEntry answer :
-          answers.stream().filter(one -> includes.test(one.index())).toList()) {
-        long index = answeredIndex(answer);
-        List<BigInteger> found =
-            delays.getOrDefault(log.getTransactionHash(), List.of()).stream()
-                .filter(event -> event.index.longValue() == index)
-                .map(event -> event.id)
-                .toList();
-        // A genuine arrival with that index has an equal event, and could not be claimed back.
-        if (found.size() == 2) {
-          numbers.add(index < answer.index() ? found.getLast() : found.getFirst());
-        } else if (!includes.test(index) || !isTransfer(divergence, index)) {
-          numbers.addAll(found);
-        }
-      }
-    }
-    return numbers;
+    Set<Long> indices = answers.stream().map(OutboxEntry::index).collect(Collectors.toSet());
+    return source
+        .events(source.inbox(), Inbox.ANSWERRECEIVED_EVENT, divergence.destination().number())
+        .all()
+        .stream()
+        .map(Inbox::getAnswerReceivedEventFromLog)
+        .filter(event -> event.handled && indices.contains(event.entry.longValue()))
+        .map(event -> LogPosition.of(event.log).previous())
+        .collect(Collectors.toSet());
   }
 
-  /** Returns whether the destination's TokenBridge has sent this entry of the reverse stream. */
-  private static boolean isTransfer(Divergence divergence, long index) throws IOException {
-    DeployedChain sender = divergence.destination();
-    Sent sent = new SentSearch(sender, divergence.source().number()).require(index);
-    return sent.forInbox().sender.equalsIgnoreCase(sender.file().bridge().toHex());
+  private record LogPosition(String transaction, BigInteger index) {
+    static LogPosition of(Log log) {
+      return new LogPosition(log.getTransactionHash(), log.getLogIndex());
+    }
+
+    LogPosition previous() {
+      return new LogPosition(transaction, index.subtract(BigInteger.ONE));
+    }
   }
 
   private static void addAnswers(

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.validator.Registration;
 import dev.mallard.family.Access;
@@ -38,6 +39,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.web3j.protocol.core.methods.response.Log;
 
 /** Tests {@code mallard recover run}. Chain 72 forges on chain 71, which escrows 10 tokens. */
@@ -208,7 +211,7 @@ final class RecoverRunTest {
     BigInteger end = source.bridge.pausedUntil(origin.id).send();
     advance(Duration.ofDays(3));
     try (WaitingRecovery waiting = startWaiting(bridge, admin)) {
-      waiting.awaitOutput("Next:");
+      assertContains(waiting.awaitOutput("Next:"), "only for the opposite stream's refunds");
     }
     assertEquals(end, source.bridge.pausedUntil(origin.id).send());
   }
@@ -223,8 +226,10 @@ final class RecoverRunTest {
     }
   }
 
-  @Test
-  void aRefundOnAVersion1SourceIsCancelledAfterItsDelivery() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRefundOnAVersion1SourceIsCancelledAfterItsDelivery(boolean arrivalExpires)
+      throws Exception {
     try (HolderBridge old = new HolderBridge(chains, /* isReleased= */ true);
         RecoveryChain to = new RecoveryChain(old.a.file());
         RecoveryChain from = new RecoveryChain(old.b.file())) {
@@ -233,15 +238,26 @@ final class RecoverRunTest {
       signer.deliver(signer.pending(), 1);
       old.transfer("--from 72 --amount 3 --token " + old.b.wrapped(old.a, NATIVE));
       // This genuine arrival has the refund's index, token, amount and recipient.
-      old.transfer("--from 71 --amount 3");
+      String holder = HolderChains.address(HolderChains.HOLDER);
+      BigInteger zero = BigInteger.ZERO;
+      BigInteger deadline =
+          arrivalExpires ? ChainTime.newest(to.client).add(BigInteger.valueOf(3_600)) : zero;
+      chains.a.send(
+          HolderChains.HOLDER,
+          to.bridge,
+          tokens(4),
+          to.bridge.send(
+              NATIVE, from.id, holder, tokens(3), deadline, zero, new byte[0], holder, zero));
+      advance(Duration.ofHours(2));
       signer.deliver(List.of(expiredCopy(signer.pending().getFirst())), 2);
 
       String command = "recover run --from 72 --yes --confirm cancel --node " + old.node.url();
       assertContains(
           TestCli.run(old.readOnlyCommand((command + admin).split(" ", -1))),
           "done: deliver",
-          "done: call TokenBridge.cancel 2");
-      assertEquals(tokens(3), from.bridge.delayed(BigInteger.ONE).send().component5());
+          "done: call TokenBridge.cancel " + (arrivalExpires ? 1 : 2));
+      assertEquals(
+          tokens(arrivalExpires ? 0 : 3), from.bridge.delayed(BigInteger.ONE).send().component5());
     }
   }
 

@@ -16,6 +16,7 @@ import dev.mallard.evm.runbook.StepPlanner;
 import dev.mallard.family.Chains;
 import dev.mallard.family.model.IoFunction;
 import dev.mallard.family.model.Plan;
+import dev.mallard.family.model.recover.RecoveryFacts;
 import dev.mallard.family.model.recover.RecoverySide;
 import dev.mallard.family.model.recover.RecoveryStep;
 import dev.mallard.family.model.recover.RecoveryStep.Action;
@@ -130,15 +131,25 @@ final class RecoveryRound {
    */
   private void keepPaused(StreamStatus status) {
     Route route = status.route();
-    // A forgery of the stream itself, or of the opposite one, decides about the pause by its steps.
-    boolean isExplained =
+    RecoveryFacts facts = status.facts();
+    if (!status.isPaused() || !facts.acceptsDeliveries() || facts.history().isForged()) {
+      return;
+    }
+    // The pause may be for the opposite stream's refunds, and that recovery's steps let it run out.
+    boolean isOppositeForged =
         statuses.stream()
             .filter(one -> one.route().joinsSameChains(route))
             .anyMatch(one -> one.facts().history().isForged());
-    if (status.isPaused() && status.facts().acceptsDeliveries() && !isExplained) {
-      notes.add(
-          (route.name() + ": " + RecoveryText.UNEXPLAINED_PAUSE)
-              + ". This command prolongs the pause until the guardian resumes");
+    notes.add(
+        (route.name()
+                + ": "
+                + RecoveryText.UNEXPLAINED_PAUSE
+                + ". This command prolongs the pause ")
+            + (isOppositeForged
+                ? "only for the opposite stream's refunds. It ends at "
+                    + facts.destination().payouts().pausedUntil().orElseThrow()
+                : "until the guardian resumes"));
+    if (!isOppositeForged) {
       takePrecautions(route.destination(), route.source().id());
     }
   }
