@@ -68,7 +68,7 @@ public record KeptEntries(WritableChain deployment) {
           try {
             refund(sent, streams.incoming()).ifPresent(found::add);
           } catch (IOException unreadable) {
-            // The other chain lacks a forged answer, which must not hide the later refunds.
+            // One unreadable response must not hide the later refunds.
             failures.add(unreadable);
           }
         }
@@ -158,14 +158,16 @@ public record KeptEntries(WritableChain deployment) {
             .orElse(answers.fromBlock());
     for (long entry : failedResponses(answers.since(sentIn)).keySet()) {
       try {
-        LoggedEntry response = incoming.at(entry);
-        if (isKept(response)
+        // A forged response can have an index that the other chain has not reached.
+        Optional<LoggedEntry> response = incoming.find(entry);
+        if (response.isPresent()
+            && isKept(response.get())
             && response
-                .answer()
+                .flatMap(LoggedEntry::answer)
                 .filter(answer -> answer.index() == id.index())
                 .filter(isWanted)
                 .isPresent()) {
-          return Optional.of(response);
+          return response;
         }
       } catch (IOException e) {
         MessageId back = new MessageId(id.stream().reverse(), entry);

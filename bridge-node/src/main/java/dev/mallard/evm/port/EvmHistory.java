@@ -209,6 +209,11 @@ record EvmHistory(DeployedChain chain, PolledChain polled) implements History {
     public LoggedEntry at(long index) throws IOException {
       return search.require(index).logged();
     }
+
+    @Override
+    public Optional<LoggedEntry> find(long index) throws IOException {
+      return index > search.count() ? Optional.empty() : Optional.of(at(index));
+    }
   }
 
   @Override

@@ -64,6 +64,12 @@ final class CombinedLogTest {
   }
 
   @Test
+  void findsNoEntryBeyondTheEndOfTheStream() throws IOException {
+    assertEquals(Optional.of(entry(6)), log(5, 1).find(6));
+    assertEquals(Optional.empty(), log(5, 1).find(7));
+  }
+
+  @Test
   void aPrunedUndeliveredEntryHidesNoEarlierOneAndIsNeverTakenForAbsent() throws IOException {
     EntryLog log = log(6, 1);
 

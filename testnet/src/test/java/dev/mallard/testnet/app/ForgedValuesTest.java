@@ -185,8 +185,11 @@ final class ForgedValuesTest {
             ForgedValues.failure(index, sender, Bytes.EMPTY),
             ForgedValues.failure(index, Bytes.fromHexString(Forger.ACCOUNT), Bytes.EMPTY)));
 
-    assertContains(bridge.run("claim --dry-run").text(), "retry the response to " + id);
+    bridge.run("claim --dry-run").expect(0, "retry the response to " + id);
     bridge.run("claim " + id).expect(0, "done: retry the response to " + id);
+    // Only the forged answers are left, at indexes that chain 72 has not reached.
+    bridge.run("claim").expect(0);
+    bridge.run("retry " + id).expect(1, "a transfer is refunded instead");
   }
 
   @Test
