@@ -11,6 +11,7 @@ import dev.mallard.family.TokenBridgePort;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.family.model.claim.EntryLog;
+import dev.mallard.family.model.claim.LoggedEntry;
 import dev.mallard.family.model.claim.Payout;
 import dev.mallard.family.model.claim.TransferEntry;
 import dev.mallard.family.model.stream.InboxStream;
@@ -22,6 +23,7 @@ import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Finds entries, transfers and their payouts across a bridge's chains, each opened at its first
@@ -125,9 +127,22 @@ public final class ClaimChains {
       return originals;
     }
     EntryLog copies = get(stream.destination()).history().entries(stream);
-    return (last, match) ->
-        new CombinedLog(originals, sent(stream), copies, received(stream).accepted().last())
-            .newest(last, match);
+    return new EntryLog() {
+      @Override
+      public Optional<LoggedEntry> newest(long last, Predicate<LoggedEntry> match)
+          throws IOException {
+        return combined().newest(last, match);
+      }
+
+      @Override
+      public Optional<LoggedEntry> find(long index) throws IOException {
+        return combined().find(index);
+      }
+
+      private EntryLog combined() throws IOException {
+        return new CombinedLog(originals, sent(stream), copies, received(stream).accepted().last());
+      }
+    };
   }
 
   List<RsmId> ids() {

@@ -31,6 +31,11 @@ record CombinedLog(EntryLog source, long count, EntryLog destination, long deliv
     return search.found;
   }
 
+  @Override
+  public Optional<LoggedEntry> find(long index) throws IOException {
+    return index > count ? Optional.empty() : Optional.of(at(index));
+  }
+
   /** Offers each entry once, whichever log it comes from. */
   private static final class Search {
     private final Predicate<LoggedEntry> match;

@@ -14,6 +14,7 @@ import java.util.OptionalLong;
 /**
  * The state of a stream's recovery as JSON, with every forged entry, payout and step.
  *
+ * @param keptRefunds the indices of the forged transfers whose failed refunds can be retried
  * @param proofs the evidence files of the watchers' standing proofs
  * @param next the text of the first step
  */
@@ -31,6 +32,7 @@ public record RecoveryReport(
     List<RecoveryFacts.ForgedEntry> forgedEntries,
     List<ForgedPayout> forgedPayouts,
     List<ForgedPayout> forgedRefunds,
+    List<Long> keptRefunds,
     List<BridgeAddress> slashable,
     List<String> proofs,
     Optional<String> next,
@@ -92,6 +94,7 @@ public record RecoveryReport(
         history.forgedEntries(),
         facts.payouts().payouts().stream().map(ForgedPayout::of).toList(),
         facts.reverse().refunds().payouts().stream().map(ForgedPayout::of).toList(),
+        facts.reverse().keptRefunds(),
         facts.validators().slashable(),
         history.proofs().stream().map(proof -> proof.file().toString()).toList(),
         worded.stream().findFirst().map(Step::text),

@@ -2,6 +2,7 @@ package dev.mallard.bridge.recover;
 
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.chain.MessageId;
 import dev.mallard.family.model.claim.Payout;
 import dev.mallard.family.model.recover.RecoveryFacts;
 import dev.mallard.family.model.recover.RecoveryStep;
@@ -9,6 +10,7 @@ import dev.mallard.family.model.recover.RecoveryStep.Action;
 import dev.mallard.family.model.trust.ReplacementNotice;
 import dev.mallard.family.model.trust.ReplacementText;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import dev.mallard.text.Plural;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -117,7 +119,15 @@ public final class RecoveryText {
     if (inFlight > 0) {
       add("refunds of forged transfers in flight to " + chainLabel(source) + ": " + inFlight);
     }
+    list(facts.reverse().keptRefunds(), this::describeKeptRefund);
     list(facts.validators().slashable(), key -> "signer with a bond: " + key.toHex());
+  }
+
+  private String describeKeptRefund(long index) {
+    MessageId id = new MessageId(new StreamId(source, destination), index);
+    return (chainLabel(source) + " keeps the refund of the forged transfer " + id)
+        + ", and any account can retry it: keep a rate limit there, or pause, run `mallard retry "
+        + (id + "` and cancel the refund");
   }
 
   private static List<Payout> largestFirst(List<Payout> payouts) {

@@ -1,9 +1,12 @@
 package dev.mallard.evm.claim;
 
+import static dev.mallard.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.EventQuery;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.Wallet;
@@ -16,7 +19,6 @@ import dev.mallard.family.model.claim.EntryLog;
 import dev.mallard.family.model.claim.LoggedEntry;
 import dev.mallard.family.model.claim.Retry;
 import dev.mallard.family.model.claim.TransferEntry;
-import dev.mallard.family.model.guide.AnswerPayload;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -29,7 +31,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
@@ -49,7 +50,10 @@ public record KeptEntries(WritableChain deployment) {
           ? Optional.of(retry("message " + id, message, _ -> {}))
           : Optional.empty();
     }
-    Optional<LoggedEntry> kept = keptResponse(id, incoming, _ -> true);
+    KeptResponses responses = keptResponses(id, incoming);
+    // An administrator retries a forged refund under a pause, in order to cancel it.
+    Optional<LoggedEntry> kept =
+        responses.genuine().or(() -> responses.addressedTo(deployment.file().bridge()));
     return kept.isEmpty()
         ? Optional.empty()
         : Optional.of(retry(Retry.responseName(id, kept.get().id()), kept.get(), _ -> {}));
@@ -121,11 +125,10 @@ public record KeptEntries(WritableChain deployment) {
 
   private Optional<Claimable> refund(LoggedEntry transfer, EntryLog incoming) throws IOException {
     MessageId id = transfer.id();
-    // The other chain also answers forged transfers, which have the indexes of genuine ones.
-    Optional<LoggedEntry> kept =
-        keptResponse(id, incoming, answer -> answer.echo().equals(transfer.entry().payload()));
+    KeptResponses responses = keptResponses(id, incoming);
+    Optional<LoggedEntry> kept = responses.echoing(transfer.entry());
     if (kept.isEmpty()) {
-      return Optional.empty();
+      return unsentResponse(responses);
     }
     if (deployment.wallet().isReadOnly()) {
       return Optional.of(Claimable.Blocked.byKey(id, deployment.file().label()));
@@ -144,38 +147,52 @@ public record KeptEntries(WritableChain deployment) {
             : new Claimable.Due(retry.plan(), () -> next));
   }
 
-  private Optional<LoggedEntry> keptResponse(
-      MessageId id, EntryLog incoming, Predicate<AnswerPayload> isWanted) throws IOException {
+  private KeptResponses keptResponses(MessageId id, EntryLog incoming) throws IOException {
     BigInteger remote = number(id.stream().destination());
     EventQuery answers =
         deployment.events(
             deployment.inbox(), Inbox.ANSWERRECEIVED_EVENT, remote, BigInteger.valueOf(id.index()));
     // The Inbox keeps no response that precedes its message, so older logs are not needed.
-    long sentIn =
-        new SentSearch(deployment, remote)
-            .at(id.index())
-            .map(SentSearch.Sent::block)
-            .orElse(answers.fromBlock());
+    Optional<SentSearch.Sent> sent = new SentSearch(deployment, remote).at(id.index());
+    long sentIn = sent.map(SentSearch.Sent::block).orElse(answers.fromBlock());
+    List<LoggedEntry> kept = new ArrayList<>();
+    List<MessageId> unsent = new ArrayList<>();
     for (long entry : failedResponses(answers.since(sentIn)).keySet()) {
+      MessageId back = new MessageId(id.stream().reverse(), entry);
       try {
-        // A forged response can have an index that the other chain has not reached.
         Optional<LoggedEntry> response = incoming.find(entry);
-        if (response.isPresent()
-            && isKept(response.get())
-            && response
-                .flatMap(LoggedEntry::answer)
-                .filter(answer -> answer.index() == id.index())
-                .filter(isWanted)
-                .isPresent()) {
-          return response;
+        if (response.isEmpty()) {
+          unsent.add(back);
+        } else if (isKept(response.get())) {
+          kept.add(response.get());
         }
       } catch (IOException e) {
-        MessageId back = new MessageId(id.stream().reverse(), entry);
         throw new IOException(
             Retry.responseName(id, back) + " cannot be read: " + e.getMessage(), e);
       }
     }
-    return Optional.empty();
+    return new KeptResponses(id, sent.map(SentSearch.Sent::entry), kept, unsent);
+  }
+
+  /**
+   * Reports a response that the Inbox has accepted, and that the other chain's RPC does not know.
+   */
+  private Optional<Claimable> unsentResponse(KeptResponses responses) throws IOException {
+    if (responses.unsent().isEmpty()) {
+      return Optional.empty();
+    }
+    MessageId first = responses.unsent().getFirst();
+    RsmId remote = first.stream().source();
+    // A rewind has removed the entries beyond the Inbox's count.
+    if (first.index()
+        > ContractState.incoming(deployment.inbox(), number(remote)).count().longValue()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Claimable.Blocked(
+            ("The RPC of " + chainLabel(remote) + " does not know ")
+                + Retry.responseName(responses.id(), first)
+                + ": it is forged, or that chain's RPC is behind."));
   }
 
   private Retry retry(String name, LoggedEntry kept, Consumer<TransactionReceipt> onMined)

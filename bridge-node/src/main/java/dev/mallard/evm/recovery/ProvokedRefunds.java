@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.web3j.protocol.core.methods.response.Log;
 
@@ -39,8 +40,10 @@ import org.web3j.protocol.core.methods.response.Log;
  * @param inFlight the indices of the failure responses to forged transfers that the source has not
  *     received yet, and would refund; ascending
  * @param waiting the refunds that are delayed payouts on the source
+ * @param kept the indices of the forged transfers whose refunds have failed on the source, for
+ *     example because they exceed the escrow. Any account can retry those at any time
  */
-public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting) {
+public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting, List<Long> kept) {
 
   /** Finds the refunds that the forged transfers of one stream have triggered. */
   public static ProvokedRefunds find(Divergence divergence) throws IOException {
@@ -49,7 +52,7 @@ public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting) {
       addAnswers(divergence, delivery, answers);
     }
     if (answers.isEmpty()) {
-      return new ProvokedRefunds(List.of(), List.of());
+      return new ProvokedRefunds(List.of(), List.of(), List.of());
     }
     DeployedChain source = divergence.source();
     long received = source.acceptedFrom(divergence.destination());
@@ -77,7 +80,15 @@ public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting) {
             .filter(index -> index > received)
             .sorted()
             .toList();
-    return new ProvokedRefunds(inFlight, waiting);
+    Set<Long> kept = new TreeSet<>();
+    for (OutboxEntry answer : answers.values()) {
+      if (answer.index() <= received
+          && SentSearch.keptUntil(source.inbox(), divergence.destination().id(), answer).signum()
+              > 0) {
+        kept.add(answeredIndex(answer));
+      }
+    }
+    return new ProvokedRefunds(inFlight, waiting, List.copyOf(kept));
   }
 
   /**

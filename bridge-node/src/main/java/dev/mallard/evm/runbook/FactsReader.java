@@ -94,6 +94,7 @@ public record FactsReader(
             update,
             refunds.inFlight(),
             withGenuine(source, destination, refunds.waiting()),
+            refunds.kept(),
             mayResume && hasOwnRefunds()));
   }
 

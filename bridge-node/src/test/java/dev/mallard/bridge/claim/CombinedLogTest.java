@@ -67,6 +67,7 @@ final class CombinedLogTest {
   void findsNoEntryBeyondTheEndOfTheStream() throws IOException {
     assertEquals(Optional.of(entry(6)), log(5, 1).find(6));
     assertEquals(Optional.empty(), log(5, 1).find(7));
+    assertThrows(IOException.class, () -> log(6, 1).find(5));
   }
 
   @Test

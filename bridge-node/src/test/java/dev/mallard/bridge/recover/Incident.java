@@ -154,7 +154,7 @@ public final class Incident {
         new RecoveryFacts.Validators(
             slashable, Optional.empty(), false, areFaulty, false, areSignersOut),
         new RecoveryFacts.Reverse(
-            reverseExpiry, update, refundsInFlight, source.payouts(), hasOwnRefunds));
+            reverseExpiry, update, refundsInFlight, source.payouts(), List.of(), hasOwnRefunds));
   }
 
   List<RecoveryStep> steps() {

@@ -37,6 +37,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -188,8 +189,36 @@ final class ForgedValuesTest {
     bridge.run("claim --dry-run").expect(0, "retry the response to " + id);
     bridge.run("claim " + id).expect(0, "done: retry the response to " + id);
     // Only the forged answers are left, at indexes that chain 72 has not reached.
-    bridge.run("claim").expect(0);
+    String report = bridge.run("claim").expect(0, "it is forged, or that chain's RPC").text();
+    assertFalse(report.contains("retry the response"), report);
     bridge.run("retry " + id).expect(1, "a transfer is refunded instead");
+  }
+
+  @Test
+  void theResponseToAForgedCopyIsNotTakenForTheHoldersRefund() throws Exception {
+    chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, false));
+    String id = bridge.transfer("--from 71 --amount 1");
+    Forger opposite = new Forger(origin, source, List.of(VALIDATOR));
+    List<Inbox.Entry> entries = new ArrayList<>(opposite.pending());
+    Inbox.Entry real = entries.removeLast();
+    // The copy expires. The Inbox keeps its response, because the Outbox takes none.
+    entries.add(
+        new Inbox.Entry(
+            real.index,
+            origin.outbox.getContractAddress(),
+            real.recipient,
+            real.gasLimit,
+            real.flags,
+            ONE,
+            real.fee,
+            real.payload));
+    opposite.deliver(entries, real.index.longValue());
+    forger.deliver(forger.pending(), 1);
+
+    for (String command : List.of("claim", "retry " + id)) {
+      String report = bridge.run(command).text();
+      assertFalse(report.contains("response to " + id) || report.contains("refund of"), report);
+    }
   }
 
   @Test

@@ -8,10 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.validator.Registration;
 import dev.mallard.family.Access;
@@ -211,7 +215,7 @@ final class RecoverRunTest {
     BigInteger end = source.bridge.pausedUntil(origin.id).send();
     advance(Duration.ofDays(3));
     try (WaitingRecovery waiting = startWaiting(bridge, admin)) {
-      assertContains(waiting.awaitOutput("Next:"), "only for the opposite stream's refunds");
+      assertContains(waiting.awaitOutput("Next:"), "only while the opposite stream's forgers");
     }
     assertEquals(end, source.bridge.pausedUntil(origin.id).send());
   }
@@ -258,6 +262,44 @@ final class RecoverRunTest {
           "done: call TokenBridge.cancel " + (arrivalExpires ? 1 : 2));
       assertEquals(
           tokens(arrivalExpires ? 0 : 3), from.bridge.delayed(BigInteger.ONE).send().component5());
+    }
+  }
+
+  @Test
+  void aRefundThatAVersion1SourceKeepsIsReportedAndCancelledAfterItsRetry() throws Exception {
+    try (HolderBridge old = new HolderBridge(chains, /* isReleased= */ true);
+        RecoveryChain to = new RecoveryChain(old.a.file());
+        RecoveryChain from = new RecoveryChain(old.b.file())) {
+      Forger signer = new Forger(from, to, List.of(VALIDATOR));
+      chains.b.asAdmin(from.bridge, from.bridge.registerHome(NATIVE));
+      chains.a.asAdmin(
+          to.bridge, to.bridge.registerWrapped(from.id, NATIVE, "B", "WB", BigInteger.valueOf(18)));
+      old.transfer("--from 72 --amount 3");
+      DeployedChain sender = new DeployedChain(ChainFile.read(old.b.file()), from.client);
+      OutboxEntry real = new SentSearch(sender, to.id).require(1).entry();
+      OutboxEntry larger = ForgedValues.withAmount(real, tokens(5)).at(1, 0);
+      signer.deliver(List.of(expiredCopy(InboxCalls.entry(larger))), 1);
+
+      // The refund exceeds the escrow, so the Inbox keeps the response.
+      old.deliver("71-72-1").expect(0);
+      assertContains(
+          TestCli.runFailing(old.readOnlyCommand("recover", "status", "--from", "72")),
+          "chain 72 keeps the refund of the forged transfer 72-71-1");
+
+      String holder = HolderChains.address(HolderChains.HOLDER);
+      BigInteger zero = BigInteger.ZERO;
+      chains.b.send(
+          HolderChains.HOLDER,
+          from.bridge,
+          tokens(4),
+          from.bridge.send(
+              NATIVE, to.id, holder, tokens(3), zero, zero, new byte[0], holder, zero));
+      chains.b.asAdmin(from.bridge, from.bridge.setPaused(to.id, true));
+      old.run("retry 72-71-1").expect(0, "done: retry the response to 72-71-1");
+      String command = "recover run --from 72 --yes --confirm cancel --node " + old.node.url();
+      String report = TestCli.run(old.readOnlyCommand((command + admin).split(" ", -1)));
+      assertContains(report, "done: call TokenBridge.cancel 1");
+      assertFalse(report.contains("keeps the refund"), report);
     }
   }
 

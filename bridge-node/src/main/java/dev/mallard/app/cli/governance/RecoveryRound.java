@@ -146,8 +146,7 @@ final class RecoveryRound {
                 + RecoveryText.UNEXPLAINED_PAUSE
                 + ". This command prolongs the pause ")
             + (isOppositeForged
-                ? "only for the opposite stream's refunds. It ends at "
-                    + facts.destination().payouts().pausedUntil().orElseThrow()
+                ? "only while the opposite stream's forgers can cause refunds"
                 : "until the guardian resumes"));
     if (!isOppositeForged) {
       takePrecautions(route.destination(), route.source().id());

@@ -21,9 +21,11 @@ public interface EntryLog {
     return range(index, index).getFirst();
   }
 
-  /** Returns the entry with an index, or empty if the source has sent fewer entries. */
+  /**
+   * Like {@link #at}, but returns empty if the log knows that the source has sent fewer entries.
+   */
   default Optional<LoggedEntry> find(long index) throws IOException {
-    return newest(index, _ -> true).filter(entry -> entry.index() == index);
+    return Optional.of(at(index));
   }
 
   /** Returns the entries {@code first} to {@code last}, in order. */

@@ -1,0 +1,58 @@
+package dev.mallard.evm.claim;
+
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.family.model.claim.LoggedEntry;
+import dev.mallard.family.model.guide.AnswerPayload;
+import dev.mallard.stake.BridgeAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * The failed responses that name one outgoing message. There can be several, because the other
+ * chain also answers forged messages, which have the indexes of genuine ones.
+ *
+ * @param message the message, unless the RPC lacks its log
+ * @param kept the entries that the Inbox keeps and the other chain has sent, oldest first
+ * @param unsent the responses whose indexes the other chain has not reached, lowest first
+ */
+record KeptResponses(
+    MessageId id, Optional<OutboxEntry> message, List<LoggedEntry> kept, List<MessageId> unsent) {
+
+  /** Returns the response to the message itself. Without the message, any response counts. */
+  Optional<LoggedEntry> genuine() {
+    if (message.isEmpty()) {
+      return first(_ -> true);
+    }
+    OutboxEntry sent = message.get();
+    return echoing(sent)
+        .or(() -> first(answer -> isForSender(answer, sent) && answer.echo().isEmpty()));
+  }
+
+  /** Returns the response that repeats an entry's sender and payload, as a refund must. */
+  Optional<LoggedEntry> echoing(OutboxEntry sent) {
+    return first(answer -> isForSender(answer, sent) && answer.echo().equals(sent.payload()));
+  }
+
+  /** Returns the oldest response that a retry would give to a contract. */
+  Optional<LoggedEntry> addressedTo(BridgeAddress contract) {
+    return first(answer -> answer.sender().equals(contract));
+  }
+
+  private static boolean isForSender(AnswerPayload answer, OutboxEntry sent) {
+    return Bytes.wrap(answer.sender().toBytes()).equals(sent.sender());
+  }
+
+  private Optional<LoggedEntry> first(Predicate<AnswerPayload> isWanted) {
+    return kept.stream()
+        .filter(entry ->
+            entry
+                .answer()
+                .filter(answer -> answer.index() == id.index())
+                .filter(isWanted)
+                .isPresent())
+        .findFirst();
+  }
+}
