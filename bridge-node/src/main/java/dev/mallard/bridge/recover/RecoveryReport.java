@@ -1,6 +1,7 @@
 package dev.mallard.bridge.recover;
 
 import dev.mallard.family.model.claim.Payout;
+import dev.mallard.family.model.recover.KeptRefund;
 import dev.mallard.family.model.recover.RecoveryFacts;
 import dev.mallard.family.model.recover.RecoveryStep;
 import dev.mallard.stake.BridgeAddress;
@@ -14,7 +15,6 @@ import java.util.OptionalLong;
 /**
  * The state of a stream's recovery as JSON, with every forged entry, payout and step.
  *
- * @param keptRefunds the indices of the forged transfers whose failed refunds can be retried
  * @param proofs the evidence files of the watchers' standing proofs
  * @param next the text of the first step
  */
@@ -32,7 +32,7 @@ public record RecoveryReport(
     List<RecoveryFacts.ForgedEntry> forgedEntries,
     List<ForgedPayout> forgedPayouts,
     List<ForgedPayout> forgedRefunds,
-    List<Long> keptRefunds,
+    List<KeptRefund> keptRefunds,
     List<BridgeAddress> slashable,
     List<String> proofs,
     Optional<String> next,

@@ -4,14 +4,17 @@ import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.family.model.claim.Payout;
+import dev.mallard.family.model.recover.KeptRefund;
 import dev.mallard.family.model.recover.RecoveryFacts;
 import dev.mallard.family.model.recover.RecoveryStep;
 import dev.mallard.family.model.recover.RecoveryStep.Action;
 import dev.mallard.family.model.trust.ReplacementNotice;
 import dev.mallard.family.model.trust.ReplacementText;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.text.Plural;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,6 +36,12 @@ public final class RecoveryText {
   private final RsmId destination;
   private final List<String> lines = new ArrayList<>();
 
+  /** Words an amount of a token, given the token's address on one of the stream's chains. */
+  @FunctionalInterface
+  public interface Amounts {
+    String describe(RsmId chain, BridgeAddress token, BigInteger amount);
+  }
+
   private RecoveryText(RecoveryFacts facts) {
     this.facts = facts;
     this.history = facts.history();
@@ -44,13 +53,10 @@ public final class RecoveryText {
    * Returns the findings, followed by the steps.
    *
    * @param stream the stream's name
-   * @param amounts words a payout's amount with its token
+   * @param amounts words an amount with its token
    */
   public static List<String> lines(
-      String stream,
-      RecoveryFacts facts,
-      List<RecoveryStep> steps,
-      Function<Payout, String> amounts) {
+      String stream, RecoveryFacts facts, List<RecoveryStep> steps, Amounts amounts) {
     RecoveryText text = new RecoveryText(facts);
     text.addHistory(stream);
     text.addPayouts(amounts);
@@ -110,7 +116,7 @@ public final class RecoveryText {
         entry -> "forged entry " + entry.index() + ", in transaction " + entry.transaction());
   }
 
-  private void addPayouts(Function<Payout, String> amounts) {
+  private void addPayouts(Amounts amounts) {
     list(largestFirst(facts.payouts().payouts()), payout -> describe(payout, amounts));
     list(
         largestFirst(facts.reverse().refunds().payouts()),
@@ -119,23 +125,26 @@ public final class RecoveryText {
     if (inFlight > 0) {
       add("refunds of forged transfers in flight to " + chainLabel(source) + ": " + inFlight);
     }
-    list(facts.reverse().keptRefunds(), this::describeKeptRefund);
+    list(facts.reverse().keptRefunds(), refund -> describe(refund, amounts));
     list(facts.validators().slashable(), key -> "signer with a bond: " + key.toHex());
   }
 
-  private String describeKeptRefund(long index) {
-    MessageId id = new MessageId(new StreamId(source, destination), index);
+  private String describe(KeptRefund refund, Amounts amounts) {
+    MessageId id = new MessageId(new StreamId(source, destination), refund.index());
     return (chainLabel(source) + " keeps the refund of the forged transfer " + id)
-        + ", and any account can retry it: keep a rate limit there, or pause, run `mallard retry "
-        + (id + "` and cancel the refund");
+        + (": " + amounts.describe(refund.origin(), refund.token(), refund.amount()))
+        + ". Any account can retry it; see \"Forged refunds\" in docs/operate/RECOVERY.md";
   }
 
   private static List<Payout> largestFirst(List<Payout> payouts) {
     return payouts.stream().sorted(Comparator.comparing(Payout::amount).reversed()).toList();
   }
 
-  private static String describe(Payout payout, Function<Payout, String> amounts) {
-    return ("forged payout " + payout.key() + ": " + amounts.apply(payout))
+  private static String describe(Payout payout, Amounts amounts) {
+    return ("forged payout "
+            + payout.key()
+            + ": "
+            + amounts.describe(payout.chain(), payout.token(), payout.amount()))
         + (" to " + payout.owner())
         + payout.readyAt().map(end -> ", delayed until " + end).orElse("");
   }

@@ -1,5 +1,6 @@
 package dev.mallard.evm.claim;
 
+import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.MessageId;
@@ -51,12 +52,24 @@ public record KeptEntries(WritableChain deployment) {
           : Optional.empty();
     }
     KeptResponses responses = keptResponses(id, incoming);
-    // An administrator retries a forged refund under a pause, in order to cancel it.
-    Optional<LoggedEntry> kept =
-        responses.genuine().or(() -> responses.addressedTo(deployment.file().bridge()));
+    Optional<LoggedEntry> kept = responses.genuine();
     return kept.isEmpty()
-        ? Optional.empty()
+        ? forgedRefund(responses)
         : Optional.of(retry(Retry.responseName(id, kept.get().id()), kept.get(), _ -> {}));
+  }
+
+  /** An administrator retries a forged refund during a pause, in order to cancel it. */
+  private Optional<Retry> forgedRefund(KeptResponses responses) throws IOException {
+    Optional<LoggedEntry> kept = responses.addressedTo(deployment.file().bridge());
+    if (kept.isEmpty()) {
+      return Optional.empty();
+    }
+    MessageId id = responses.id();
+    Retry retry = retry("the refund of a forged copy of " + id, kept.get(), _ -> {});
+    boolean isPaused = callView(deployment.bridge().isPaused(number(id.stream().destination())));
+    String warning = "it would pay the forgers: pause payouts first, and cancel it afterwards";
+    return Optional.of(
+        isPaused ? retry : new Retry(retry.name(), Optional.of(warning), retry.plan()));
   }
 
   /** Returns the refunds whose answer is kept: those of one transfer, or else the payer's own. */

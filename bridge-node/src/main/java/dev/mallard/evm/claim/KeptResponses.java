@@ -23,15 +23,10 @@ record KeptResponses(
 
   /** Returns the response to the message itself. Without the message, any response counts. */
   Optional<LoggedEntry> genuine() {
-    if (message.isEmpty()) {
-      return first(_ -> true);
-    }
-    OutboxEntry sent = message.get();
-    return echoing(sent)
-        .or(() -> first(answer -> isForSender(answer, sent) && answer.echo().isEmpty()));
+    return message.isPresent() ? echoing(message.get()) : first(_ -> true);
   }
 
-  /** Returns the response that repeats an entry's sender and payload, as a refund must. */
+  /** Returns the response that repeats an entry's sender and payload. */
   Optional<LoggedEntry> echoing(OutboxEntry sent) {
     return first(answer -> isForSender(answer, sent) && answer.echo().equals(sent.payload()));
   }

@@ -6,6 +6,7 @@ import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.PayloadHash;
+import dev.mallard.chain.TokenTransfer;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.DeployedChain;
@@ -16,16 +17,21 @@ import dev.mallard.evm.transfer.DelayedPayouts;
 import dev.mallard.family.model.audit.TokenAccounts;
 import dev.mallard.family.model.claim.Payout;
 import dev.mallard.family.model.guide.AnswerPayload;
+import dev.mallard.family.model.recover.KeptRefund;
 import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
@@ -40,10 +46,9 @@ import org.web3j.protocol.core.methods.response.Log;
  * @param inFlight the indices of the failure responses to forged transfers that the source has not
  *     received yet, and would refund; ascending
  * @param waiting the refunds that are delayed payouts on the source
- * @param kept the indices of the forged transfers whose refunds have failed on the source, for
- *     example because they exceed the escrow. Any account can retry those at any time
+ * @param kept the refunds that have failed on the source, largest first
  */
-public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting, List<Long> kept) {
+public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting, List<KeptRefund> kept) {
 
   /** Finds the refunds that the forged transfers of one stream have triggered. */
   public static ProvokedRefunds find(Divergence divergence) throws IOException {
@@ -80,15 +85,32 @@ public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting, List<Lo
             .filter(index -> index > received)
             .sorted()
             .toList();
-    Set<Long> kept = new TreeSet<>();
-    for (OutboxEntry answer : answers.values()) {
-      if (answer.index() <= received
-          && SentSearch.keptUntil(source.inbox(), divergence.destination().id(), answer).signum()
-              > 0) {
-        kept.add(answeredIndex(answer));
+    List<OutboxEntry> delivered =
+        answers.values().stream().filter(answer -> answer.index() <= received).toList();
+    return new ProvokedRefunds(inFlight, waiting, kept(divergence, delivered));
+  }
+
+  private static List<KeptRefund> kept(Divergence divergence, List<OutboxEntry> delivered)
+      throws IOException {
+    Inbox inbox = divergence.source().inbox();
+    List<KeptRefund> kept = new ArrayList<>();
+    for (OutboxEntry entry : delivered) {
+      AnswerPayload answer = new AnswerPayload(entry.payload());
+      Optional<TokenTransfer> transfer = TokenTransfer.read(answer.echo());
+      // A refund that is no transfer, or is in a third chain's token, can never be paid.
+      Optional<RsmId> origin =
+          Stream.of(divergence.source().id(), divergence.destination().id())
+              .filter(chain -> transfer.filter(one -> one.homeChain() == chain.value()).isPresent())
+              .findFirst();
+      if (origin.isPresent()
+          && SentSearch.keptUntil(inbox, divergence.destination().id(), entry).signum() > 0) {
+        TokenTransfer tokens = transfer.orElseThrow();
+        kept.add(new KeptRefund(answer.index(), origin.get(), tokens.homeToken(), tokens.amount()));
       }
     }
-    return new ProvokedRefunds(inFlight, waiting, List.copyOf(kept));
+    kept.sort(
+        Comparator.comparing(KeptRefund::amount).reversed().thenComparingLong(KeptRefund::index));
+    return List.copyOf(kept);
   }
 
   /**

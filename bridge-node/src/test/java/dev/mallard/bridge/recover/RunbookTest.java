@@ -252,7 +252,8 @@ final class RunbookTest {
     for (int round = 0; round < 20_000; round++) {
       RecoveryFacts facts = randomIncident(random).facts();
       List<RecoveryStep> steps = Runbook.steps(facts);
-      String text = String.join("\n", RecoveryText.lines("", facts, steps, _ -> "")) + facts;
+      String text =
+          String.join("\n", RecoveryText.lines("", facts, steps, (_, _, _) -> "")) + facts;
       boolean isOpen = facts.history().isForged() && !facts.history().isRewinding();
       assertFalse(isOpen && steps.isEmpty(), text);
       if (isOpen

@@ -24,6 +24,7 @@ import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.chain.evm.RpcLimits;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.family.Access;
 import dev.mallard.family.Chains;
@@ -213,12 +214,17 @@ final class ForgedValuesTest {
             real.fee,
             real.payload));
     opposite.deliver(entries, real.index.longValue());
-    forger.deliver(forger.pending(), 1);
+    List<Inbox.Entry> responses = forger.pending();
+    forger.deliver(responses, 1);
 
-    for (String command : List.of("claim", "retry " + id)) {
-      String report = bridge.run(command).text();
-      assertFalse(report.contains("response to " + id) || report.contains("refund of"), report);
+    int kept = 0;
+    for (Inbox.Entry response : responses.subList(responses.size() - 3, responses.size())) {
+      OutboxEntry entry = sent(bridge.b, FORGED, response.index.longValue());
+      kept += SentSearch.keptUntil(origin.inbox, FORGED.source(), entry).signum();
     }
+    assertEquals(1, kept);
+    assertFalse(bridge.run("claim").expect(0).text().contains("The refund of"));
+    bridge.run("retry " + id).expect(1, "a transfer is refunded instead");
   }
 
   @Test

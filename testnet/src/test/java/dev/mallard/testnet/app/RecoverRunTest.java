@@ -284,7 +284,10 @@ final class RecoverRunTest {
       old.deliver("71-72-1").expect(0);
       assertContains(
           TestCli.runFailing(old.readOnlyCommand("recover", "status", "--from", "72")),
-          "chain 72 keeps the refund of the forged transfer 72-71-1");
+          "chain 72 keeps the refund of the forged transfer 72-71-1: 5 native");
+      JsonReport.assertHas(
+          JsonReport.of(1, old.readOnlyCommand("recover", "status", "--from", "72")),
+          "/streams/0/keptRefunds/0/amount='" + tokens(5) + "'");
 
       String holder = HolderChains.address(HolderChains.HOLDER);
       BigInteger zero = BigInteger.ZERO;
@@ -294,8 +297,9 @@ final class RecoverRunTest {
           tokens(4),
           from.bridge.send(
               NATIVE, to.id, holder, tokens(3), zero, zero, new byte[0], holder, zero));
+      old.run("retry 72-71-1").expect(1, "it would pay the forgers");
       chains.b.asAdmin(from.bridge, from.bridge.setPaused(to.id, true));
-      old.run("retry 72-71-1").expect(0, "done: retry the response to 72-71-1");
+      old.run("retry 72-71-1").expect(0, "done: retry the refund of a forged copy of 72-71-1");
       String command = "recover run --from 72 --yes --confirm cancel --node " + old.node.url();
       String report = TestCli.run(old.readOnlyCommand((command + admin).split(" ", -1)));
       assertContains(report, "done: call TokenBridge.cancel 1");

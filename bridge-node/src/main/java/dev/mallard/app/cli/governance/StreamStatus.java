@@ -10,11 +10,12 @@ import dev.mallard.evm.client.OpenedChain;
 import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.evm.runbook.FactsReader;
 import dev.mallard.family.Chains;
-import dev.mallard.family.model.claim.Payout;
 import dev.mallard.family.model.recover.RecoveryFacts;
 import dev.mallard.family.model.recover.RecoveryStep;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 
@@ -63,8 +64,8 @@ record StreamStatus(
     return RecoveryText.lines(route.name(), facts, steps, this::amount);
   }
 
-  private String amount(Payout payout) {
-    OpenedChain payer = payout.chain().equals(route.source().id()) ? reader.from() : reader.to();
-    return Erc20Metadata.describe(payer.chain(), payout.token(), payout.amount());
+  private String amount(RsmId chain, BridgeAddress token, BigInteger amount) {
+    OpenedChain opened = chain.equals(route.source().id()) ? reader.from() : reader.to();
+    return Erc20Metadata.describe(opened.chain(), token, amount);
   }
 }

@@ -56,7 +56,7 @@ public record AnswerPayload(Bytes payload) {
     return payload.slice(HEAD_BYTES, payload.slice(LENGTH_AT, 2).toInt());
   }
 
-  /** Returns the original message's payload, or no bytes if the receipt does not include it. */
+  /** Returns the original message's payload. */
   public Bytes echo() {
     return payload.slice(HEAD_BYTES + result().size());
   }

@@ -111,8 +111,7 @@ public record RecoveryFacts(
    *     waits
    * @param refundsInFlight the indices of the refunds that the source has not received, ascending
    * @param refunds the refunds that wait on the source
-   * @param keptRefunds the indices of the forged transfers whose refunds have failed on the source,
-   *     and can be retried
+   * @param keptRefunds the refunds that have failed on the source, largest first
    * @param hasOwnRefunds whether a forgery of the reverse stream has caused refunds, for which the
    *     destination must stay paused
    */
@@ -121,7 +120,7 @@ public record RecoveryFacts(
       OptionalLong update,
       List<Long> refundsInFlight,
       RecoverySide.Forged refunds,
-      List<Long> keptRefunds,
+      List<KeptRefund> keptRefunds,
       boolean hasOwnRefunds) {}
 
   /** Returns the source or the destination, whichever a step is taken on. */
