@@ -187,7 +187,8 @@ final class EtcdAccess {
   }
 
   private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
-    KeyStore store = KeyStore.getInstance("PKCS12");
+    // The store stays in memory, so PKCS12's slow key derivation would protect nothing.
+    KeyStore store = KeyStore.getInstance("JKS");
     store.load(null, null);
     return store;
   }
