@@ -122,7 +122,7 @@ public final class BridgeKeystore {
   /** Drops the parser's error, which quotes the file: it may hold a mnemonic or a plain key. */
   private static WalletFile parse(String json) {
     try {
-      return ObjectMapperFactory.getObjectMapper().readValue(json, WalletFile.class);
+      return ObjectMapperFactory.getObjectReader().forType(WalletFile.class).readValue(json);
     } catch (RuntimeException quoting) {
       throw new IllegalArgumentException("not the JSON of a keystore");
     }

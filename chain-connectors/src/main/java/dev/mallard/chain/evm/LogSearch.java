@@ -101,9 +101,10 @@ public final class LogSearch {
 
   private static List<Log> parse(JsonNode logs) throws EndpointFaultException {
     try {
+      // Unlike its reader, web3j's mapper is built anew for each call.
       return logs.isNull()
           ? List.of()
-          : List.of(ObjectMapperFactory.getObjectMapper().treeToValue(logs, Log[].class));
+          : List.of(ObjectMapperFactory.getObjectReader().treeToValue(logs, Log[].class));
     } catch (JacksonException malformed) {
       throw new EndpointFaultException("malformed response: not a list of logs", malformed);
     }

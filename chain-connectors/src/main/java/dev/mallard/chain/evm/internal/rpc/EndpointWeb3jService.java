@@ -6,14 +6,21 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.web3j.protocol.ObjectMapperFactory;
 import org.web3j.protocol.Service;
+import org.web3j.protocol.core.Request;
+import org.web3j.protocol.core.Response;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * A web3j service that sends its requests through an {@link RpcEndpoint}, like all other requests
  * of the connector.
  */
 abstract class EndpointWeb3jService extends Service {
+  /** Each web3j service has its own mapper, which would analyse every response type again. */
+  private static final ObjectMapper SHARED = ObjectMapperFactory.getObjectMapper();
+
   EndpointWeb3jService() {
     super(false);
   }
@@ -24,8 +31,14 @@ abstract class EndpointWeb3jService extends Service {
   abstract RpcResponse dispatch(RpcCall call) throws IOException;
 
   @Override
+  @SuppressWarnings("rawtypes") // web3j's interface has raw types.
+  public <T extends Response> T send(Request request, Class<T> type) throws IOException {
+    return SHARED.readValue(performIO(SHARED.writeValueAsString(request)), type);
+  }
+
+  @Override
   protected InputStream performIO(String payload) throws IOException {
-    JsonNode request = objectMapper.readTree(payload);
+    JsonNode request = SHARED.readTree(payload);
     List<Map<String, Object>> responses = new ArrayList<>();
     for (JsonNode call : request.isArray() ? request : List.of(request)) {
       List<Object> params = new ArrayList<>();
@@ -35,7 +48,7 @@ abstract class EndpointWeb3jService extends Service {
       responses.add(json(call.path("id"), dispatch(sent)));
     }
     return new ByteArrayInputStream(
-        objectMapper.writeValueAsBytes(request.isArray() ? responses : responses.getFirst()));
+        SHARED.writeValueAsBytes(request.isArray() ? responses : responses.getFirst()));
   }
 
   private static Map<String, Object> json(JsonNode id, RpcResponse response) {
