@@ -1,5 +1,7 @@
 package dev.mallard.bridge.recover;
 
+import static dev.mallard.family.model.recover.RecoverySide.REACTION_TIME;
+
 import dev.mallard.family.model.claim.Payout;
 import dev.mallard.family.model.recover.RecoveryFacts;
 import dev.mallard.family.model.recover.RecoverySide;
@@ -27,9 +29,6 @@ import java.util.stream.Stream;
 public final class Runbook {
   /** How long before its end a pause is prolonged. It leaves two days before the first alert. */
   static final Duration PROLONG_LEAD = Duration.ofDays(5);
-
-  /** The time that an administrator gets for a step, including a council's vote and delay. */
-  static final Duration REACTION_TIME = Duration.ofDays(1);
 
   /** The time that an administrator gets for a single transaction. */
   private static final Duration SIGNING_TIME = Duration.ofHours(1);
@@ -283,10 +282,7 @@ public final class Runbook {
 
   /** Returns whether refunds that arrive now would wait long enough to be cancelled. */
   public static boolean holdsRefunds(RecoverySide side) {
-    return side.payouts()
-        .pausedUntil()
-        .filter(side.now().plus(REACTION_TIME)::isBefore)
-        .isPresent();
+    return side.payouts().holdsRefunds(side.now());
   }
 
   private void replaceForgers() {

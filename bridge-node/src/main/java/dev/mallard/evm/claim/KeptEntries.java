@@ -1,11 +1,11 @@
 package dev.mallard.evm.claim;
 
-import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.contracts.Inbox;
+import dev.mallard.evm.admin.EvmPauseSwitch;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.EventQuery;
@@ -20,10 +20,12 @@ import dev.mallard.family.model.claim.EntryLog;
 import dev.mallard.family.model.claim.LoggedEntry;
 import dev.mallard.family.model.claim.Retry;
 import dev.mallard.family.model.claim.TransferEntry;
+import dev.mallard.family.model.pause.Part;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +54,7 @@ public record KeptEntries(WritableChain deployment) {
           : Optional.empty();
     }
     KeptResponses responses = keptResponses(id, incoming);
-    Optional<LoggedEntry> kept = responses.genuine();
+    Optional<LoggedEntry> kept = responses.genuine(deployment.file().bridge());
     return kept.isEmpty()
         ? forgedRefund(responses)
         : Optional.of(retry(Retry.responseName(id, kept.get().id()), kept.get(), _ -> {}));
@@ -65,11 +67,21 @@ public record KeptEntries(WritableChain deployment) {
       return Optional.empty();
     }
     MessageId id = responses.id();
+    BigInteger remote = number(id.stream().destination());
+    if (responses.message().isEmpty()) {
+      throw new IOException(
+          ("the RPC of " + deployment.file().label() + " lacks the log of " + id)
+              + ", which shows whether its refund is forged: use an archive RPC");
+    }
     Retry retry = retry("the refund of a forged copy of " + id, kept.get(), _ -> {});
-    boolean isPaused = callView(deployment.bridge().isPaused(number(id.stream().destination())));
-    String warning = "it would pay the forgers: pause payouts first, and cancel it afterwards";
-    return Optional.of(
-        isPaused ? retry : new Retry(retry.name(), Optional.of(warning), retry.plan()));
+    Instant now = ChainTime.instant(ChainTime.now(deployment.chain()));
+    if (new EvmPauseSwitch(deployment, Part.TOKEN_BRIDGE, remote).readAt(now).holdsRefunds(now)) {
+      return Optional.of(retry);
+    }
+    String warning =
+        retry.obstacle().map(obstacle -> obstacle + ". Otherwise ").orElse("")
+            + "it would pay the forgers: pause payouts for more than a day, retry, and then cancel the delayed refund";
+    return Optional.of(new Retry(retry.name(), Optional.of(warning), retry.plan()));
   }
 
   /** Returns the refunds whose answer is kept: those of one transfer, or else the payer's own. */

@@ -21,9 +21,14 @@ import org.apache.tuweni.bytes.Bytes;
 record KeptResponses(
     MessageId id, Optional<OutboxEntry> message, List<LoggedEntry> kept, List<MessageId> unsent) {
 
-  /** Returns the response to the message itself. Without the message, any response counts. */
-  Optional<LoggedEntry> genuine() {
-    return message.isPresent() ? echoing(message.get()) : first(_ -> true);
+  /**
+   * Returns the response to the message itself. Without the message, any response counts, except a
+   * refund by the given TokenBridge.
+   */
+  Optional<LoggedEntry> genuine(BridgeAddress bridge) {
+    return message.isPresent()
+        ? echoing(message.get())
+        : first(answer -> !answer.sender().equals(bridge));
   }
 
   /** Returns the response that repeats an entry's sender and payload. */

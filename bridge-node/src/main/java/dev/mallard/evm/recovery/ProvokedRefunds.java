@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
@@ -49,6 +50,9 @@ import org.web3j.protocol.core.methods.response.Log;
  * @param kept the refunds that have failed on the source, largest first
  */
 public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting, List<KeptRefund> kept) {
+
+  /** The part of a transfer's payload that a refund needs. The contracts ignore the rest. */
+  private static final int REFUND_BYTES = 100;
 
   /** Finds the refunds that the forged transfers of one stream have triggered. */
   public static ProvokedRefunds find(Divergence divergence) throws IOException {
@@ -96,7 +100,9 @@ public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting, List<Ke
     List<KeptRefund> kept = new ArrayList<>();
     for (OutboxEntry entry : delivered) {
       AnswerPayload answer = new AnswerPayload(entry.payload());
-      Optional<TokenTransfer> transfer = TokenTransfer.read(answer.echo());
+      Bytes echo = answer.echo();
+      Optional<TokenTransfer> transfer =
+          TokenTransfer.read(echo.slice(0, Math.min(echo.size(), REFUND_BYTES)));
       // A refund that is no transfer, or is in a third chain's token, can never be paid.
       Optional<RsmId> origin =
           Stream.of(divergence.source().id(), divergence.destination().id())

@@ -101,7 +101,7 @@ public final class LogSearch {
 
   private static List<Log> parse(JsonNode logs) throws EndpointFaultException {
     try {
-      // Unlike its reader, web3j's mapper is built anew for each call.
+      // getObjectMapper would build a new mapper for each call.
       return logs.isNull()
           ? List.of()
           : List.of(ObjectMapperFactory.getObjectReader().treeToValue(logs, Log[].class));

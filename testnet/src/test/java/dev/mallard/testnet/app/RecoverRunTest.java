@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -278,7 +279,9 @@ final class RecoverRunTest {
       DeployedChain sender = new DeployedChain(ChainFile.read(old.b.file()), from.client);
       OutboxEntry real = new SentSearch(sender, to.id).require(1).entry();
       OutboxEntry larger = ForgedValues.withAmount(real, tokens(5)).at(1, 0);
-      signer.deliver(List.of(expiredCopy(InboxCalls.entry(larger))), 1);
+      // The contracts also refund a payload that is too short for a call.
+      OutboxEntry padded = larger.withPayload(Bytes.concatenate(larger.payload(), Bytes.of(0)));
+      signer.deliver(List.of(expiredCopy(InboxCalls.entry(padded))), 1);
 
       // The refund exceeds the escrow, so the Inbox keeps the response.
       old.deliver("71-72-1").expect(0);
@@ -288,6 +291,7 @@ final class RecoverRunTest {
       JsonReport.assertHas(
           JsonReport.of(1, old.readOnlyCommand("recover", "status", "--from", "72")),
           "/streams/0/keptRefunds/0/amount='" + tokens(5) + "'");
+      old.run("retry 72-71-1").expect(1, "EscrowExceeded", "it would pay the forgers");
 
       String holder = HolderChains.address(HolderChains.HOLDER);
       BigInteger zero = BigInteger.ZERO;
@@ -299,6 +303,9 @@ final class RecoverRunTest {
               NATIVE, to.id, holder, tokens(3), zero, zero, new byte[0], holder, zero));
       old.run("retry 72-71-1").expect(1, "it would pay the forgers");
       chains.b.asAdmin(from.bridge, from.bridge.setPaused(to.id, true));
+      advance(Duration.ofDays(6).plusHours(1));
+      old.run("retry 72-71-1").expect(1, "it would pay the forgers");
+      chains.b.asAdmin(from.bridge, from.bridge.prolongPause(to.id));
       old.run("retry 72-71-1").expect(0, "done: retry the refund of a forged copy of 72-71-1");
       String command = "recover run --from 72 --yes --confirm cancel --node " + old.node.url();
       String report = TestCli.run(old.readOnlyCommand((command + admin).split(" ", -1)));

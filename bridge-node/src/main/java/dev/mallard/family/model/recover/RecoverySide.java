@@ -4,6 +4,7 @@ import dev.mallard.family.model.claim.Payout;
 import dev.mallard.family.model.recover.RecoveryStep.Actor;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,9 @@ public record RecoverySide(
     Set<Actor> councilRoles,
     List<Proposal> proposals) {
 
+  /** The time that an administrator gets for a step, including a council's vote and delay. */
+  public static final Duration REACTION_TIME = Duration.ofDays(1);
+
   /**
    * The guardian's pause of one contract.
    *
@@ -37,6 +41,11 @@ public record RecoverySide(
       Optional<Instant> pausedUntil, boolean canPause, Optional<Instant> cooldownEnd) {
     public boolean isPaused() {
       return pausedUntil.isPresent();
+    }
+
+    /** Returns whether refunds that arrive now would wait long enough to be cancelled. */
+    public boolean holdsRefunds(Instant now) {
+      return pausedUntil.filter(now.plus(REACTION_TIME)::isBefore).isPresent();
     }
   }
 
