@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
@@ -72,6 +73,7 @@ final class BlockedPauseTest {
 
   private final List<SentTransaction> offers = new CopyOnWriteArrayList<>();
   private final Set<Long> queued = ConcurrentHashMap.newKeySet();
+  private final AtomicBoolean awaitsReceipt = new AtomicBoolean();
   private final StringBuilder output = new StringBuilder();
   @AutoClose private NodelessNetwork network;
   @AutoClose private ChainClient chain;
@@ -209,6 +211,11 @@ final class BlockedPauseTest {
   }
 
   private JsonObject emulatePool(DialectProxy.Call call) throws IOException {
+    // This ends the wait as its timeout would. It happens once, while the command is blocked in
+    // this request, so it cannot reach the thread after the command has ended.
+    if (awaitsReceipt.getAndSet(false)) {
+      command.interrupt();
+    }
     if (call.is("eth_getTransactionCount")
         && call.params().contains("pending")
         && !stuck.isEmpty()
@@ -222,9 +229,8 @@ final class BlockedPauseTest {
     long nonce = TransactionDecoder.decode(call.params().getString(0)).getNonce().longValueExact();
     if (!stuck.containsKey(nonce)) {
       queued.add(nonce);
-      JsonObject response = call.forward();
-      command.interrupt(); // This ends the wait for a receipt, as its timeout would.
-      return response;
+      awaitsReceipt.set(true);
+      return null;
     }
     if (!call.sends(stuck.get(nonce))) {
       return DialectProxy.error(-32000, "replacement transaction underpriced");

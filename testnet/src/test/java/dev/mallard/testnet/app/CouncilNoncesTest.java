@@ -131,10 +131,12 @@ final class CouncilNoncesTest {
   void anInterruptedProposalIsNotRepeatedEvenIfItsReceiptIsPruned() throws IOException {
     BigInteger id = callView(council.count()).add(BigInteger.ONE);
     Thread command = Thread.currentThread();
+    AtomicBoolean isInterrupted = new AtomicBoolean();
     proxy.setRules(
         List.of(call -> {
           JsonObject response = call.forward();
-          if (call.is("eth_sendRawTransaction")) {
+          // A second interrupt could arrive after the command has ended.
+          if (call.is("eth_sendRawTransaction") && !isInterrupted.getAndSet(true)) {
             chain.awaitReceipt(response.getString("result"));
             command.interrupt();
           }
