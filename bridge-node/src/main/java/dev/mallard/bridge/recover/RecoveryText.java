@@ -223,7 +223,7 @@ public final class RecoveryText {
   private <T> void list(List<T> items, Function<T, String> describe) {
     items.stream().limit(LISTED_MAX).map(describe).forEach(this::add);
     if (items.size() > LISTED_MAX) {
-      add("and " + (items.size() - LISTED_MAX) + " more");
+      add("and " + (items.size() - LISTED_MAX) + " more, which --json lists");
     }
   }
 }

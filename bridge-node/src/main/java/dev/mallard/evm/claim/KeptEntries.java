@@ -3,6 +3,7 @@ package dev.mallard.evm.claim;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.admin.EvmPauseSwitch;
@@ -12,6 +13,7 @@ import dev.mallard.evm.client.EventQuery;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.recovery.RefundRules;
 import dev.mallard.family.model.Step;
 import dev.mallard.family.model.claim.ClaimStreams;
 import dev.mallard.family.model.claim.ClaimText;
@@ -20,6 +22,7 @@ import dev.mallard.family.model.claim.EntryLog;
 import dev.mallard.family.model.claim.LoggedEntry;
 import dev.mallard.family.model.claim.Retry;
 import dev.mallard.family.model.claim.TransferEntry;
+import dev.mallard.family.model.guide.AnswerPayload;
 import dev.mallard.family.model.pause.Part;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -47,41 +50,73 @@ public record KeptEntries(WritableChain deployment) {
 
   /** Returns the retry of an incoming message, or of the response to an outgoing one, if kept. */
   public Optional<Retry> find(MessageId id, EntryLog incoming) throws IOException {
-    if (id.stream().destination().equals(deployment.id())) {
-      LoggedEntry message = incoming.at(id.index());
-      return isKept(message)
-          ? Optional.of(retry("message " + id, message, _ -> {}))
-          : Optional.empty();
+    if (!id.stream().destination().equals(deployment.id())) {
+      return response(keptResponses(id, incoming));
     }
-    KeptResponses responses = keptResponses(id, incoming);
-    Optional<LoggedEntry> kept = responses.genuine(deployment.file().bridge());
-    return kept.isEmpty()
-        ? forgedRefund(responses)
-        : Optional.of(retry(Retry.responseName(id, kept.get().id()), kept.get(), _ -> {}));
+    LoggedEntry message = incoming.at(id.index());
+    if (!isKept(message)) {
+      return Optional.empty();
+    }
+    // A refund gets the same checks under its own ID as under its transfer's.
+    Optional<AnswerPayload> refund =
+        message.answer().filter(answer -> answer.sender().equals(deployment.file().bridge()));
+    Optional<Retry> retry = Optional.empty();
+    if (refund.isPresent()) {
+      MessageId transfer = new MessageId(id.stream().reverse(), refund.get().index());
+      Optional<OutboxEntry> sent = findSent(transfer).map(SentSearch.Sent::entry);
+      retry = response(new KeptResponses(transfer, sent, List.of(message), List.of()));
+    }
+    return retry.isPresent() ? retry : Optional.of(retry("message " + id, message, _ -> {}));
+  }
+
+  /** Returns the retry of the genuine response, or else of the oldest refund that could be paid. */
+  private Optional<Retry> response(KeptResponses responses) throws IOException {
+    MessageId id = responses.id();
+    Optional<LoggedEntry> genuine = responses.genuine(deployment.file().bridge());
+    if (genuine.isPresent()) {
+      return Optional.of(retryResponse(id, genuine.get()));
+    }
+    RefundRules rules = new RefundRules(deployment, id.stream().destination());
+    for (LoggedEntry kept : responses.addressedTo(deployment.file().bridge())) {
+      AnswerPayload answer = kept.answer().orElseThrow();
+      if (rules.tokens(answer).isPresent() && rules.accepts(answer)) {
+        return Optional.of(
+            rules.checksTransfers() ? retryResponse(id, kept) : forgedRefund(responses, kept));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Retry retryResponse(MessageId id, LoggedEntry kept) throws IOException {
+    return retry(Retry.responseName(id, kept.id()), kept, _ -> {});
   }
 
   /** An administrator retries a forged refund during a pause, in order to cancel it. */
-  private Optional<Retry> forgedRefund(KeptResponses responses) throws IOException {
-    Optional<LoggedEntry> kept = responses.addressedTo(deployment.file().bridge());
-    if (kept.isEmpty()) {
-      return Optional.empty();
-    }
+  private Retry forgedRefund(KeptResponses responses, LoggedEntry kept) throws IOException {
     MessageId id = responses.id();
-    BigInteger remote = number(id.stream().destination());
     if (responses.message().isEmpty()) {
       throw new IOException(
           ("the RPC of " + deployment.file().label() + " lacks the log of " + id)
               + ", which shows whether its refund is forged: use an archive RPC");
     }
-    Retry retry = retry("the refund of a forged copy of " + id, kept.get(), _ -> {});
+    Retry retry = retry("the refund of a forged copy of " + id, kept, _ -> {});
     Instant now = ChainTime.instant(ChainTime.now(deployment.chain()));
-    if (new EvmPauseSwitch(deployment, Part.TOKEN_BRIDGE, remote).readAt(now).holdsRefunds(now)) {
-      return Optional.of(retry);
+    var pause =
+        new EvmPauseSwitch(deployment, Part.TOKEN_BRIDGE, number(id.stream().destination()))
+            .readAt(now);
+    if (pause.holdsRefunds(now)) {
+      return retry;
     }
     String warning =
-        retry.obstacle().map(obstacle -> obstacle + ". Otherwise ").orElse("")
-            + "it would pay the forgers: pause payouts for more than a day, retry, and then cancel the delayed refund";
-    return Optional.of(new Retry(retry.name(), Optional.of(warning), retry.plan()));
+        "it would pay the forgers. "
+            + (pause.pausedUntil().isPresent() ? "Prolong the pause" : "Pause payouts")
+            + ", retry, and then cancel the delayed refund"
+            + retry.obstacle().map(obstacle -> ". It would also fail now: " + obstacle).orElse("");
+    return new Retry(retry.name(), Optional.of(warning), retry.plan());
+  }
+
+  private Optional<SentSearch.Sent> findSent(MessageId id) throws IOException {
+    return new SentSearch(deployment, number(id.stream().destination())).at(id.index());
   }
 
   /** Returns the refunds whose answer is kept: those of one transfer, or else the payer's own. */
@@ -178,7 +213,7 @@ public record KeptEntries(WritableChain deployment) {
         deployment.events(
             deployment.inbox(), Inbox.ANSWERRECEIVED_EVENT, remote, BigInteger.valueOf(id.index()));
     // The Inbox keeps no response that precedes its message, so older logs are not needed.
-    Optional<SentSearch.Sent> sent = new SentSearch(deployment, remote).at(id.index());
+    Optional<SentSearch.Sent> sent = findSent(id);
     long sentIn = sent.map(SentSearch.Sent::block).orElse(answers.fromBlock());
     List<LoggedEntry> kept = new ArrayList<>();
     List<MessageId> unsent = new ArrayList<>();

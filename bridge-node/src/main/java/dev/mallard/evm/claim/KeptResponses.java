@@ -8,6 +8,7 @@ import dev.mallard.stake.BridgeAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -15,7 +16,8 @@ import org.apache.tuweni.bytes.Bytes;
  * chain also answers forged messages, which have the indexes of genuine ones.
  *
  * @param message the message, unless the RPC lacks its log
- * @param kept the entries that the Inbox keeps and the other chain has sent, oldest first
+ * @param kept the entries that the Inbox keeps and the other chain has sent, oldest first. Those of
+ *     a chain that prunes its blocks are the Inbox's own copies, which may be forged
  * @param unsent the responses whose indexes the other chain has not reached, lowest first
  */
 record KeptResponses(
@@ -28,31 +30,31 @@ record KeptResponses(
   Optional<LoggedEntry> genuine(BridgeAddress bridge) {
     return message.isPresent()
         ? echoing(message.get())
-        : first(answer -> !answer.sender().equals(bridge));
+        : matching(answer -> !answer.sender().equals(bridge)).findFirst();
   }
 
   /** Returns the response that repeats an entry's sender and payload. */
   Optional<LoggedEntry> echoing(OutboxEntry sent) {
-    return first(answer -> isForSender(answer, sent) && answer.echo().equals(sent.payload()));
+    return matching(answer -> isForSender(answer, sent) && answer.echo().equals(sent.payload()))
+        .findFirst();
   }
 
-  /** Returns the oldest response that a retry would give to a contract. */
-  Optional<LoggedEntry> addressedTo(BridgeAddress contract) {
-    return first(answer -> answer.sender().equals(contract));
+  /** Returns the responses that a retry would give to a contract, oldest first. */
+  List<LoggedEntry> addressedTo(BridgeAddress contract) {
+    return matching(answer -> answer.sender().equals(contract)).toList();
   }
 
   private static boolean isForSender(AnswerPayload answer, OutboxEntry sent) {
     return Bytes.wrap(answer.sender().toBytes()).equals(sent.sender());
   }
 
-  private Optional<LoggedEntry> first(Predicate<AnswerPayload> isWanted) {
+  private Stream<LoggedEntry> matching(Predicate<AnswerPayload> isWanted) {
     return kept.stream()
         .filter(entry ->
             entry
                 .answer()
                 .filter(answer -> answer.index() == id.index())
                 .filter(isWanted)
-                .isPresent())
-        .findFirst();
+                .isPresent());
   }
 }

@@ -1,11 +1,9 @@
 package dev.mallard.evm.recovery;
 
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
-import static dev.mallard.chain.evm.ContractsFeature.RECORDED_TRANSFERS;
 import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.chain.PayloadHash;
 import dev.mallard.chain.TokenTransfer;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
@@ -14,7 +12,6 @@ import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
 import dev.mallard.evm.recovery.AcceptedHistory.Delivery;
 import dev.mallard.evm.transfer.DelayedPayouts;
-import dev.mallard.family.model.audit.TokenAccounts;
 import dev.mallard.family.model.claim.Payout;
 import dev.mallard.family.model.guide.AnswerPayload;
 import dev.mallard.family.model.recover.KeptRefund;
@@ -31,8 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.apache.tuweni.bytes.Bytes;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
@@ -50,9 +45,6 @@ import org.web3j.protocol.core.methods.response.Log;
  * @param kept the refunds that have failed on the source, largest first
  */
 public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting, List<KeptRefund> kept) {
-
-  /** The part of a transfer's payload that a refund needs. The contracts ignore the rest. */
-  private static final int REFUND_BYTES = 100;
 
   /** Finds the refunds that the forged transfers of one stream have triggered. */
   public static ProvokedRefunds find(Divergence divergence) throws IOException {
@@ -100,18 +92,12 @@ public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting, List<Ke
     List<KeptRefund> kept = new ArrayList<>();
     for (OutboxEntry entry : delivered) {
       AnswerPayload answer = new AnswerPayload(entry.payload());
-      Bytes echo = answer.echo();
-      Optional<TokenTransfer> transfer =
-          TokenTransfer.read(echo.slice(0, Math.min(echo.size(), REFUND_BYTES)));
-      // A refund that is no transfer, or is in a third chain's token, can never be paid.
-      Optional<RsmId> origin =
-          Stream.of(divergence.source().id(), divergence.destination().id())
-              .filter(chain -> transfer.filter(one -> one.homeChain() == chain.value()).isPresent())
-              .findFirst();
-      if (origin.isPresent()
+      Optional<TokenTransfer> transfer = rules(divergence).tokens(answer);
+      if (transfer.isPresent()
           && SentSearch.keptUntil(inbox, divergence.destination().id(), entry).signum() > 0) {
-        TokenTransfer tokens = transfer.orElseThrow();
-        kept.add(new KeptRefund(answer.index(), origin.get(), tokens.homeToken(), tokens.amount()));
+        TokenTransfer tokens = transfer.get();
+        RsmId origin = new RsmId(tokens.homeChain());
+        kept.add(new KeptRefund(answer.index(), origin, tokens.homeToken(), tokens.amount()));
       }
     }
     kept.sort(
@@ -176,19 +162,15 @@ public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting, List<Ke
             .map(DeliveryCalldata.Entry::index)
             .collect(Collectors.toSet());
     for (Sent sent : refunds) {
-      if (forged.contains(answeredIndex(sent.entry())) && isRefundable(divergence, sent.entry())) {
+      if (forged.contains(answeredIndex(sent.entry()))
+          && rules(divergence).accepts(new AnswerPayload(sent.entry().payload()))) {
         answers.put(sent.hash(), sent.entry());
       }
     }
   }
 
-  private static boolean isRefundable(Divergence divergence, OutboxEntry entry) throws IOException {
-    DeployedChain source = divergence.source();
-    AnswerPayload answer = new AnswerPayload(entry.payload());
-    byte[] refund =
-        TokenAccounts.refundId(answer.index(), PayloadHash.KECCAK.digest(answer.echo())).toBytes();
-    return !source.version().has(RECORDED_TRANSFERS)
-        || callView(source.bridge().isSent(divergence.destination().number(), refund));
+  private static RefundRules rules(Divergence divergence) {
+    return new RefundRules(divergence.source(), divergence.destination().id());
   }
 
   private static long answeredIndex(OutboxEntry answer) {

@@ -27,7 +27,7 @@ final class KeptResponsesTest {
     var responses = new KeptResponses(ID, Optional.empty(), List.of(refund, other), List.of());
 
     assertEquals(Optional.of(other), responses.genuine(BRIDGE));
-    assertEquals(Optional.of(refund), responses.addressedTo(BRIDGE));
+    assertEquals(List.of(refund), responses.addressedTo(BRIDGE));
   }
 
   private static LoggedEntry failure(BridgeAddress sender) {

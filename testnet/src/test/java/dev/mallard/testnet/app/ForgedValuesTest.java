@@ -23,6 +23,7 @@ import dev.mallard.chain.evm.FeeOptions;
 import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.chain.evm.RpcLimits;
 import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.Wallet;
@@ -32,9 +33,13 @@ import dev.mallard.family.Deployment;
 import dev.mallard.family.Snapshot;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.localnet.ReleasedContracts;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.URI;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -56,6 +61,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.web3j.abi.EventEncoder;
 import org.web3j.utils.Numeric;
 
 /**
@@ -67,6 +73,7 @@ import org.web3j.utils.Numeric;
 final class ForgedValuesTest {
   private static final StreamId FORGED = StreamId.parse("72-71");
   private static final int FLOOD = 64;
+  private static final int ANSWER_KIND = 2;
 
   @AutoClose private HolderChains chains;
   @AutoClose private HolderBridge bridge;
@@ -177,8 +184,15 @@ final class ForgedValuesTest {
     String address = origin.bridge.getContractAddress();
     String code = origin.rpc.ask("eth_getCode", address, "latest");
     origin.rpc.order("anvil_setCode", address, "0x60006000fd");
-    forger.deliver(forger.pending(), 1);
+    List<Inbox.Entry> pending = forger.pending();
+    forger.deliver(pending, 1);
     origin.rpc.order("anvil_setCode", address, code);
+    Inbox.Entry answer =
+        pending.reversed().stream()
+            .filter(entry -> entry.payload.length > 0 && entry.payload[0] == ANSWER_KIND)
+            .findFirst()
+            .orElseThrow();
+    assertRetriedWithoutTheTransfersLog("72-71-" + answer.index);
 
     Bytes sender = values.deposit().sender();
     forge(
@@ -193,6 +207,23 @@ final class ForgedValuesTest {
     String report = bridge.run("claim").expect(0, "it is forged, or that chain's RPC").text();
     assertFalse(report.contains("retry the response"), report);
     bridge.run("retry " + id).expect(1, "a transfer is refunded instead");
+  }
+
+  private void assertRetriedWithoutTheTransfersLog(String response) throws IOException {
+    ChainFile direct = ChainFile.read(bridge.a.file());
+    String sentTopic = EventEncoder.encode(Outbox.SENT_EVENT);
+    try (DialectProxy proxy = new DialectProxy(direct.rpc())) {
+      proxy.setRules(
+          List.of(call ->
+              call.is("eth_getLogs") && call.params().encode().contains(sentTopic)
+                  ? JsonObject.of("result", JsonArray.of())
+                  : null));
+      Path pruned = bridge.a.file().resolveSibling("pruned.toml");
+      Files.writeString(pruned, direct.withRpc(URI.create(proxy.url())).toToml());
+      List<String> files =
+          List.of("--chain", pruned.toString(), "--chain", bridge.b.file().toString());
+      chains.run("retry --dry-run " + response, files).expect(0, "retry the response to");
+    }
   }
 
   @Test

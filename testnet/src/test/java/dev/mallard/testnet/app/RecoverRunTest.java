@@ -276,15 +276,19 @@ final class RecoverRunTest {
       chains.a.asAdmin(
           to.bridge, to.bridge.registerWrapped(from.id, NATIVE, "B", "WB", BigInteger.valueOf(18)));
       old.transfer("--from 72 --amount 3");
+      old.transfer("--from 72 --amount 1");
       DeployedChain sender = new DeployedChain(ChainFile.read(old.b.file()), from.client);
       OutboxEntry real = new SentSearch(sender, to.id).require(1).entry();
       OutboxEntry larger = ForgedValues.withAmount(real, tokens(5)).at(1, 0);
       // The contracts also refund a payload that is too short for a call.
       OutboxEntry padded = larger.withPayload(Bytes.concatenate(larger.payload(), Bytes.of(0)));
-      signer.deliver(List.of(expiredCopy(InboxCalls.entry(padded))), 1);
+      OutboxEntry malformed = real.withPayload(real.payload().slice(0, 99)).at(2, 0);
+      signer.deliver(
+          List.of(expiredCopy(InboxCalls.entry(padded)), expiredCopy(InboxCalls.entry(malformed))),
+          1);
 
       // The refund exceeds the escrow, so the Inbox keeps the response.
-      old.deliver("71-72-1").expect(0);
+      old.deliver("71-72-2").expect(0);
       assertContains(
           TestCli.runFailing(old.readOnlyCommand("recover", "status", "--from", "72")),
           "chain 72 keeps the refund of the forged transfer 72-71-1: 5 native");
@@ -292,6 +296,9 @@ final class RecoverRunTest {
           JsonReport.of(1, old.readOnlyCommand("recover", "status", "--from", "72")),
           "/streams/0/keptRefunds/0/amount='" + tokens(5) + "'");
       old.run("retry 72-71-1").expect(1, "EscrowExceeded", "it would pay the forgers");
+      // The malformed copy's refund can never be paid, so it needs no pause.
+      old.run("retry 71-72-2").expect(1, "MalformedTransfer");
+      old.run("retry 72-71-2").expect(1, "a transfer is refunded instead");
 
       String holder = HolderChains.address(HolderChains.HOLDER);
       BigInteger zero = BigInteger.ZERO;
@@ -301,10 +308,12 @@ final class RecoverRunTest {
           tokens(4),
           from.bridge.send(
               NATIVE, to.id, holder, tokens(3), zero, zero, new byte[0], holder, zero));
-      old.run("retry 72-71-1").expect(1, "it would pay the forgers");
+      for (String id : List.of("72-71-1", "71-72-1")) {
+        old.run("retry " + id).expect(1, "it would pay the forgers", "Pause payouts");
+      }
       chains.b.asAdmin(from.bridge, from.bridge.setPaused(to.id, true));
       advance(Duration.ofDays(6).plusHours(1));
-      old.run("retry 72-71-1").expect(1, "it would pay the forgers");
+      old.run("retry 72-71-1").expect(1, "it would pay the forgers", "Prolong the pause");
       chains.b.asAdmin(from.bridge, from.bridge.prolongPause(to.id));
       old.run("retry 72-71-1").expect(0, "done: retry the refund of a forged copy of 72-71-1");
       String command = "recover run --from 72 --yes --confirm cancel --node " + old.node.url();
