@@ -32,7 +32,10 @@ public record RefundRules(DeployedChain source, RsmId remote) {
     return source.version().has(RECORDED_TRANSFERS);
   }
 
-  /** Returns whether the TokenBridge takes a response for that to an open transfer. */
+  /**
+   * Returns whether the TokenBridge has recorded the transfer that a response names. Always true
+   * before version 2.1.
+   */
   public boolean accepts(AnswerPayload answer) throws IOException {
     byte[] refund =
         TokenAccounts.refundId(answer.index(), PayloadHash.KECCAK.digest(answer.echo())).toBytes();
