@@ -174,6 +174,12 @@ final class ForgedValuesTest {
   }
 
   @Test
+  void aHolderIsWarnedWhileTheSourceIsAheadOfTheForgers() throws Exception {
+    forge(List.of(dust()));
+    bridge.run("claim").expect(0, "chain 71 has accepted entries that the RPC of chain 72");
+  }
+
+  @Test
   void forgedAnswersDoNotHideAKeptRefund() throws Exception {
     chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, false));
     String id = bridge.transfer("--from 71 --amount 1 --deadline 3600");
@@ -230,6 +236,7 @@ final class ForgedValuesTest {
   void theResponseToAForgedCopyIsNotTakenForTheHoldersRefund() throws Exception {
     chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, false));
     String id = bridge.transfer("--from 71 --amount 1");
+    assertFalse(bridge.run("claim").expect(0).text().contains("warning"));
     Forger opposite = new Forger(origin, source, List.of(VALIDATOR));
     List<Inbox.Entry> entries = new ArrayList<>(opposite.pending());
     Inbox.Entry real = entries.removeLast();
@@ -255,6 +262,11 @@ final class ForgedValuesTest {
     }
     assertEquals(1, kept);
     assertFalse(bridge.run("claim").expect(0).text().contains("The refund of"));
+    String warning = "chain 72 has accepted entries that the RPC of chain 71 does not show";
+    bridge.deliver(id).expect(0, warning, "was already delivered: expired");
+    bridge.run("claim " + id).expect(0, warning);
+    bridge.run("retry " + id).expect(1, warning);
+    assertContains(TestCli.run(command("message " + id)), warning);
     bridge.run("retry " + id).expect(1, "a transfer is refunded instead");
   }
 

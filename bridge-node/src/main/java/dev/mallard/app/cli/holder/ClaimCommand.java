@@ -6,6 +6,7 @@ import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.bridge.claim.ClaimChains;
 import dev.mallard.bridge.claim.Claimables;
+import dev.mallard.bridge.claim.ForgeryWarnings;
 import dev.mallard.chain.MessageId;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.claim.Claimable;
@@ -48,6 +49,7 @@ public final class ClaimCommand extends BaseCommand {
     ClaimChains chains =
         new ClaimChains(
             openChains(), files, Optional.of(options.openAccount(bridge.testUserKeystore())));
+    ForgeryWarnings.among(openChains(), files).forEach(this::warn);
     Claimables search = new Claimables(chains);
     List<Claimable> found = id.isPresent() ? search.of(id.get()) : search.all();
     if (found.isEmpty()) {

@@ -5,6 +5,7 @@ import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.NodeUrlOptions;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.bridge.claim.ForgeryWarnings;
 import dev.mallard.chain.MessageId;
 import dev.mallard.client.NodeApi;
 import dev.mallard.family.Deployment;
@@ -52,6 +53,7 @@ public final class DeliverCommand extends BaseCommand {
     SelfDelivery delivery = new SelfDelivery(id, nodes);
     Optional<ChainDescriptor> source =
         ChainDescriptor.find(bridge.findDescriptors(), id.stream().source());
+    ForgeryWarnings.about(id, openChains(), bridge.findDescriptors()).forEach(this::warn);
     boolean wasDone = chain.inbox().isSettledUpTo(id);
     if (!wasDone) {
       if (source.isPresent() && isUnsent(id, source.get())) {

@@ -6,6 +6,7 @@ import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.NodeUrlOptions;
+import dev.mallard.bridge.claim.ForgeryWarnings;
 import dev.mallard.bridge.message.MessageTrace;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
@@ -211,6 +212,7 @@ public final class MessageCommand extends BaseCommand {
     if (trace == null) {
       return false;
     }
+    ForgeryWarnings.among(openChains(), List.of(source, destination)).forEach(this::warn);
     Optional<Arrival> executed =
         trace.arrival().found().filter(arrived -> arrived.outcome() == Outcome.EXECUTED);
     GatewayOutcome gateway =

@@ -5,6 +5,7 @@ import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.bridge.claim.ClaimChains;
+import dev.mallard.bridge.claim.ForgeryWarnings;
 import dev.mallard.bridge.claim.MessageRetry;
 import dev.mallard.chain.MessageId;
 import dev.mallard.family.model.Plan;
@@ -45,6 +46,7 @@ public final class RetryCommand extends BaseCommand {
             openChains(),
             bridge.ends(id),
             Optional.of(options.openAccount(bridge.testUserKeystore())));
+    ForgeryWarnings.among(openChains(), bridge.ends(id)).forEach(this::warn);
     MessageRetry retry = new MessageRetry(chains, id);
     Optional<Plan> plan = retry.plan();
     if (plan.isEmpty()) {
