@@ -24,7 +24,8 @@ import java.util.function.Function;
 public final class RecoveryText {
   /** The finding for a paused stream that seems to need no recovery. */
   public static final String UNEXPLAINED_PAUSE =
-      "payouts are paused, but the chains show no forgery. Only a watcher's proof shows entries that"
+      "payouts are paused, but the chains show no forgery of this stream. The opposite stream's"
+          + " recovery may need the pause. Only a watcher's proof shows entries that"
           + " were delivered before they were sent: give its data folder with --evidence";
 
   private static final int LISTED_MAX = 50;

@@ -82,7 +82,7 @@ final class RecoverRunTest {
   }
 
   @Test
-  void yesAloneNeitherSlashesNorCancels() throws Exception {
+  void yesAloneNeitherSlashesNorCancels(@TempDir Path exports) throws Exception {
     chains.a.asAdmin(
         origin.bridge, origin.bridge.setLimit(NATIVE, source.id, BigInteger.ONE, BigInteger.ONE));
     forger.deliver(List.of(forger.payout(2, tokens(9))), 2);
@@ -101,6 +101,11 @@ final class RecoverRunTest {
     assertTrue(origin.bridge.isPaused(source.id).send());
     assertTrue(origin.outbox.isUnderNotice(source.id).send());
     assertEquals(tokens(1), escrow());
+    String export =
+        " --export " + exports + " --account " + HolderChains.address(HolderChains.OTHER);
+    assertContains(
+        TestCli.output(words("recover run --yes --confirm slash" + export)),
+        "\"slash\" on chain 72 was left out: any account can take it");
     assertFalse(isSlashed());
 
     bridge

@@ -233,7 +233,10 @@ final class RecoveryRound {
     if (step.action().actor() != Actor.ANY_ACCOUNT) {
       return true;
     }
-    if (!planner.canPay()) {
+    if (options.isExporting()) {
+      // A Safe signs only for its roles, and may not exist on the other chain.
+      skip(step, "any account can take it, so run this again with --key");
+    } else if (!planner.canPay()) {
       skip(step, "this account has no funds there");
     } else if (step.action() == Action.DELIVER && permissions.nodes().isEmpty()) {
       skip(step, "name a node of " + chainLabel(step.remote()) + " with --node");
@@ -268,8 +271,6 @@ final class RecoveryRound {
   private boolean isWanted(RecoveryStep step) {
     return step.isOpen()
         && (step.action().isProtective() || !permissions.isProtectiveOnly())
-        // A Safe signs only for its roles, and may not exist on the other chain.
-        && !(options.isExporting() && step.action().actor() == Actor.ANY_ACCOUNT)
         && !skipped.contains(Kind.of(step))
         && !blocked.contains(step.chain());
   }

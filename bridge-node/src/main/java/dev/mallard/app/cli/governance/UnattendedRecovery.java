@@ -90,7 +90,9 @@ final class UnattendedRecovery {
     }
     for (StreamStatus status : round.statuses()) {
       for (RecoveryStep step : Runbook.urgent(status.facts(), status.steps())) {
-        options.warn("a person must act: " + StepText.of(step, status.facts()).text());
+        if (!step.awaitsOnlyTheDelay()) {
+          options.warn("a person must act: " + StepText.of(step, status.facts()).text());
+        }
       }
     }
   }

@@ -163,4 +163,17 @@ public record RecoveryStep(
     return new RecoveryStep(
         action, chain, remote, isOpen, notBefore, deadline, call, proposal, OptionalLong.of(index));
   }
+
+  /**
+   * Returns whether a council has approved this protective step early enough, so that an unattended
+   * run can execute it after the council's delay.
+   */
+  public boolean awaitsOnlyTheDelay() {
+    return action.isProtective()
+        && proposal
+            .filter(approved -> !approved.isReady())
+            .flatMap(RecoverySide.Proposal::readyAt)
+            .filter(ready -> deadline.filter(ready::isBefore).isPresent())
+            .isPresent();
+  }
 }

@@ -93,7 +93,7 @@ public final class KnownErrors {
     add(Inbox.WRONGENTRYHASHES_ERROR);
     add(
         Inbox.ISPAUSED_ERROR,
-        "the bridge is paused: try again later; a pause expires automatically");
+        "the bridge is paused: try again later; a pause expires unless it is prolonged");
     add(Inbox.NOTPAUSED_ERROR, "there is no pause to extend");
     add(
         Inbox.PAUSEDTOORECENTLY_ERROR,
@@ -337,7 +337,7 @@ public final class KnownErrors {
         "the chain's staking module did not return the bonded stake of {0}");
     add(
         Council.ONLYVALIDATORS_ERROR,
-        "{0} is not in the current validator set: use a validator's bridge key");
+        "{0} is not in the current validator set: use the bridge key of a validator that has not left or been slashed");
     add(Council.UNKNOWNPROPOSAL_ERROR, "there is no proposal {0}");
     add(Council.ALREADYMADE_ERROR, "proposal {0} has already been executed");
     add(Council.TOOFEWAGREE_ERROR, "too little stake has approved the proposal");
