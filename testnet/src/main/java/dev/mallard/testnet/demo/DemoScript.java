@@ -2,13 +2,16 @@ package dev.mallard.testnet.demo;
 
 import dev.mallard.testnet.demo.evidence.BundleCounts;
 import dev.mallard.testnet.demo.evidence.DemoTransfer.Phase;
+import dev.mallard.testnet.demo.evidence.FaultFreePhase;
 import dev.mallard.testnet.demo.evidence.NodeEvidence;
 import dev.mallard.testnet.demo.evidence.ScriptEvidence;
+import dev.mallard.testnet.demo.evidence.Starvation;
 import dev.mallard.testnet.demo.evidence.ValidatorChange;
 import dev.mallard.testnet.demo.fault.Outages;
 import dev.mallard.testnet.demo.fault.ValidatorRotation;
 import dev.mallard.testnet.demo.monitor.NodeMonitor;
 import dev.mallard.testnet.demo.monitor.ProcessUsage;
+import dev.mallard.testnet.demo.monitor.StarvationWatch;
 import dev.mallard.testnet.demo.report.ProgressView;
 import dev.mallard.testnet.demo.report.Report;
 import dev.mallard.testnet.demo.report.ReportText;
@@ -20,10 +23,13 @@ import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.process.Parallel;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.FutureTask;
 
 /** Runs the demo on a running network, with the same faults for every {@link Workload}. */
@@ -57,7 +63,7 @@ public final class DemoScript {
 
   private final ProgressFigures figures;
   private final Map<String, Long> phaseMillis = new LinkedHashMap<>();
-  private BundleCounts faultFree = BundleCounts.NONE;
+  private FaultFreePhase faultFree = new FaultFreePhase(BundleCounts.NONE);
   private ValidatorChange change = ValidatorChange.NONE;
 
   /**
@@ -111,9 +117,29 @@ public final class DemoScript {
 
   private void playFaultFree(int count) throws IOException {
     view.onStep(sending(count) + " in all directions, without faults");
-    send(count);
-    drain("all " + workload.noun() + " " + workload.settledStates());
-    faultFree = monitor.counts();
+    Optional<Starvation> starvation =
+        sendWithoutFaults(count, "all " + workload.noun() + " " + workload.settledStates());
+    faultFree = new FaultFreePhase(monitor.counts(), starvation);
+  }
+
+  /** Sends items, and waits for them. If the machine starves a node, that counts as a fault. */
+  private Optional<Starvation> sendWithoutFaults(int count, String reached) throws IOException {
+    Map<String, Long> pids = new HashMap<>();
+    for (NodeMonitor.MonitoredNode watched : monitor.nodes()) {
+      String name = watched.node().name();
+      pids.put(name, network.state().node(name).process().pid());
+    }
+    Instant start = Instant.now();
+    try (StarvationWatch watch = StarvationWatch.start(pids)) {
+      send(count);
+      drain(reached);
+      Optional<Starvation> starvation = watch.worst();
+      if (starvation.isPresent()) {
+        view.onStep("the machine is overloaded: " + starvation.get().describe());
+        outages.addFaultSince(start);
+      }
+      return starvation;
+    }
   }
 
   private void playKill(int count) throws IOException {
@@ -190,8 +216,7 @@ public final class DemoScript {
 
   private void playRecovered(int count) throws IOException {
     view.onStep(sending(count) + " with all nodes again");
-    send(count);
-    drain("everything is settled");
+    var _ = sendWithoutFaults(count, "everything is settled");
   }
 
   private void drain(String reached) throws IOException {

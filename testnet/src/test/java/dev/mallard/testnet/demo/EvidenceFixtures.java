@@ -10,6 +10,7 @@ import dev.mallard.testnet.demo.evidence.DemoTransfer;
 import dev.mallard.testnet.demo.evidence.DemoTransfer.Asset;
 import dev.mallard.testnet.demo.evidence.DemoTransfer.Phase;
 import dev.mallard.testnet.demo.evidence.DemoTransfer.Purpose;
+import dev.mallard.testnet.demo.evidence.FaultFreePhase;
 import dev.mallard.testnet.demo.evidence.NodeEvidence;
 import dev.mallard.testnet.demo.evidence.StreamEvidence;
 import dev.mallard.testnet.demo.evidence.StreamEvidence.DeliveryTransaction;
@@ -69,7 +70,7 @@ public final class EvidenceFixtures {
                 List.of(new Execution(1, Outcome.EXECUTED)))),
         List.of(supply(100, 100, 7, 7)),
         List.of(node("node-31337-0", true, true, true), node("node-31338-0", true, false, false)),
-        new BundleCounts(3, 3, 0),
+        new FaultFreePhase(new BundleCounts(3, 3, 0)),
         new BundleCounts(4, 5, 1),
         WINDOW,
         new ValidatorChange(List.of(EPOCH), List.of(), List.of()));
@@ -192,7 +193,7 @@ public final class EvidenceFixtures {
         e.streams(),
         e.supplies(),
         e.nodes(),
-        counts,
+        new FaultFreePhase(counts),
         e.all(),
         e.faultWindow(),
         e.change());

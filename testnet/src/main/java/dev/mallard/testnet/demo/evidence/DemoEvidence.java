@@ -13,7 +13,7 @@ public record DemoEvidence(
     List<StreamEvidence> streams,
     List<SupplyEvidence> supplies,
     List<NodeEvidence> nodes,
-    BundleCounts faultFree,
+    FaultFreePhase faultFree,
     BundleCounts all,
     FaultWindow faultWindow,
     ValidatorChange change) {

@@ -7,7 +7,9 @@ import java.util.Locale;
 public final class ScriptChecks {
   private ScriptChecks() {}
 
-  public static Check crossedOnce(BundleCounts counts) {
+  /** Checks that no bundle crossed twice, unless a starved node explains it. */
+  public static Check crossedOnce(FaultFreePhase phase) {
+    BundleCounts counts = phase.counts();
     String figures =
         String.format(
             Locale.ROOT,
@@ -16,6 +18,14 @@ public final class ScriptChecks {
             counts.crossings(),
             counts.resends());
     boolean held = counts.isParsimonious() && counts.count() > 0;
+    boolean hasEachCrossed =
+        counts.count() > 0 && counts.crossings() + counts.resends() >= counts.count();
+    if (!held && hasEachCrossed && phase.starvation().isPresent()) {
+      return new Check(
+          "in the fault-free phase bundles were resent only because the machine is overloaded",
+          true,
+          figures + "; " + phase.starvation().get().describe());
+    }
     return new Check("in the fault-free phase each bundle crossed exactly once", held, figures);
   }
 

@@ -14,7 +14,7 @@ import java.util.Map;
  */
 public record ScriptEvidence(
     List<NodeEvidence> nodes,
-    BundleCounts faultFree,
+    FaultFreePhase faultFree,
     BundleCounts all,
     FaultWindow faultWindow,
     ValidatorChange change,

@@ -8,6 +8,7 @@ import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -133,10 +134,19 @@ public final class Outages {
     }
   }
 
+  /**
+   * Extends the period with faults by one that the demo has not caused, and that lasted until now.
+   */
+  public void addFaultSince(Instant start) {
+    window = new FaultWindow(firstFaultSeconds(start.getEpochSecond()), nowSeconds());
+  }
+
   private void openFaultWindow() {
-    if (window.equals(FaultWindow.NONE)) {
-      window = new FaultWindow(nowSeconds(), Long.MAX_VALUE);
-    }
+    window = new FaultWindow(firstFaultSeconds(nowSeconds()), Long.MAX_VALUE);
+  }
+
+  private long firstFaultSeconds(long ifNone) {
+    return window.equals(FaultWindow.NONE) ? ifNone : window.fromSeconds();
   }
 
   /** Returns the period in which faults were active. */

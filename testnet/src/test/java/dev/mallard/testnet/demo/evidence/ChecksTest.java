@@ -1,6 +1,7 @@
 package dev.mallard.testnet.demo.evidence;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.Outcome;
@@ -8,9 +9,11 @@ import dev.mallard.testnet.demo.EvidenceFixtures;
 import dev.mallard.testnet.demo.evidence.DemoTransfer.Purpose;
 import dev.mallard.testnet.demo.evidence.StreamEvidence.DeliveryTransaction;
 import dev.mallard.testnet.demo.evidence.StreamEvidence.Execution;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ChecksTest {
@@ -181,6 +184,22 @@ final class ChecksTest {
     all.addFirst(EvidenceFixtures.delivery(900, 1, 2));
     all.addLast(EvidenceFixtures.delivery(1_005, 3, 3));
     return EvidenceFixtures.withStream(stream(List.of(1L, 2L, 3L), all, executions()));
+  }
+
+  @Test
+  void aStarvedNodeExplainsAResendButNoMissingCrossing() {
+    var starved =
+        Optional.of(new Starvation("node-1", Duration.ofMillis(900), Duration.ofSeconds(1)));
+
+    Check resent = ScriptChecks.crossedOnce(new FaultFreePhase(new BundleCounts(3, 3, 1), starved));
+
+    assertTrue(resent.held());
+    assertEquals(
+        "3 bundles, 3 crossings, 1 resends; node-1 waited 0.9 s of 1.0 s for a processor",
+        resent.detail());
+    for (BundleCounts counts : List.of(new BundleCounts(3, 2, 0), BundleCounts.NONE)) {
+      assertFalse(ScriptChecks.crossedOnce(new FaultFreePhase(counts, starved)).held());
+    }
   }
 
   @Test

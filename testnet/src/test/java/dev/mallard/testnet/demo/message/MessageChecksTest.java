@@ -11,6 +11,7 @@ import dev.mallard.testnet.demo.evidence.BundleCounts;
 import dev.mallard.testnet.demo.evidence.Check;
 import dev.mallard.testnet.demo.evidence.DemoEvidence.FaultWindow;
 import dev.mallard.testnet.demo.evidence.DemoTransfer.Phase;
+import dev.mallard.testnet.demo.evidence.FaultFreePhase;
 import dev.mallard.testnet.demo.evidence.NodeEvidence;
 import dev.mallard.testnet.demo.evidence.ScriptEvidence;
 import dev.mallard.testnet.demo.evidence.ValidatorChange;
@@ -90,7 +91,7 @@ final class MessageChecksTest {
         clock,
         new ScriptEvidence(
             List.of(node),
-            bundles,
+            new FaultFreePhase(bundles),
             bundles,
             FaultWindow.NONE,
             new ValidatorChange(epochs, List.of(), failedChanges),
