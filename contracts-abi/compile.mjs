@@ -14,6 +14,7 @@ import path from 'node:path';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 import { brotliCompressSync, brotliDecompressSync, gzipSync } from 'node:zlib';
 import { folders, sourceFor } from './builds.cjs';
+import cachedSolc from './cached-solc.cjs';
 import { describeCode, outputSelection, withImports } from './describe.mjs';
 
 const home = import.meta.dirname;
@@ -49,7 +50,7 @@ function compile(evmVersion) {
   const solc = createRequire(import.meta.url)('solc');
   const sources = readSources(evmVersion);
   const input = { language: 'Solidity', sources: withImports(solc, sources, readImport), settings: { ...settings, evmVersion } };
-  const output = JSON.parse(solc.compile(JSON.stringify(input)));
+  const output = JSON.parse(cachedSolc.compile(JSON.stringify(input)));
   const complaints = (output.errors ?? [])
     .filter((complaint) => complaint.severity === 'error' || complaint.sourceLocation?.file in sources)
     .map((complaint) => complaint.formattedMessage);

@@ -29,7 +29,8 @@ final class SourcesCompileTest {
   private static final String COMPILE =
       """
       const solc = require('solc');
-      const { contracts, errors } = JSON.parse(solc.compile(require('fs').readFileSync(0, 'utf8')));
+      const { compile } = require('./cached-solc.cjs');
+      const { contracts, errors } = JSON.parse(compile(require('fs').readFileSync(0, 'utf8')));
       console.log(JSON.stringify({ version: solc.version(), contracts, errors }));
       """;
 

@@ -33,7 +33,7 @@ final class TokenFixtures {
       const content = require('node:fs').readFileSync(process.argv[1], 'utf8');
       const settings = { evmVersion: 'cancun', outputSelection: { '*': { '*': ['evm.bytecode.object'] } } };
       const input = { language: 'Solidity', sources: { fixtures: { content } }, settings };
-      require('node:fs').writeFileSync(process.argv[2], require('solc').compile(JSON.stringify(input)));
+      require('node:fs').writeFileSync(process.argv[2], require('./cached-solc.cjs').compile(JSON.stringify(input)));
       """;
 
   private static @Nullable JsonObject compiled;
