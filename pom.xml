@@ -51,8 +51,8 @@
     <tests.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</tests.compiler>
     <!-- -Djacoco.skip=false measures coverage. -->
     <jacoco.skip>true</jacoco.skip>
-    <!-- A further tag that the system tests omit, unless they are tagged "compute". No test has this default; .ci/run sets "daily". -->
-    <system.excludedTag>nothing</system.excludedTag>
+    <!-- Further tags that the system tests omit, unless they are tagged "compute". No test has the tag "nothing". -->
+    <system.excludedTag>root</system.excludedTag>
     <!-- Tests tagged "lint" are static checks, which -Plint runs. -->
     <tests.excludedTag>lint</tests.excludedTag>
     <!-- -Psystem tests the packages. -->
@@ -361,6 +361,11 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -819,6 +824,8 @@
                 </goals>
                 <configuration>
                   <groups>system</groups>
+                  <!-- A class can have tests in several executions, whose reports must not replace each other. -->
+                  <reportNameSuffix>system</reportNameSuffix>
                   <excludedGroups>alone,compute,long,clients,${system.excludedTag}</excludedGroups>
                   <!-- Some of these tests have short timeouts, or need a core to themselves. -->
                   <forkCount>2</forkCount>
@@ -833,6 +840,7 @@
                 </goals>
                 <configuration>
                   <groups>system &amp; alone</groups>
+                  <reportNameSuffix>alone</reportNameSuffix>
                   <excludedGroups>clients,${system.excludedTag}</excludedGroups>
                 </configuration>
               </execution>

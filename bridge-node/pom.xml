@@ -149,6 +149,19 @@
               </sources>
             </configuration>
           </execution>
+          <execution>
+            <id>test-fixture-resources</id>
+            <goals>
+              <goal>add-test-resource</goal>
+            </goals>
+            <configuration>
+              <resources>
+                <resource>
+                  <directory>../chain-connectors/src/testFixtures/resources</directory>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
           <!-- Each sets a property to true if there is nothing to do; what follows is skipped then. -->
           <execution>
             <id>are-web-packages-there</id>

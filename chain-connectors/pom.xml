@@ -99,6 +99,19 @@
               </sources>
             </configuration>
           </execution>
+          <execution>
+            <id>test-fixture-resources</id>
+            <goals>
+              <goal>add-test-resource</goal>
+            </goals>
+            <configuration>
+              <resources>
+                <resource>
+                  <directory>src/testFixtures/resources</directory>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>

@@ -19,7 +19,7 @@
     <compute.skipSurefire>${skipTests}</compute.skipSurefire>
     <compute.skipBackground>${skipTests}</compute.skipBackground>
     <skipTests>false</skipTests>
-    <!-- JVMs for the system tests. .ci/run adds one unless it runs the heavy tests tagged "daily". -->
+    <!-- JVMs for the system tests. -->
     <testnet.forks>2</testnet.forks>
     <tests.order>alphabetical</tests.order>
   </properties>
@@ -68,6 +68,19 @@
               <sources>
                 <source>../chain-connectors/src/testFixtures/java</source>
               </sources>
+            </configuration>
+          </execution>
+          <execution>
+            <id>test-fixture-resources</id>
+            <goals>
+              <goal>add-test-resource</goal>
+            </goals>
+            <configuration>
+              <resources>
+                <resource>
+                  <directory>../chain-connectors/src/testFixtures/resources</directory>
+                </resource>
+              </resources>
             </configuration>
           </execution>
         </executions>

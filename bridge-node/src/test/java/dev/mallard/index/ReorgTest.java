@@ -12,6 +12,7 @@ import dev.mallard.bundle.Blocks;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TransferDelay;
+import dev.mallard.fixture.Seeds;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
@@ -191,7 +192,7 @@ final class ReorgTest {
   }
 
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, Long.getLong("mallard.index.seeds", 12));
+    return Seeds.range(1, 12);
   }
 
   /** Like the follower, the node reads a height as unfinalized only once between restarts. */

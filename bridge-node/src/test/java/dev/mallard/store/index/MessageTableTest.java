@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
+import dev.mallard.fixture.Seeds;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.BridgeStore;
@@ -98,7 +99,7 @@ class MessageTableTest {
   }
 
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, Long.getLong("mallard.index.seeds", 3));
+    return Seeds.range(1, 3);
   }
 
   @ParameterizedTest

@@ -8,6 +8,7 @@ import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.evm.internal.abi.BridgeAbi;
+import dev.mallard.fixture.Seeds;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.nio.file.Path;
@@ -15,11 +16,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs two streams on one account under random faults: dropped transactions, RPC failures, fee
@@ -117,8 +119,12 @@ final class DeliveryFaultsTest {
     return Long.parseLong(response.substring(2, 66), 16);
   }
 
+  static LongStream seeds() {
+    return Seeds.range(1, 3);
+  }
+
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("seeds")
   void deliveriesResumeAfterAnySequenceOfFaults(long seed, @TempDir Path folder) throws Exception {
     anvil = Anvil.start(folder, 7001);
     bridge = new TestBridge(anvil);

@@ -10,6 +10,7 @@ import dev.mallard.evm.client.ChainTime;
 import dev.mallard.family.Access;
 import dev.mallard.family.Chains;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.fixture.Seeds;
 import dev.mallard.testnet.app.ReplayedRpc.Fault;
 import dev.mallard.watch.SteppedWatcher;
 import dev.mallard.watch.WatchedEndpoints;
@@ -45,8 +46,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @Tag("daily")
 final class WatchCampaignTest {
-  private static final int FIRST = Integer.getInteger("mallard.watch.first", 1);
-  private static final int SEEDS = Integer.getInteger("mallard.watch.seeds", 500);
+  private static final int FIRST = Math.toIntExact(Seeds.one(1));
+  private static final int SEEDS = Math.toIntExact(Seeds.range(1, 500).count());
   private static final int STEPS = 8;
 
   /** Runs spend most of their time in the clients' back-off. */

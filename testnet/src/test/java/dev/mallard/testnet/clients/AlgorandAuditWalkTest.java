@@ -9,6 +9,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.token.Origin;
 import dev.mallard.family.model.audit.AuditReport;
 import dev.mallard.family.model.audit.AuditReport.InFlight;
+import dev.mallard.fixture.Seeds;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("clients")
 final class AlgorandAuditWalkTest extends AlgorandAuditTestBase {
-  private static final long SEED = Long.getLong("mallard.seed", 1);
+  private static final long SEED = Seeds.one(1);
   private static final int STEPS = 80;
 
   /** A cancelled refund needs a claim on each chain, and its payout may wait for a release. */

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.convergence;
 
+import dev.mallard.fixture.Seeds;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,11 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
  * Mixes messages of every kind with outages, lost data folders and late joiners. No node may report
  * a false end, and once the bridge is quiet, all must agree with the chains.
  *
- * <p>{@code -Dconvergence.seed} chooses the order of the messages, their later steps and the
- * faults. It does not fix the nodes' timing.
+ * <p>The seed chooses the order of the messages, their later steps and the faults. It does not fix
+ * the nodes' timing.
  */
 final class ConvergenceTest {
-  private static final long SEED = Long.getLong("convergence.seed", 1);
+  private static final long SEED = Seeds.one(1);
 
   /** The first validator alone can acknowledge and deliver. It needs one more to certify. */
   private static final List<Integer> STAKES = List.of(40, 30, 30);
@@ -51,7 +52,6 @@ final class ConvergenceTest {
 
   @Test
   @Tag("system")
-  @Tag("daily")
   void everyNodeAgreesWithTwoEvmChains() throws IOException {
     bridge.startAnvils();
     run();

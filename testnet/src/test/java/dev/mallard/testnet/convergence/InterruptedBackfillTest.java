@@ -2,6 +2,7 @@ package dev.mallard.testnet.convergence;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.fixture.Seeds;
 import dev.mallard.testnet.app.DialectProxy;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ final class InterruptedBackfillTest {
       auditor.start(bridge.nodes.get(0));
       auditor.start(bridge.nodes.get(2));
       Users users = new Users(bridge);
-      users.send(users.everyKind(new Random(1)));
+      users.send(users.everyKind(new Random(Seeds.one(1))));
       auditor.awaitQuiet();
       users.advance(users.open());
       auditor.awaitAgreement("before the late joiners");

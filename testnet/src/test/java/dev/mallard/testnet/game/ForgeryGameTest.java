@@ -1,5 +1,6 @@
 package dev.mallard.testnet.game;
 
+import dev.mallard.fixture.Seeds;
 import dev.mallard.testnet.localnet.NodelessNetwork;
 import java.nio.file.Path;
 import java.util.Map;
@@ -23,9 +24,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ForgeryGameTest {
-  private static final long FIRST = Long.getLong("mallard.game.first", 7);
-  private static final long SEEDS = Long.getLong("mallard.game.seeds", 2);
-
   private final Map<String, Integer> counts = new TreeMap<>();
   @AutoClose private NodelessNetwork chains;
   @AutoClose private GameNetwork network;
@@ -42,7 +40,7 @@ final class ForgeryGameTest {
   }
 
   static LongStream seeds() {
-    return LongStream.range(FIRST, FIRST + SEEDS);
+    return Seeds.range(7, 2);
   }
 
   @ParameterizedTest(name = "seed {0}")
@@ -61,14 +59,13 @@ final class ForgeryGameTest {
                 "seed " + seed + ": " + failure.getMessage(),
                 trace.toString(),
                 game.describe(),
-                "Repeat it with: ./mvnw verify -Psystem -pl testnet -am -Dtest=ForgeryGameTest"
-                    + " -Dsurefire.failIfNoSpecifiedTests=false -DskipITs"
-                    + (" -Dmallard.game.first=" + seed + " -Dmallard.game.seeds=1"));
+                "Repeat it with: .ci/test ForgeryGameTest -Dmallard.seeds=1 -Dmallard.seed="
+                    + seed);
         // A long run shows each failure at once.
         System.out.println(report);
         throw new AssertionError(report, failure);
       }
     }
-    System.out.println(SEEDS == 1 ? trace : "seed " + seed + " has passed");
+    System.out.println(seeds().count() == 1 ? trace : "seed " + seed + " has passed");
   }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.app.Mallard;
 import dev.mallard.app.SendingCommand;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.fixture.Seeds;
 import dev.mallard.testnet.app.EvmStory;
 import dev.mallard.testnet.clients.AlgorandStory;
 import dev.mallard.testnet.repeat.Interrupter.Point;
@@ -40,7 +41,7 @@ import picocli.CommandLine.Model.CommandSpec;
  * of each family's {@link Story}.
  */
 final class RepeatedCommandsTest {
-  private static final long SEED = Long.getLong("mallard.repeat.seed", 1);
+  private static final long SEED = Seeds.one(1);
   private static final int SAMPLED_ONE_IN = 8;
   private static final int KILLS_MAX = 50;
   private static final List<Point> POINTS =

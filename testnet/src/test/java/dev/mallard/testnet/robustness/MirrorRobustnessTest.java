@@ -1,8 +1,8 @@
 package dev.mallard.testnet.robustness;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.fixture.Seeds;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,8 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("alone")
 final class MirrorRobustnessTest {
 
-  private static final long FIRST_SEED = Long.getLong("mallard.robustness.first", 1);
-  private static final int SEEDS = Integer.getInteger("mallard.robustness.seeds", 3);
   private static final int PARALLEL = Integer.getInteger("mallard.robustness.parallel", 3);
   private static final String ETCD = System.getProperty("mallard.robustness.etcd", "");
 
@@ -39,12 +37,10 @@ final class MirrorRobustnessTest {
   @Test
   void copySurvivesFaultsAndEqualsThePrimaryWhenPromoted(
       @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path temp) throws Exception {
-    assertTrue(SEEDS > 0, "there is a seed to run");
     Path etcd = ETCD.isEmpty() ? Cluster.builtEtcd() : Path.of(ETCD).toAbsolutePath();
     List<Future<?>> runs = new ArrayList<>();
     try (ExecutorService pool = Executors.newFixedThreadPool(PARALLEL)) {
-      for (int index = 0; index < SEEDS; index++) {
-        long seed = FIRST_SEED + index;
+      for (long seed : Seeds.range(1, 3).toArray()) {
         runs.add(
             pool.submit(() -> {
               run(seed, etcd, new NetworkFolder(temp.resolve("seed-" + seed)));

@@ -9,6 +9,7 @@ import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.chain.ledger.LedgerMessage;
+import dev.mallard.fixture.Seeds;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.List;
@@ -95,7 +96,7 @@ final class ReconcileTest extends TwoClusters {
   }
 
   static IntStream seeds() {
-    return IntStream.range(0, Integer.getInteger("mallard.seeds", 4));
+    return Seeds.range(0, 4).mapToInt(Math::toIntExact);
   }
 
   @ParameterizedTest

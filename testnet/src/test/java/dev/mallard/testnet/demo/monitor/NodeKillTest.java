@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.client.NodeFigures;
+import dev.mallard.fixture.Seeds;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
@@ -69,7 +70,7 @@ final class NodeKillTest {
   private static final String OBSERVER_STAKE = "1";
   private static final int KILLS = 6 * ROUNDS + 2;
   private static final int INSTANT_MILLIS_MAX = 2_500;
-  private static final long SEED = 20_261_123;
+  private static final long SEED = Seeds.one(20_261_123);
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   @TempDir private Path temp = Path.of("");

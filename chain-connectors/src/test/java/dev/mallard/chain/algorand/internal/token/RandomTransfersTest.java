@@ -21,6 +21,7 @@ import dev.mallard.chain.algorand.internal.token.TokenModel.Stage;
 import dev.mallard.chain.algorand.internal.token.TokenModel.Transfer;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.fixture.Seeds;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -99,8 +100,7 @@ class RandomTransfersTest {
   }
 
   static LongStream seeds() {
-    long first = Long.getLong("mallard.seed", 1);
-    return LongStream.range(first, first + Long.getLong("mallard.seeds", 2));
+    return Seeds.range(1, 2);
   }
 
   @ParameterizedTest(name = "seed {0}")

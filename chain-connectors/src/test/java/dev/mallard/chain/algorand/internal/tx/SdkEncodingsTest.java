@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.fixture.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ import tools.jackson.databind.node.ArrayNode;
  * other cases.
  */
 final class SdkEncodingsTest {
-  private static final long SEED = Long.getLong("mallard.seed", 1);
+  private static final long SEED = Seeds.one(1);
   private static final int CASES = 100;
   private static final JsonMapper JSON = new JsonMapper();
 
