@@ -64,6 +64,7 @@ final class ReleasedNodesTest {
   @ParameterizedTest
   @MethodSource("olderReleases")
   @Tag("daily")
+  @Tag("old-release")
   void olderNodesRelayThemToo(ReleasedProgram release, @TempDir Path temp) throws Exception {
     relayWith(release, temp);
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.MessageId;
+import dev.mallard.fixture.Seeds;
 import dev.mallard.testnet.upgrade.ReleasedProgram;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import tools.jackson.databind.JsonNode;
  */
 @Tag("system")
 @Tag("daily")
+@Tag("old-release")
 final class ReleasedIndexTest {
   private static final ReleasedProgram RELEASE = ReleasedProgram.V0_3_0;
 
@@ -45,7 +47,7 @@ final class ReleasedIndexTest {
         auditor.await(peer + " is ready", () -> peer.equals(node) || isReady(peer));
       }
       MessageId missed = users.send(bridge.chains.getLast(), Users.Kind.PAID);
-      List<Users.Order> orders = users.everyKind(new Random(1));
+      List<Users.Order> orders = users.everyKind(new Random(Seeds.one(1)));
       // The second chain has only a node of 0.3.0, which can fail to report a retry to any peer.
       orders.remove(new Users.Order(bridge.chains.getFirst(), Users.Kind.RETRIED));
       users.send(orders);

@@ -11,23 +11,22 @@ import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.testnet.localnet.process.Checkout;
 import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.jar.JarEntry;
-import java.util.jar.JarFile;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.Type;
 import org.web3j.abi.datatypes.generated.Uint64;
 import org.web3j.abi.datatypes.generated.Uint96;
 
 /**
- * Deploys released versions of the contracts from jars in the test fixtures: version 1 (release
- * 0.1.0), 2.0 (release 0.2.0) and 2.1 (release 0.3.0). It can also deploy the current version.
+ * Deploys released versions of the contracts from their bytecode in the test fixtures: version 1
+ * (release 0.1.0), 2.0 (release 0.2.0) and 2.1 (release 0.3.0). It can also deploy the current
+ * version.
  */
 public final class ReleasedContracts {
   /** The contracts version that release 0.2.0 deploys. */
@@ -36,14 +35,8 @@ public final class ReleasedContracts {
   /** The contracts version that release 0.3.0 deploys. */
   public static final ContractsVersion VERSION_2_1 = new ContractsVersion(2, 1);
 
-  private static final Map<ContractsVersion, String> JARS =
-      Map.of(
-          ContractsVersion.UNVERSIONED,
-          "1b2c32ae/contracts-abi-0.1.0-SNAPSHOT.jar",
-          VERSION_2_0,
-          "46f7d67f/contracts-abi-0.2.0.jar",
-          VERSION_2_1,
-          "01c387d3/contracts-abi-0.3.0.jar");
+  private static final Map<ContractsVersion, String> RELEASES =
+      Map.of(ContractsVersion.UNVERSIONED, "0.1.0", VERSION_2_0, "0.2.0", VERSION_2_1, "0.3.0");
   private static final List<Class<?>> WRAPPERS =
       List.of(Outbox.class, Inbox.class, StakeRegistry.class, TokenBridge.class);
 
@@ -109,18 +102,11 @@ public final class ReleasedContracts {
 
   /** Returns a contract's creation code in hex, for a released version or the current one. */
   public static String binary(ContractsVersion version, Class<?> wrapper) throws IOException {
-    URL[] jar = version.isOutdated() ? new URL[] {jarOf(version).toUri().toURL()} : new URL[0];
-    try (URLClassLoader release =
-        new URLClassLoader(jar, ReleasedContracts.class.getClassLoader()) {
-          @Override
-          protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            return name.startsWith("dev.mallard.")
-                ? findClass(name)
-                : super.loadClass(name, resolve);
-          }
-        }) {
-      Class<?> chosen = version.isOutdated() ? release.loadClass(wrapper.getName()) : wrapper;
-      return (String) chosen.getField("BINARY").get(null);
+    if (version.isOutdated()) {
+      return resource(version, "prague/" + wrapper.getSimpleName() + ".bin");
+    }
+    try {
+      return (String) wrapper.getField("BINARY").get(null);
     } catch (ReflectiveOperationException missing) {
       throw new IOException("no code of " + wrapper.getSimpleName(), missing);
     }
@@ -142,18 +128,16 @@ public final class ReleasedContracts {
   }
 
   private static String resource(ContractsVersion version, String name) throws IOException {
-    try (JarFile jar = new JarFile(jarOf(version).toFile())) {
-      JarEntry entry = jar.getJarEntry("dev/mallard/contracts/" + name);
-      if (entry == null) {
-        throw new IOException(jar.getName() + " lacks " + name);
-      }
-      return new String(jar.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8);
+    try (FileSystem zip = FileSystems.newFileSystem(fixture(version))) {
+      return Files.readString(zip.getPath(name));
     }
   }
 
-  private static Path jarOf(ContractsVersion version) throws IOException {
-    String jar = Objects.requireNonNull(JARS.get(version), "no release has contracts " + version);
-    return Checkout.find("testnet/src/test/fixtures/" + jar).orElseThrow();
+  /** Returns the archive with the bytecode of a released version. */
+  public static Path fixture(ContractsVersion version) {
+    String release =
+        Objects.requireNonNull(RELEASES.get(version), "no release has contracts " + version);
+    return Checkout.find("testnet/src/test/fixtures/contracts-" + release + ".zip").orElseThrow();
   }
 
   /** Returns version 1 if {@code major} is 1, and the current version otherwise. */

@@ -55,6 +55,7 @@ final class MirrorUpgradeTest {
    */
   @Test
   @Tag("daily")
+  @Tag("old-release")
   void theFormatSwitchesAfterTheLastNodeAndLostPayloadsAreRecovered(@TempDir Path temp)
       throws Exception {
     NetworkFolder folder = new NetworkFolder(temp);
@@ -90,6 +91,7 @@ final class MirrorUpgradeTest {
   @ParameterizedTest
   @MethodSource("olderReleases")
   @Tag("daily")
+  @Tag("old-release")
   void olderAndCurrentNodesShareALedgerOfDigests(ReleasedProgram release, @TempDir Path temp)
       throws Exception {
     shareALedgerOfDigests(release, temp);

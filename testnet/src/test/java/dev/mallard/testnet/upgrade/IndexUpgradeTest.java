@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.fixture.Seeds;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.index.MessageIndex;
@@ -22,7 +23,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the message index with that of release 0.2.0, which has rows for each message. */
@@ -34,11 +34,13 @@ final class IndexUpgradeTest {
   @TempDir Path temp;
 
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, Long.getLong("mallard.index.seeds", 1));
+    return Seeds.range(1, 1);
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("daily")
+  @Tag("old-release")
   void anUpgradedIndexRespondsAsTheReleaseDoes(long seed) throws Exception {
     List<String> expected = runRelease(temp.resolve("released"), seed, FEW, 0, 200);
     Path upgraded = temp.resolve("upgraded");
@@ -51,6 +53,8 @@ final class IndexUpgradeTest {
   }
 
   @Test
+  @Tag("daily")
+  @Tag("old-release")
   void theMessagesFromBeforeAndDuringARollbackAreKept() throws Exception {
     Path steady = temp.resolve("steady");
     Path rolledBack = temp.resolve("rolled-back");
@@ -66,6 +70,8 @@ final class IndexUpgradeTest {
   }
 
   @Test
+  @Tag("daily")
+  @Tag("old-release")
   void unlikeTheReleaseItWithholdsTheReceiptOfAFailureWhoseResponseNeedsARetry() throws Exception {
     Path reported = temp.resolve("reported.txt");
     ReleasedProgram.V0_2_0.runClass(
@@ -76,9 +82,25 @@ final class IndexUpgradeTest {
         List.of("EXECUTED"), IndexScript.UnhandledResponses.reported(temp.resolve("current")));
   }
 
+  @Test
+  void backfilledMessagesSurviveARollback() throws Exception {
+    rollBackAfterABackfill(ReleasedProgram.NEWEST);
+  }
+
+  static List<ReleasedProgram> olderReleases() {
+    return ReleasedProgram.olderFrom(ReleasedProgram.V0_3_0);
+  }
+
   @ParameterizedTest
-  @EnumSource(from = "V0_3_0")
-  void backfilledMessagesSurviveARollback(ReleasedProgram release) throws Exception {
+  @MethodSource("olderReleases")
+  @Tag("daily")
+  @Tag("old-release")
+  void backfilledMessagesSurviveARollbackToAnOlderRelease(ReleasedProgram release)
+      throws Exception {
+    rollBackAfterABackfill(release);
+  }
+
+  private void rollBackAfterABackfill(ReleasedProgram release) throws Exception {
     StreamId stream = StreamId.parse("3-1");
     Path steady = temp.resolve("steady");
     Path rolledBack = temp.resolve("rolled-back");

@@ -12,18 +12,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
 /**
- * The {@code mallard} command of a past release. Its jars are built from git history, unless they
- * are committed as test fixtures.
+ * The {@code mallard} command of a past release. Its jars are built from git history. A system test
+ * that runs a release other than {@link #NEWEST} needs the tag "old-release".
  */
 public enum ReleasedProgram {
-  V0_1_0("1b2c32ae", "0.1.0-SNAPSHOT", 9, "1.0"),
-  V0_2_0("46f7d67f", "0.2.0", 12, "2.0"),
-  V0_3_0("01c387d3", "0.3.0", 12, "2.1"),
+  V0_1_0("1b2c32ae745b8fec4b3ecd12e40d5cf389f6e982", "0.1.0-SNAPSHOT", 9, "1.0"),
+  V0_2_0("46f7d67fa0feb12e73cf3ff493feba75f7566491", "0.2.0", 12, "2.0"),
+  V0_3_0("01c387d32f48bee29055e6aa5538b36c3fadbc88", "0.3.0", 12, "2.1"),
   V0_4_0("f25eae4b487508d66b48da9d4150c54586519593", "0.4.0", 13, "2.2");
 
   /** The release whose upgrade tests run on every push. */
@@ -51,10 +50,6 @@ public enum ReleasedProgram {
    * before it starts a network or a timeout.
    */
   public Path ensureBuilt() throws IOException {
-    Optional<Path> committed = Checkout.find("testnet/src/test/fixtures/" + commit);
-    if (committed.isPresent()) {
-      return committed.get();
-    }
     String script = Checkout.find(".mvn/build-release.sh").orElseThrow().toString();
     return Path.of(CommandResult.run(List.of(script, commit)).orThrow().lines().toList().getLast());
   }

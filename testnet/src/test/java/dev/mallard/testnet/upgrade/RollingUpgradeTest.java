@@ -75,6 +75,7 @@ final class RollingUpgradeTest {
   @ParameterizedTest
   @MethodSource("olderReleases")
   @Tag("daily")
+  @Tag("old-release")
   void olderReleasesUpgradeDirectly(ReleasedProgram release) throws Exception {
     upgradeFrom(release);
   }
