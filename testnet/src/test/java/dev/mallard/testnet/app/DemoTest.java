@@ -56,7 +56,6 @@ final class DemoTest {
   }
 
   @Test
-  @Tag("daily")
   @Tag("alone")
   void aWatcherBoundsTheLossFromAForgery() {
     TestCli.assertContains(

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
  */
 @Tag("system")
 @Tag("daily")
+@Tag("root")
 final class ImageTest extends InstallationTestBase {
   private static final String CONTAINER = "mallard";
 

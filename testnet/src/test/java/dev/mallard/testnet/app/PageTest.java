@@ -19,6 +19,25 @@ final class PageTest {
   @TempDir private Path temp = Path.of("");
 
   @Test
+  void transfersCrossRealNodes() throws Exception {
+    BrowserTests tests = new BrowserTests(temp);
+    String[] command = {
+      "node",
+      "--test",
+      "--test-reporter=tap",
+      "--test-name-pattern=move both ways",
+      "test/page.test.mjs"
+    };
+    try {
+      TestCli.run("testnet", "up", "--stakes", "1/1", "--dir", network());
+      String output = tests.run(Map.of("MALLARD_NETWORK", network()), command);
+      assertTrue(output.contains("# pass 1\n"), output);
+    } finally {
+      TestCli.run("testnet", "down", "--dir", network());
+    }
+  }
+
+  @Test
   @Tag("daily")
   void tokensMoveInABrowser() throws Exception {
     BrowserTests tests = new BrowserTests(temp);

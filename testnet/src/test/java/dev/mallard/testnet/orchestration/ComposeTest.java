@@ -29,6 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Tag("system")
 @Tag("daily")
+@Tag("root")
 final class ComposeTest {
   private static final Path FOLDER = Tools.PACKAGE.resolve("compose");
   private static final String IMAGE = "NODE_IMAGE=mallard";

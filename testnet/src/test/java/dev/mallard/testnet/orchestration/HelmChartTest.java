@@ -26,6 +26,7 @@ import tools.jackson.databind.JsonNode;
 /** Installs the chart with Helm on a real control plane, and runs the pods that result. */
 @Tag("system")
 @Tag("daily")
+@Tag("root")
 final class HelmChartTest {
   private static final String CORE = ControlPlane.CORE;
 
