@@ -176,7 +176,7 @@ final class ForgedValuesTest {
   @Test
   void aHolderIsWarnedWhileTheSourceIsAheadOfTheForgers() throws Exception {
     forge(List.of(dust()));
-    bridge.run("claim").expect(0, "chain 71 has accepted entries that the RPC of chain 72");
+    bridge.run("claim").expect(0, "that chain 71 executed did not match what chain 72 sent");
   }
 
   @Test
@@ -262,7 +262,7 @@ final class ForgedValuesTest {
     }
     assertEquals(1, kept);
     assertFalse(bridge.run("claim").expect(0).text().contains("The refund of"));
-    String warning = "chain 72 has accepted entries that the RPC of chain 71 does not show";
+    String warning = "that chain 72 executed did not match what chain 71 sent";
     bridge.deliver(id).expect(0, warning, "was already delivered: expired");
     bridge.run("claim " + id).expect(0, warning);
     bridge.run("retry " + id).expect(1, warning);

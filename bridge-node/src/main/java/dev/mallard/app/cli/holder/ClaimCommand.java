@@ -6,7 +6,6 @@ import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.bridge.claim.ClaimChains;
 import dev.mallard.bridge.claim.Claimables;
-import dev.mallard.bridge.claim.ForgeryWarnings;
 import dev.mallard.chain.MessageId;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.claim.Claimable;

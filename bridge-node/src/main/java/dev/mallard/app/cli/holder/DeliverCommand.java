@@ -5,7 +5,6 @@ import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.NodeUrlOptions;
 import dev.mallard.app.cli.TransactionOptions;
-import dev.mallard.bridge.claim.ForgeryWarnings;
 import dev.mallard.chain.MessageId;
 import dev.mallard.client.NodeApi;
 import dev.mallard.family.Deployment;

@@ -6,7 +6,6 @@ import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.NodeUrlOptions;
-import dev.mallard.bridge.claim.ForgeryWarnings;
 import dev.mallard.bridge.message.MessageTrace;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
@@ -70,6 +69,7 @@ public final class MessageCommand extends BaseCommand {
             + " explorer or /v1/messages?tx=; for a transfer, also `mallard transfer --follow`");
     MessageId id = messageId(text);
     Map<String, NodeApi> apis = nodes.nodesByName(bridge.folder());
+    warnOfForgeries(id);
     Optional<MessageLifecycle> reported = MessageLifecycle.read(apis, id.toString());
     if (reported.isPresent()) {
       if (!reported.get().isUnknownToNodes() || !tryChains(id)) {
@@ -103,6 +103,15 @@ public final class MessageCommand extends BaseCommand {
             GatewayOutcome.NONE.toJson(id),
             Settlement.NONE));
     return ExitCode.FAILED;
+  }
+
+  /** An unusable chain file must not hide the nodes' report. */
+  private void warnOfForgeries(MessageId id) {
+    try {
+      ForgeryWarnings.about(id, openChains(), bridge.findDescriptors()).forEach(this::warn);
+    } catch (IOException unusable) {
+      warn("the chains were not checked for a forgery: " + unusable.getMessage());
+    }
   }
 
   /** Returns the nodes' responses, and warns of each node that cannot be asked. */
@@ -212,7 +221,6 @@ public final class MessageCommand extends BaseCommand {
     if (trace == null) {
       return false;
     }
-    ForgeryWarnings.among(openChains(), List.of(source, destination)).forEach(this::warn);
     Optional<Arrival> executed =
         trace.arrival().found().filter(arrived -> arrived.outcome() == Outcome.EXECUTED);
     GatewayOutcome gateway =

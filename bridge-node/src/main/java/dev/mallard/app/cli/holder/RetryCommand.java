@@ -5,7 +5,6 @@ import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.bridge.claim.ClaimChains;
-import dev.mallard.bridge.claim.ForgeryWarnings;
 import dev.mallard.bridge.claim.MessageRetry;
 import dev.mallard.chain.MessageId;
 import dev.mallard.family.model.Plan;

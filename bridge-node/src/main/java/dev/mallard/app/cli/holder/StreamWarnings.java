@@ -3,14 +3,11 @@ package dev.mallard.app.cli.holder;
 import dev.mallard.app.cli.HaltReports;
 import dev.mallard.bridge.audit.StreamCheck;
 import dev.mallard.bridge.guide.OverdueSearch;
-import dev.mallard.chain.Printable;
 import dev.mallard.family.Chains;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.chain.ChainNames;
 import dev.mallard.family.model.audit.StreamFault;
 import dev.mallard.family.model.guide.Quote.Warning;
 import dev.mallard.stake.StreamId;
-import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,16 +15,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * Checks the streams in both directions between two chains for faults, before a command sends
  * tokens from one to the other. An instance is for a single use.
  */
 final class StreamWarnings {
+  static final String DIVERGENCE = "a reorg or a forgery";
+
   /**
    * The timeout for all checks together. It is long because finding the last delivery of an idle
    * stream may take many log queries.
@@ -35,7 +30,6 @@ final class StreamWarnings {
   private static final Duration CHAINS_TIMEOUT = Duration.ofSeconds(30);
 
   private static final String UNCHECKED = "stream-unchecked";
-  private static final String DIVERGENCE = "a reorg or a forgery";
 
   private final StreamId outgoing;
   private final boolean isDeposit;
@@ -90,44 +84,18 @@ final class StreamWarnings {
 
   /** Runs the checks concurrently. A check that fails or times out yields a non-fatal warning. */
   List<Warning> collect(Checks checks, HaltReports halts) throws InterruptedIOException {
-    long deadline = System.nanoTime() + timeout.toNanos();
-    FutureTask<Optional<Warning>> overdue = start(checks.overdue());
-    FutureTask<Optional<StreamFault>> forward = start(checks.forward());
-    FutureTask<Optional<StreamFault>> reverse = start(checks.reverse());
-    await(outgoing, "overdue messages", overdue, deadline).ifPresent(warnings::add);
-    await(outgoing, DIVERGENCE, forward, deadline).ifPresent(this::addDivergence);
-    await(outgoing.reverse(), DIVERGENCE, reverse, deadline).ifPresent(this::addDivergence);
+    TimedChecks timed = new TimedChecks(timeout, this::addUnchecked);
+    var overdue = timed.start(outgoing, "overdue messages", checks.overdue());
+    var forward = timed.start(outgoing, DIVERGENCE, checks.forward());
+    var reverse = timed.start(outgoing.reverse(), DIVERGENCE, checks.reverse());
+    timed.await(overdue).ifPresent(warnings::add);
+    timed.await(forward).ifPresent(this::addDivergence);
+    timed.await(reverse).ifPresent(this::addDivergence);
     halts.faults().forEach(this::addHalt);
     for (String failure : halts.failures()) {
       warnings.add(new Warning(UNCHECKED, sentence(failure), "Check --node or --config.", false));
     }
     return warnings;
-  }
-
-  private static <T> FutureTask<T> start(Callable<T> check) {
-    FutureTask<T> task = new FutureTask<>(ChainNames.inherit(check));
-    Thread.startVirtualThread(task);
-    return task;
-  }
-
-  private <T> Optional<T> await(
-      StreamId stream, String subject, FutureTask<Optional<T>> check, long deadline)
-      throws InterruptedIOException {
-    try {
-      return check.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-    } catch (TimeoutException slow) {
-      unchecked(stream, subject, "the RPCs took over " + timeout.toSeconds() + " s");
-    } catch (ExecutionException failed) {
-      Throwable cause = failed.getCause();
-      String reason = String.valueOf(cause instanceof IOException ? cause.getMessage() : cause);
-      unchecked(stream, subject, Printable.of(reason));
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted");
-    } finally {
-      check.cancel(true);
-    }
-    return Optional.empty();
   }
 
   private void addDivergence(StreamFault fault) {
@@ -151,11 +119,11 @@ final class StreamWarnings {
         : "Tokens and refunds may never come back. ";
   }
 
-  private void unchecked(StreamId stream, String subject, String reason) {
+  private void addUnchecked(String explanation) {
     warnings.add(
         new Warning(
             UNCHECKED,
-            sentence("stream " + stream + " was not checked for " + subject + ": " + reason),
+            sentence(explanation),
             "Run `mallard audit` before you send a large amount.",
             false));
   }
