@@ -92,6 +92,12 @@ final class RecoverRunTest {
         "cancel 1",
         "Permanent: the signers are slashed");
     assertContains(TestCli.runFailing(words("recover run" + admin)), "no terminal");
+    String export =
+        " --export " + exports + " --account " + HolderChains.address(HolderChains.ADMIN);
+    String output = TestCli.output(words("recover run --yes --confirm slash" + export));
+    assertContains(output, "\"slash\" on chain 72 was left out: any account can take it");
+    // A Safe's first exported step ends the command.
+    assertTrue(output.indexOf("\"slash\"") < output.indexOf("\"pause\""), output);
     assertFalse(origin.bridge.isPaused(source.id).send());
 
     assertContains(
@@ -101,11 +107,6 @@ final class RecoverRunTest {
     assertTrue(origin.bridge.isPaused(source.id).send());
     assertTrue(origin.outbox.isUnderNotice(source.id).send());
     assertEquals(tokens(1), escrow());
-    String export =
-        " --export " + exports + " --account " + HolderChains.address(HolderChains.OTHER);
-    assertContains(
-        TestCli.output(words("recover run --yes --confirm slash" + export)),
-        "\"slash\" on chain 72 was left out: any account can take it");
     assertFalse(isSlashed());
 
     bridge

@@ -105,8 +105,8 @@ public final class RecoverRunCommand extends BaseCommand {
     }
     try {
       RecoveryRound last =
-          new UnattendedRecovery(options, permissions)
-              .run(routes, Duration.ofSeconds(intervalSeconds));
+          new UnattendedRecovery(options, permissions, Duration.ofSeconds(intervalSeconds))
+              .run(routes);
       requireStream(last);
       tell("No stream needs a recovery.");
       printReport(last);

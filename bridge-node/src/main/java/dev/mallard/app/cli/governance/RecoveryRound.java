@@ -111,6 +111,9 @@ final class RecoveryRound {
   }
 
   void run(List<Route> routes) {
+    if (options.isExporting()) {
+      routes.forEach(this::skipStepsOfAnyAccount);
+    }
     for (Route route : routes) {
       finishEarlierRuns(route.destination());
       finishEarlierRuns(route.source());
@@ -123,6 +126,26 @@ final class RecoveryRound {
     if (permissions.isProtectiveOnly()) {
       statuses.forEach(this::keepPaused);
     }
+  }
+
+  /** The first exported step ends the command, so the user must learn of these steps before it. */
+  private void skipStepsOfAnyAccount(Route route) {
+    try {
+      StreamStatus.read(chains, route, permissions.evidence()).stream()
+          .flatMap(status -> status.steps().stream())
+          .filter(step -> step.action().actor() == Actor.ANY_ACCOUNT && isWanted(step))
+          .forEach(this::skipInExport);
+    } catch (IOException | RuntimeException failure) {
+      fail("the steps of " + route.name() + " could not be listed", failure);
+    }
+  }
+
+  /** A Safe signs only for its roles, and may not exist on the other chain. */
+  private void skipInExport(RecoveryStep step) {
+    skip(
+        step,
+        "any account can take it, so also run this with --key instead of --export and --account"
+            + (step.action() == Action.DELIVER ? ", and with --node" : ""));
   }
 
   /**
@@ -234,8 +257,7 @@ final class RecoveryRound {
       return true;
     }
     if (options.isExporting()) {
-      // A Safe signs only for its roles, and may not exist on the other chain.
-      skip(step, "any account can take it, so run this again with --key");
+      skipInExport(step);
     } else if (!planner.canPay()) {
       skip(step, "this account has no funds there");
     } else if (step.action() == Action.DELIVER && permissions.nodes().isEmpty()) {

@@ -27,15 +27,18 @@ final class UnattendedRecovery {
   private final Runner runner = Runner.current().orElseThrow();
   private final TransactionOptions options;
   private final RecoveryRound.Permissions permissions;
+  private final Duration interval;
   private List<String> printed = List.of();
 
-  UnattendedRecovery(TransactionOptions options, RecoveryRound.Permissions permissions) {
+  UnattendedRecovery(
+      TransactionOptions options, RecoveryRound.Permissions permissions, Duration interval) {
     this.options = options;
     this.permissions = permissions;
+    this.interval = interval;
   }
 
   /** Returns the first round in which no stream needs a recovery, and none is paused. */
-  RecoveryRound run(List<Route> routes, Duration interval) throws InterruptedException {
+  RecoveryRound run(List<Route> routes) throws InterruptedException {
     while (true) {
       Optional<RecoveryRound> round = attempt(ROUND, one -> one.run(routes));
       if (round.isEmpty()) {
@@ -90,7 +93,7 @@ final class UnattendedRecovery {
     }
     for (StreamStatus status : round.statuses()) {
       for (RecoveryStep step : Runbook.urgent(status.facts(), status.steps())) {
-        if (!step.awaitsOnlyTheDelay()) {
+        if (!step.awaitsOnlyTheDelay(interval.plus(ROUND.limit()))) {
           options.warn("a person must act: " + StepText.of(step, status.facts()).text());
         }
       }

@@ -1,6 +1,7 @@
 package dev.mallard.family.model.recover;
 
 import dev.mallard.stake.RsmId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -167,13 +168,15 @@ public record RecoveryStep(
   /**
    * Returns whether a council has approved this protective step early enough, so that an unattended
    * run can execute it after the council's delay.
+   *
+   * @param margin how long that run may take to notice the delay's end and to execute the step
    */
-  public boolean awaitsOnlyTheDelay() {
+  public boolean awaitsOnlyTheDelay(Duration margin) {
     return action.isProtective()
         && proposal
             .filter(approved -> !approved.isReady())
             .flatMap(RecoverySide.Proposal::readyAt)
-            .filter(ready -> deadline.filter(ready::isBefore).isPresent())
+            .filter(ready -> deadline.filter(ready.plus(margin)::isBefore).isPresent())
             .isPresent();
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.family.model.recover.RecoveryStep.Action;
 import dev.mallard.stake.RsmId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -17,11 +18,11 @@ final class RecoveryStepTest {
 
   @ParameterizedTest
   @CsvSource({
-    "PROLONG, 99, false, true",
-    "PROLONG, 100, false, false",
+    "PROLONG, 89, false, true",
+    "PROLONG, 90, false, false",
     "PROLONG, , false, false",
-    "PROLONG, 99, true, false",
-    "CANCEL, 99, false, false"
+    "PROLONG, 89, true, false",
+    "CANCEL, 89, false, false"
   })
   void onlyAProtectiveStepThatIsApprovedInTimeAwaitsTheDelay(
       Action action, Long readyAt, boolean isReady, boolean expected) {
@@ -40,6 +41,6 @@ final class RecoveryStepTest {
             Optional.of(proposal),
             OptionalLong.empty());
 
-    assertEquals(expected, step.awaitsOnlyTheDelay());
+    assertEquals(expected, step.awaitsOnlyTheDelay(Duration.ofSeconds(10)));
   }
 }
