@@ -18,9 +18,12 @@ public final class ScriptChecks {
             counts.crossings(),
             counts.resends());
     boolean held = counts.isParsimonious() && counts.count() > 0;
-    boolean hasEachCrossed =
-        counts.count() > 0 && counts.crossings() + counts.resends() >= counts.count();
-    if (!held && hasEachCrossed && phase.starvation().isPresent()) {
+    // A resend can replace a starved node's first transmission, but nothing repeats a first one.
+    boolean differsOnlyByResends =
+        counts.count() > 0
+            && counts.crossings() <= counts.count()
+            && counts.crossings() + counts.resends() >= counts.count();
+    if (!held && differsOnlyByResends && phase.starvation().isPresent()) {
       return new Check(
           "in the fault-free phase bundles were resent only because the machine is overloaded",
           true,

@@ -187,7 +187,7 @@ final class ChecksTest {
   }
 
   @Test
-  void aStarvedNodeExplainsAResendButNoMissingCrossing() {
+  void aStarvedNodeExplainsAResendButNoMissingOrRepeatedCrossing() {
     var starved =
         Optional.of(new Starvation("node-1", Duration.ofMillis(900), Duration.ofSeconds(1)));
 
@@ -197,7 +197,12 @@ final class ChecksTest {
     assertEquals(
         "3 bundles, 3 crossings, 1 resends; node-1 waited 0.9 s of 1.0 s for a processor",
         resent.detail());
-    for (BundleCounts counts : List.of(new BundleCounts(3, 2, 0), BundleCounts.NONE)) {
+    for (BundleCounts counts :
+        List.of(
+            new BundleCounts(3, 2, 0),
+            new BundleCounts(3, 4, 0),
+            new BundleCounts(3, 4, 1),
+            BundleCounts.NONE)) {
       assertFalse(ScriptChecks.crossedOnce(new FaultFreePhase(counts, starved)).held());
     }
   }
