@@ -26,23 +26,32 @@ public final class CacheBuilder {
    * each jar on its class path with the first folder's jar of the same name, if there is one.
    */
   public static void main(String[] args) throws IOException, InterruptedException {
-    Path jars = Path.of(args[0]);
-    Path output = Path.of(args[1]);
+    List<String> classPath =
+        List.of(System.getProperty("java.class.path", "").split(File.pathSeparator, -1));
+    var _ =
+        build(classPath, Path.of(args[0]), Path.of(args[1]), List.of(args).subList(2, args.length));
+  }
+
+  /** Like {@link #main}, for any class path. Returns the class path that goes with the caches. */
+  public static List<String> build(
+      List<String> original, Path jars, Path output, List<String> names)
+      throws IOException, InterruptedException {
     List<String> classPath = new ArrayList<>();
     List<URL> urls = new ArrayList<>();
-    for (String entry : System.getProperty("java.class.path", "").split(File.pathSeparator, -1)) {
+    for (String entry : original) {
       Path jar = CacheableJar.of(Path.of(entry), jars);
       classPath.add(jar.toString());
       urls.add(jar.toUri().toURL());
     }
     try (var loader =
         new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
-      for (String name : List.of(args).subList(2, args.length)) {
+      for (String name : names) {
         Path list = Files.write(output.resolve("classes.tmp"), recorded(name).forJvm(loader));
         dump(classPath, list, output.resolve(name + ".aot"));
         Files.delete(list);
       }
     }
+    return classPath;
   }
 
   private static ClassList recorded(String names) throws IOException {

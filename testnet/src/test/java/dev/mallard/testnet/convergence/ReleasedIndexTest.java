@@ -31,6 +31,7 @@ final class ReleasedIndexTest {
   @Test
   void itsGapsAreFilledAndTheNodeRelaysAmongReleasedPeers(
       @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path temp) throws IOException {
+    RELEASE.ensureBuilt();
     try (TwoChains bridge = new TwoChains(temp);
         Auditor auditor = new Auditor(bridge)) {
       bridge.startAnvils();

@@ -58,6 +58,7 @@ final class MirrorUpgradeTest {
   @Tag("old-release")
   void theFormatSwitchesAfterTheLastNodeAndLostPayloadsAreRecovered(@TempDir Path temp)
       throws Exception {
+    ReleasedProgram.V0_1_0.ensureBuilt();
     NetworkFolder folder = new NetworkFolder(temp);
     int port = FreePorts.range(4 * Site.HOST_PORTS);
     try (Site primary = new Site(folder, 1, 3, port);

@@ -88,7 +88,10 @@ public enum ReleasedProgram {
 
   /** Returns the command line that runs this release with the given arguments. */
   public List<String> command(String... arguments) throws IOException {
-    return javaCommand(classPath(), "dev.mallard.testnet.app.MallardTestnet", List.of(arguments));
+    return javaCommand(
+        List.of("@" + ReleasedLauncher.arguments(classPath())),
+        "dev.mallard.testnet.app.MallardTestnet",
+        List.of(arguments));
   }
 
   /**
@@ -99,46 +102,46 @@ public enum ReleasedProgram {
     CommandResult done =
         CommandResult.run(
             javaCommand(
-                classPath() + File.pathSeparator + tests,
+                List.of(
+                    "--enable-native-access=ALL-UNNAMED",
+                    "-XX:+UseSerialGC",
+                    "-cp",
+                    String.join(File.pathSeparator, classPath()) + File.pathSeparator + tests),
                 main.getName(),
                 Stream.of(arguments).map(String::valueOf).toList()));
     assertTrue(done.isSuccess(), done::output);
   }
 
-  private static List<String> javaCommand(String classPath, String main, List<String> arguments)
-      throws IOException {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--enable-native-access=ALL-UNNAMED",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Dmallard.home=" + Checkout.home(),
-                "-cp",
-                classPath,
-                main));
+  private static List<String> javaCommand(
+      List<String> options, String main, List<String> arguments) {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(options);
+    command.addAll(List.of("-XX:TieredStopAtLevel=1", main));
     command.addAll(arguments);
     return command;
   }
 
-  private String classPath() throws IOException {
-    List<String> entries = new ArrayList<>();
-    try (Stream<Path> jars = Files.list(ensureBuilt())) {
-      jars.forEach(jar -> entries.add(jar.toString()));
+  private static List<String> jarsIn(Path folder) throws IOException {
+    try (Stream<Path> jars = Files.list(folder)) {
+      return jars.map(Path::toString).sorted().toList();
     }
+  }
+
+  private List<String> classPath() throws IOException {
+    List<String> entries = new ArrayList<>(jarsIn(ensureBuilt()));
     // Releases before 0.3.0 need their own Vert.x version, because they implement a transport SPI
     // that differs in the current one.
     boolean needsOldVertx = compareTo(V0_3_0) < 0;
     if (needsOldVertx) {
-      entries.add(Checkout.find("testnet/target/released-vertx").orElseThrow() + "/*");
+      entries.addAll(jarsIn(Checkout.find("testnet/target/released-vertx").orElseThrow()));
     }
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
       if (isThirdParty(entry) && !(needsOldVertx && entry.contains("/io/vertx/"))) {
         entries.add(entry);
       }
     }
-    return String.join(File.pathSeparator, entries);
+    return entries;
   }
 
   private static boolean isThirdParty(String entry) throws IOException {
