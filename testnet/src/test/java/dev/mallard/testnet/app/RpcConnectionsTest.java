@@ -10,6 +10,7 @@ import dev.mallard.chain.http.CaFile;
 import dev.mallard.client.NodeApi;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.fixture.ScriptedServer;
+import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.mirror.CertificateAuthority;
 import dev.mallard.testnet.signer.FakeSigner;
@@ -19,6 +20,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.security.SecureRandom;
 import java.security.cert.Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,10 +77,16 @@ final class RpcConnectionsTest {
   private static ProcessBuilder mallard(String arguments, Path log, String... jvmOptions) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    // The launcher's arguments shorten the start, but also spare a node its temporary folder.
+    String launcher = System.getProperty("mallard.args", "");
+    command.addAll(
+        launcher.isEmpty() || List.of(jvmOptions).contains(unwritableTemporaryFolder())
+            ? List.of("-cp", System.getProperty("java.class.path"))
+            : List.of("@" + launcher));
     command.addAll(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
     command.addAll(List.of("-Djdk.net.hosts.file=hosts", "-Duser.home=" + folder));
     command.addAll(List.of(jvmOptions));
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), Mallard.class.getName()));
+    command.add(Mallard.class.getName());
     command.addAll(List.of(arguments.split(" ", -1)));
     return new ProcessBuilder(command)
         .directory(folder.toFile())
@@ -203,6 +211,9 @@ final class RpcConnectionsTest {
     String own = chain.file().withRpc(URI.create(url)).toToml();
     Files.writeString(folder.resolve("own.toml"), own);
     Files.writeString(folder.resolve("remote.toml"), own.replace("id = 31441", "id = 31442"));
+    // A keystore with a low scrypt cost saves seconds in each command that opens it.
+    SecureRandom random = new SecureRandom();
+    ValidatorKeys.generate(random).save(Files.createDirectories(folder.resolve(name)), random);
     List<Integer> ports = FreePorts.pick(2);
     run(
         0,
@@ -275,9 +286,13 @@ final class RpcConnectionsTest {
         "run --config " + config + " --set api.port=" + port,
         log,
         new NodeApi("http://127.0.0.1:" + port)::isLive,
-        // Not even root can write below a regular file.
-        "-Djava.io.tmpdir=" + folder.resolve("hosts/tmp"));
+        unwritableTemporaryFolder());
     assertFalse(Files.readString(log).contains("\tat "), Files.readString(log));
+  }
+
+  /** Not even root can write below a regular file. */
+  private static String unwritableTemporaryFolder() {
+    return "-Djava.io.tmpdir=" + folder.resolve("hosts/tmp");
   }
 
   private static void runUntil(

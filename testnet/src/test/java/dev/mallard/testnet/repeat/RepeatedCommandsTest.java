@@ -16,6 +16,7 @@ import dev.mallard.testnet.repeat.Interrupter.Result;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +58,9 @@ final class RepeatedCommandsTest {
   /** These refuse work that is already done, also if their interrupted run has done it. */
   private static final String REFUSING =
       "connect|release|retry|council (call|approve)|gateway (withdraw|pay|retry)";
+
+  /** The effects of each story's clean run, by the commands that the story leaves out. */
+  private static final Map<String, List<Effect>> CLEAN_RUNS = new HashMap<>();
 
   private final Map<String, CommandSpec> sending = new TreeMap<>();
   @TempDir private Path temp;
@@ -118,7 +122,10 @@ final class RepeatedCommandsTest {
   }
 
   private List<Effect> clean(Story story, String excluded) throws Exception {
-    List<Effect> effects = tell(story, () -> Point.NEVER);
+    if (!CLEAN_RUNS.containsKey(excluded)) {
+      CLEAN_RUNS.put(excluded, tell(story, () -> Point.NEVER));
+    }
+    List<Effect> effects = CLEAN_RUNS.get(excluded);
     Set<String> missing = new TreeSet<>(sending.keySet());
     missing.removeIf(command -> command.matches(excluded));
     effects.forEach(effect -> missing.remove(effect.command()));
