@@ -8,7 +8,8 @@ if ! command -v prometheus-alertmanager >/dev/null; then
   PATH=$PATH:$PWD/target/tools/alertmanager/usr/bin
   # Debian's build does not start without its templates at this path.
   templates=/usr/share/prometheus/alertmanager
-  [ -f "$templates/default.tmpl" ] || install -D -m 644 -t "$templates" "target/tools/alertmanager$templates"/*.tmpl
+  [ -f "$templates/default.tmpl" ] || install -D -m 644 -t "$templates" "target/tools/alertmanager$templates"/*.tmpl ||
+    install_package prometheus-alertmanager
 fi
 /sbin/ldconfig -p | grep -q libnss3 || install_package libnss3
 

@@ -115,6 +115,17 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- .ci/style runs Checkstyle outside the lifecycle, which adds the fixtures' folder. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-checkstyle-plugin</artifactId>
+        <configuration>
+          <testSourceDirectories>
+            <testSourceDirectory>${project.build.testSourceDirectory}</testSourceDirectory>
+            <testSourceDirectory>${project.basedir}/src/testFixtures/java</testSourceDirectory>
+          </testSourceDirectories>
+        </configuration>
+      </plugin>
+      <plugin>
         <!-- Every file names a java_package below dev.mallard.chain.generated, which the gates skip. -->
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>

@@ -56,8 +56,10 @@ jobs:
           restore-keys: maven-
       - uses: actions/cache@v4
         with:
-          path: ~/.cache/mallard/releases
-          key: releases-${{ hashFiles('.mvn/build-release.sh', 'testnet/src/test/**/ReleasedProgram.java') }}
+          path: ~/.cache/mallard
+          # A push builds only the newest release, and an entry is never updated. So each kind of run has its own.
+          key: builds-${{ github.event_name }}-${{ hashFiles('.mvn/build-release.sh', 'testnet/src/test/**/ReleasedProgram.java', 'contracts-abi/compiled.json.br') }}
+          restore-keys: builds-
       - run: .ci/run ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag') && '--all' || '' }}
       - if: failure()
         uses: actions/upload-artifact@v4
