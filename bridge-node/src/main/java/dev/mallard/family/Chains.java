@@ -57,8 +57,11 @@ public final class Chains implements AutoCloseable {
         try {
           return attempt(file);
         } catch (IOException failed) {
-          failure = failed;
-          failures++;
+          // An interrupted attempt says nothing about the chain.
+          if (!Thread.currentThread().isInterrupted()) {
+            failure = failed;
+            failures++;
+          }
           throw failed;
         }
       }
