@@ -5,7 +5,7 @@
 //   node compile.mjs           unpacks it if the hash matches, and compiles otherwise
 //   node compile.mjs --save    compiles, and rewrites it
 //   node compile.mjs --check   compiles, and fails unless it is the same; writes nothing
-// Each of them takes the compiler's output from cached-solc.cjs, which keeps it for an unchanged input.
+// To compile, it uses cached-solc.cjs, which keeps the compiler's output for an unchanged input.
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.fixture.StubHttpServer;
+import dev.mallard.fixture.Waiter;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import io.vertx.core.json.JsonObject;
@@ -37,9 +38,7 @@ final class ChainsTest {
       Thread first = Thread.ofPlatform().start(cancelled);
       asked.join();
       Thread second = Thread.ofPlatform().start(waiting);
-      while (second.getState() != Thread.State.BLOCKED) {
-        Thread.sleep(1);
-      }
+      Waiter.waitFor("the second caller waits", () -> second.getState() == Thread.State.BLOCKED);
 
       first.interrupt();
       first.join();

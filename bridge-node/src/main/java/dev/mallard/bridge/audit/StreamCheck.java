@@ -24,13 +24,28 @@ public final class StreamCheck {
       throws IOException {
     Snapshot executing = destination.pin(source.id(), Snapshot.Scope.STREAMS);
     Snapshot sending = ConsistentCut.catchUp(source, executing);
+    Optional<StreamFault> mismatch = compare(sending, executing);
+    return mismatch.isPresent() ? mismatch : sending.findReorg(executing).found();
+  }
+
+  /** Like {@link #run}, but leaves out the blocks, and so needs no search on an idle stream. */
+  public static Optional<StreamFault> compareEntries(Deployment source, Deployment destination)
+      throws IOException {
+    Snapshot executing = destination.pin(source.id(), Snapshot.Scope.STREAMS);
+    return compare(ConsistentCut.catchUp(source, executing), executing);
+  }
+
+  private static Optional<StreamFault> compare(Snapshot sending, Snapshot executing)
+      throws IOException {
     SentLog log = new SentLog(sending, executing.streams(), (_, _) -> {});
     StreamProgress progress = log.compare();
     if (!progress.isCompared()) {
       throw new IOException(log.gap().orElseThrow());
     }
     return progress.isGenuine()
-        ? sending.findReorg(executing).found()
-        : Optional.of(StreamFault.ofEntries(progress, source.label(), destination.label()));
+        ? Optional.empty()
+        : Optional.of(
+            StreamFault.ofEntries(
+                progress, sending.deployment().label(), executing.deployment().label()));
   }
 }

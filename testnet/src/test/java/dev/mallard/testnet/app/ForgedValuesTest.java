@@ -33,6 +33,7 @@ import dev.mallard.family.Deployment;
 import dev.mallard.family.Snapshot;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.localnet.ReleasedContracts;
+import dev.mallard.testnet.localnet.process.FreePorts;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -177,6 +178,19 @@ final class ForgedValuesTest {
   void aHolderIsWarnedWhileTheSourceIsAheadOfTheForgers() throws Exception {
     forge(List.of(dust()));
     bridge.run("claim").expect(0, "that chain 71 executed did not match what chain 72 sent");
+  }
+
+  @Test
+  void aHolderLearnsThatAnUnreadableSourceWasNotChecked(@TempDir Path folder) throws Exception {
+    ChainFile unreachable =
+        ChainFile.read(bridge.a.file())
+            .withRpc(URI.create("http://127.0.0.1:" + FreePorts.range(1)));
+    Path file = Files.writeString(folder.resolve("a.toml"), unreachable.toToml());
+
+    String output =
+        TestCli.output("message", "71-72-1", "--chain=" + file, "--chain=" + bridge.b.file());
+
+    assertContains(output, "stream " + FORGED + " was not checked for forged entries");
   }
 
   @Test

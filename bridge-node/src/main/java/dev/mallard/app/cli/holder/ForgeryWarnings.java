@@ -19,11 +19,6 @@ final class ForgeryWarnings {
   /** Shorter than a transfer's timeout, because these warnings stop no command. */
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-  private static final String EFFECT =
-      ". After a forgery, an outcome on the destination may be that of a forged copy, real"
-          + " messages wait for the recovery, and a delivery in the opposite direction may pay the"
-          + " forgers a refund. `mallard audit` checks the bridge";
-
   private ForgeryWarnings() {}
 
   /** Checks both streams between a message's chains, if their files are among the given ones. */
@@ -43,23 +38,32 @@ final class ForgeryWarnings {
       throws InterruptedIOException {
     List<String> warnings = new ArrayList<>();
     TimedChecks checks = new TimedChecks(TIMEOUT, warnings::add);
-    List<TimedChecks.Running<StreamFault>> running = new ArrayList<>();
+    List<TimedChecks.Running<String>> running = new ArrayList<>();
     for (ChainDescriptor from : files) {
       for (ChainDescriptor to : files) {
         if (!from.id().equals(to.id())) {
           running.add(
               checks.start(
                   new StreamId(from.id(), to.id()),
-                  StreamWarnings.DIVERGENCE,
-                  () -> StreamCheck.run(chains.open(from), chains.open(to))));
+                  "forged entries",
+                  () ->
+                      StreamCheck.compareEntries(chains.open(from), chains.open(to))
+                          .map(fault -> describe(fault, from.label(), to.label()))));
         }
       }
     }
-    for (TimedChecks.Running<StreamFault> check : running) {
-      checks
-          .await(check)
-          .ifPresent(fault -> warnings.add(fault.text() + (fault.isReorg() ? "" : EFFECT)));
+    for (TimedChecks.Running<String> check : running) {
+      checks.await(check).ifPresent(warnings::add);
     }
     return warnings;
+  }
+
+  private static String describe(StreamFault fault, String source, String destination) {
+    return (fault.text() + ". After a forgery, an outcome on " + destination)
+        + (" may be that of a forged copy, real messages from "
+            + source
+            + " wait for the recovery,")
+        + (" and a delivery to " + source + " may pay the forgers a refund.")
+        + " `mallard audit` checks the bridge";
   }
 }

@@ -21,8 +21,6 @@ import java.util.concurrent.Callable;
  * tokens from one to the other. An instance is for a single use.
  */
 final class StreamWarnings {
-  static final String DIVERGENCE = "a reorg or a forgery";
-
   /**
    * The timeout for all checks together. It is long because finding the last delivery of an idle
    * stream may take many log queries.
@@ -30,6 +28,7 @@ final class StreamWarnings {
   private static final Duration CHAINS_TIMEOUT = Duration.ofSeconds(30);
 
   private static final String UNCHECKED = "stream-unchecked";
+  private static final String DIVERGENCE = "a reorg or a forgery";
 
   private final StreamId outgoing;
   private final boolean isDeposit;
