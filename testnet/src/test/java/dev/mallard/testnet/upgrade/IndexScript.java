@@ -304,10 +304,15 @@ public final class IndexScript {
         random.nextBoolean() ? Bytes.wrap(BRIDGE.toBytes()) : account(),
         account(),
         0,
-        random.nextInt(32),
+        flags(at),
         random.nextInt(1_000),
         BigInteger.ONE,
         payload.slice(0, pick(List.of(9, 100, 120))));
+  }
+
+  /** A repeated entry stays retryable or not, because {@link #mayFinalizeRetry} relies on that. */
+  private int flags(long at) {
+    return (random.nextInt(32) & ~OutboxEntry.KEEP) | (at % 4 < 2 ? OutboxEntry.KEEP : 0);
   }
 
   private int recentBundle() {
