@@ -122,7 +122,11 @@ final class AlgorandMessageCommandsTest extends ManualBridgeTestBase {
         "5 ALGO (the native token of chain 4160), from " + holder.address(),
         "mallard claim " + out);
     cli.expect(0, "claim " + out + bridge.asAdmin);
-    assertEquals("paid", json("message " + out).path("refund").asString());
+    // An undelivered entry is pruned, so a warning precedes the document.
+    String output =
+        cli.expect(0, "message " + out + " --json", "was not checked for forged entries", "pruned");
+    JsonNode report = JsonMapper.shared().readTree(output.substring(output.indexOf('{')));
+    assertEquals("paid", report.path("refund").asString());
   }
 
   private JsonNode json(String command) {
