@@ -124,7 +124,8 @@ final class AlgorandMessageCommandsTest extends ManualBridgeTestBase {
     cli.expect(0, "claim " + out + bridge.asAdmin);
     // An undelivered entry is pruned, so a warning precedes the document.
     String output =
-        cli.expect(0, "message " + out + " --json", "was not checked for forged entries", "pruned");
+        cli.expect(
+            0, "message " + out + " --json", "was not checked for forged entries: the RPC of");
     JsonNode report = JsonMapper.shared().readTree(output.substring(output.indexOf('{')));
     assertEquals("paid", report.path("refund").asString());
   }

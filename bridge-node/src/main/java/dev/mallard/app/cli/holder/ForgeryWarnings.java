@@ -60,9 +60,7 @@ final class ForgeryWarnings {
 
   private static String describe(StreamFault fault, String source, String destination) {
     return (fault.text() + ". After a forgery, an outcome on " + destination)
-        + (" may be that of a forged copy, real messages from "
-            + source
-            + " wait for the recovery,")
+        + (" may be that of a forged copy, real messages from " + source + " are held up,")
         + (" and a delivery to " + source + " may pay the forgers a refund.")
         + " `mallard audit` checks the bridge";
   }
