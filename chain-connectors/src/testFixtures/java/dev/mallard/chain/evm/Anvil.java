@@ -2,6 +2,7 @@ package dev.mallard.chain.evm;
 
 import static dev.mallard.fixture.Waiter.waitFor;
 
+import dev.mallard.fixture.HttpWarmUp;
 import dev.mallard.fixture.TestPorts;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -42,6 +43,7 @@ public final class Anvil implements TestNode, AutoCloseable {
   }
 
   public static Anvil start(Path folder, long chainId) throws Exception {
+    HttpWarmUp.run();
     Anvil anvil = new Anvil(folder, chainId, TestPorts.free());
     try {
       anvil.awaitUp();
