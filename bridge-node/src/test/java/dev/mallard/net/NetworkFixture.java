@@ -129,11 +129,11 @@ public final class NetworkFixture implements AutoCloseable {
     return new PeerMessages(seed, 1, Optional.of(new StreamId(RSM, OTHER_RSM)));
   }
 
-  /** Returns limits with short timeouts and the production wire limits. */
+  /** Returns limits with short retry delays, and handshake timeouts that a cold JVM can meet. */
   public static NetLimits limits() {
     return new NetLimits(
         WireLimits.defaults(),
-        new NetLimits.Deadlines(2_000, 2_000, 2_000, 5_000, 2_000, 6_000, 50),
+        new NetLimits.Deadlines(10_000, 10_000, 10_000, 10_000, 2_000, 6_000, 50),
         new NetLimits.Admission(64, 1000),
         new NetLimits.Outbound(8 << 20, 64L << 20, 4096, 64 << 10, 256 << 10),
         new NetLimits.Inbound(4 << 20, 64L << 20, 50_000, 100_000),

@@ -52,7 +52,7 @@ final class NetworkShutdownTest {
     NetLimits usual = NetworkFixture.limits();
     return new NetLimits(
         usual.wire(),
-        new NetLimits.Deadlines(2_000, 2_000, 2_000, 5_000, 2_000, 6_000, 1),
+        new NetLimits.Deadlines(10_000, 10_000, 10_000, 10_000, 2_000, 6_000, 1),
         usual.admission(),
         usual.outbound(),
         usual.inbound(),

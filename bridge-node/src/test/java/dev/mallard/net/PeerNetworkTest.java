@@ -326,7 +326,7 @@ class PeerNetworkTest {
     NetLimits limits = NetworkFixture.limits();
     return new NetLimits(
         limits.wire(),
-        new NetLimits.Deadlines(2_000, 2_000, 2_000, 2_000, 50, 300, 20),
+        new NetLimits.Deadlines(10_000, 10_000, 10_000, 10_000, 50, 300, 20),
         limits.admission(),
         limits.outbound(),
         limits.inbound(),

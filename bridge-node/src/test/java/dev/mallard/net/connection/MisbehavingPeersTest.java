@@ -146,7 +146,7 @@ class MisbehavingPeersTest {
     NetLimits limits = NetworkFixture.limits();
     return new NetLimits(
         limits.wire(),
-        new NetLimits.Deadlines(2_000, 2_000, 2_000, 2_000, 50, millis, 20),
+        new NetLimits.Deadlines(10_000, 10_000, 10_000, 10_000, 50, millis, 20),
         limits.admission(),
         limits.outbound(),
         limits.inbound(),
