@@ -19,6 +19,8 @@
     <skipTests>false</skipTests>
     <!-- -Dcontracts.skipTests skips the contracts' tests alone. -->
     <contracts.skipTests>${skipTests}</contracts.skipTests>
+    <!-- At a low priority, the tests would never end on a machine that is busy with other work. -->
+    <contracts.niceness>0</contracts.niceness>
   </properties>
 
   <dependencies>
@@ -37,8 +39,7 @@
           <skip>${contracts.skipTests}</skip>
           <workingDirectory>${project.basedir}/..</workingDirectory>
           <!-- Not through npm's launcher: that one reports success whatever happened. -->
-          <commandlineArgs>-n 19 node_modules/@foundry-rs/forge-linux-amd64/bin/forge test</commandlineArgs>
-          <!-- No module waits for this one, so it takes the time that the others leave. -->
+          <commandlineArgs>-n ${contracts.niceness} node_modules/@foundry-rs/forge-linux-amd64/bin/forge test</commandlineArgs>
           <executable>nice</executable>
         </configuration>
         <executions>
@@ -63,6 +64,10 @@
   <profiles>
     <profile>
       <id>system</id>
+      <properties>
+        <!-- The system tests wait for blocks, and leave time that these tests can use. -->
+        <contracts.niceness>19</contracts.niceness>
+      </properties>
       <build>
         <plugins>
           <plugin>
