@@ -25,7 +25,7 @@ final class Poller<E, T> {
   /** Long enough for a healthy endpoint. A later poll gets the result of a slower one. */
   private static final Duration WAIT = Duration.ofSeconds(1);
 
-  private static final int ERROR_CHARS_MAX = 500;
+  static final int ERROR_CHARS_MAX = 500;
 
   private final WatchContext context;
   private final Duration timeout;
@@ -125,7 +125,8 @@ final class Poller<E, T> {
     }
 
     Optional<Result<E, T>> result() {
-      return !running.isDone() && context.hasPassed(timeout, started)
+      return !running.isDone()
+              && Duration.between(started, context.now()).abs().compareTo(timeout) >= 0
           ? Optional.of(
               new Result<>(endpoint, started, Optional.empty(), "no response since " + started))
           : last;
