@@ -55,8 +55,10 @@ import dev.mallard.node.MallardNode;
 import dev.mallard.provider.FileLedgerProvider;
 import dev.mallard.wire.Release;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -94,7 +96,12 @@ public final class Mallard extends CommandGroup {
 
   /** Parses the arguments, runs the chosen subcommand and exits with its code. */
   public static void main(String[] args) {
-    System.exit(commandLineFor(args).execute(args));
+    try {
+      System.exit(commandLineFor(args).execute(args));
+    } catch (RuntimeException | Error bug) {
+      // The JVM would exit with 1, which reports a failed check.
+      System.exit(onBug(bug, new PrintWriter(System.err, true, Charset.defaultCharset())));
+    }
   }
 
   /**
@@ -138,6 +145,7 @@ public final class Mallard extends CommandGroup {
           HttpOptions.addTo(one);
         });
     setVersionProvider(mallard);
+    mallard.getCommandSpec().exitCodeOnExecutionException(ExitCode.SOFTWARE);
     EnumValues.register(mallard);
     return mallard
         .registerConverter(Path.class, new UserPath())
@@ -295,11 +303,10 @@ public final class Mallard extends CommandGroup {
 
   /**
    * Prints an I/O error or an unavailable signer as a message without a stack trace, because the
-   * operator can fix it. Any other exception is a bug, and is rethrown so that its stack trace is
-   * printed.
+   * operator can fix it. Any other exception is a bug. It gets its stack trace, and an exit code
+   * that no script can mistake for a verdict.
    */
-  private static int onFailure(Exception failure, CommandLine command, ParseResult parsed)
-      throws Exception {
+  private static int onFailure(Exception failure, CommandLine command, ParseResult parsed) {
     if (failure instanceof UncheckedIOException wrapped) {
       return onFailure(Objects.requireNonNull(wrapped.getCause()), command, parsed);
     }
@@ -309,6 +316,13 @@ public final class Mallard extends CommandGroup {
       command.getErr().flush();
       return ExitCode.FAILED;
     }
-    throw failure;
+    return onBug(failure, command.getErr());
+  }
+
+  private static int onBug(Throwable bug, PrintWriter err) {
+    err.println("mallard: internal error, so there is no result. Please report it:");
+    bug.printStackTrace(err);
+    err.flush();
+    return ExitCode.SOFTWARE;
   }
 }

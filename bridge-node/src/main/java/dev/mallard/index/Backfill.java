@@ -21,7 +21,7 @@ public final class Backfill {
     boolean step(long nowMillis) throws IOException;
   }
 
-  private record Turn(Task task, Backoff failures) {}
+  private record Turn(Task task, RetryPause failures) {}
 
   private final long readMillis;
   private final List<Turn> turns = new CopyOnWriteArrayList<>();
@@ -33,7 +33,7 @@ public final class Backfill {
   }
 
   public void add(LinkIndex link) {
-    link.tasks().forEach(task -> turns.add(new Turn(task, Backoff.afterFailure())));
+    link.tasks().forEach(task -> turns.add(new Turn(task, RetryPause.afterFailure())));
   }
 
   /** Makes at most one read, and returns the milliseconds to wait before the next call. */

@@ -45,7 +45,7 @@ final class BlockGaps {
   private final ChainCounts counts;
   private final EventLog log;
   private final PruningCheck pruning;
-  private final Backoff prunedRetry = Backoff.afterPruned();
+  private final RetryPause prunedRetry = RetryPause.afterPruned();
   private int pageBlocks = PAGE_BLOCKS_MIN;
 
   /** The first block that can concern a message within the history setting. */

@@ -28,7 +28,7 @@ final class EntryGaps {
   private final MessageIndex index;
   private final StreamId stream;
   private final List<EntrySource> sources;
-  private final Backoff prunedRetry = Backoff.afterPruned();
+  private final RetryPause prunedRetry = RetryPause.afterPruned();
 
   /** The source that is asked, and the entries that the earlier sources lack. */
   private int source;

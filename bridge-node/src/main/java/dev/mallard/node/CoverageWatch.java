@@ -1,6 +1,7 @@
 package dev.mallard.node;
 
 import dev.mallard.family.model.guide.StakeCoverage;
+import dev.mallard.stake.internal.Backoff;
 import dev.mallard.status.CoverageStatus;
 import dev.mallard.status.NodeStatus.Identity;
 import java.io.IOException;
@@ -100,7 +101,7 @@ final class CoverageWatch implements AutoCloseable {
     if (status.state() == CoverageStatus.State.INDEPENDENT) {
       interval = INTERVAL_MAX.toMillis();
     } else if (previous != null && isSameSet && !hasBegunToFail) {
-      interval = Math.min(2 * previous.intervalMillis(), INTERVAL_MAX.toMillis());
+      interval = Backoff.next(previous.intervalMillis(), INTERVAL_MAX.toMillis());
     }
     last = new Reading(status, identity, now, interval);
   }

@@ -19,6 +19,7 @@ enum AlertKind {
   GUARDIAN(true),
   STORAGE(true),
   WEBHOOK(true),
+  UNAUDITED(true),
   AUDIT_FAILED(false),
   ENDPOINT(false),
   NOTICE(false),

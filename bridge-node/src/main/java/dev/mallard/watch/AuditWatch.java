@@ -1,16 +1,20 @@
 package dev.mallard.watch;
 
+import dev.mallard.chain.Printable;
 import dev.mallard.family.model.audit.AuditReport;
 import dev.mallard.family.model.guide.Governance;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 
 /** Turns the findings on which a quorum of audits agree into alerts. One thread polls it. */
 final class AuditWatch {
@@ -20,11 +24,19 @@ final class AuditWatch {
   /** Bounds the alerts of one chain, whose council may have many proposals. */
   private static final int NOTICES_MAX = 32;
 
+  /** After this many audit intervals without a finished audit, failures become critical. */
+  private static final int FAILED_INTERVALS_MAX = 5;
+
   private final WatchContext context;
   private final AuditPairs pairs;
   private final Poller<Integer, AuditPairs.Result> audits;
   private final ChangeWatch changes;
+
+  /** The error of each audit whose last run has ended with one. */
+  private final Map<Integer, String> errors = new ConcurrentSkipListMap<>();
+
   private Instant lastComplete;
+  private Instant lastFinished;
   private Optional<Instant> auditedAt = Optional.empty();
 
   AuditWatch(WatchContext context, AuditPairs pairs) throws IOException {
@@ -33,6 +45,7 @@ final class AuditWatch {
     this.audits = new Poller<>(context, pairs.audits(), TIMEOUT);
     this.changes = new ChangeWatch(context);
     this.lastComplete = context.now();
+    this.lastFinished = lastComplete;
   }
 
   /** Returns the start of the newest audit that a quorum has finished. */
@@ -42,16 +55,15 @@ final class AuditWatch {
 
   /** Is empty during an outage, because a failed audit replaces its endpoint's result. */
   private Optional<Instant> quorumStart() {
-    return audits.results().stream()
-        .filter(result -> result.value().isPresent())
-        .map(Poller.Result::started)
-        .sorted(Comparator.reverseOrder())
-        .skip(context.quorum() - 1L)
-        .findFirst();
+    Stream<Instant> starts =
+        audits.results().stream()
+            .filter(result -> result.value().isPresent())
+            .map(Poller.Result::started);
+    return context.reached(starts);
   }
 
   void poll() {
-    audits.start(context.settings().auditInterval(), pairs::run);
+    audits.start(context.settings().auditInterval(), this::run);
     auditedAt = quorumStart().or(() -> auditedAt);
     List<AuditPairs.Result> results = AuditPairs.independent(audits.values());
     List<AuditReport> reports = results.stream().map(AuditPairs.Result::report).toList();
@@ -59,7 +71,9 @@ final class AuditWatch {
     if (results.size() >= context.quorum()) {
       context.alerts().update("audit", agreed(results.stream().map(AuditWatch::alerts).toList()));
       changes.compare(reports);
+      lastFinished = context.now();
     }
+    context.alerts().update("audit-failures", unaudited().stream().toList());
     long passed = reports.stream().filter(AuditReport::isOk).count();
     List<List<String>> failed =
         reports.stream().map(AuditReport::mismatches).filter(found -> !found.isEmpty()).toList();
@@ -91,6 +105,34 @@ final class AuditWatch {
                       "the audit has no verdict: " + reason,
                       "run `mallard audit` with each RPC")));
     }
+  }
+
+  private AuditPairs.Result run(int audit) throws IOException {
+    try {
+      AuditPairs.Result result = pairs.run(audit);
+      errors.remove(audit);
+      return result;
+    } catch (IOException | RuntimeException failure) {
+      errors.put(audit, Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
+      throw failure;
+    }
+  }
+
+  /** Audits that are still in their first scan of the logs may yet make a quorum. */
+  private Optional<Alert> unaudited() {
+    WatchSettings settings = context.settings();
+    Duration limit =
+        settings.auditInterval().multipliedBy(FAILED_INTERVALS_MAX).plus(settings.grace());
+    return errors.values().stream()
+        .findFirst()
+        .filter(_ -> pairs.audits().size() - errors.size() < context.quorum())
+        .filter(_ -> context.hasPassed(limit, lastFinished))
+        .map(error ->
+            Alert.general(
+                AlertKind.UNAUDITED,
+                "audits keep failing, so the escrow and governance are unchecked: "
+                    + Printable.cut(error, Poller.ERROR_CHARS_MAX),
+                "run `mallard audit` with each RPC, and replace one that fails"));
   }
 
   /** The remedy has their number, so that a lasting mismatch does not hide a new one. */

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,11 +59,7 @@ final class ChangeWatch {
       }
     }
     blocks.forEach((setting, seenIn) ->
-        seenIn.stream()
-            .sorted(Comparator.reverseOrder())
-            .skip(context.quorum() - 1L)
-            .findFirst()
-            .ifPresent(block -> adopt(setting, block, isFirst)));
+        context.reached(seenIn.stream()).ifPresent(block -> adopt(setting, block, isFirst)));
     context
         .alerts()
         .update(

@@ -11,7 +11,6 @@ import dev.mallard.watch.view.Witnesses;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -307,12 +306,7 @@ final class InboxQuorum {
 
   /** Returns the highest value that a quorum has reached, or zero without a quorum. */
   private long reached(Function<Current, Long> value) {
-    return current.stream()
-        .map(value)
-        .sorted(Comparator.reverseOrder())
-        .skip(context.quorum() - 1L)
-        .findFirst()
-        .orElse(0L);
+    return context.reached(current.stream().map(value)).orElse(0L);
   }
 
   private long count(Predicate<Current> test) {

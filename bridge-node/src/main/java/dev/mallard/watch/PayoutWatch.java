@@ -5,7 +5,6 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.watch.view.ChainView;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -73,12 +72,7 @@ final class PayoutWatch {
         payout -> genuine.contains(payout) || sent.contains(payout.cause());
     List<WaitingPayout> waiting = stillWaiting(lists);
     // A lagging endpoint's older list must not undo this one. A future time would block all lists.
-    Instant time =
-        lists.stream()
-            .map(ChainView.Payouts::time)
-            .sorted(Comparator.reverseOrder())
-            .toList()
-            .get(context.quorum() - 1);
+    Instant time = context.reached(lists.stream().map(ChainView.Payouts::time)).orElseThrow();
     state =
         new Saved(
             time.isAfter(context.now()) ? context.now() : time,

@@ -24,7 +24,9 @@ final class PollerTest extends WatchTestBase {
     }
     assertEquals(1, tasks.size());
     assertEquals(List.of("slow1", "fast3"), poller.values());
-    now = now.plusSeconds(30);
+    now = now.minusSeconds(30);
+    assertEquals(List.of("fast3"), poller.values(), "also if the clock is set back");
+    now = now.plusSeconds(60);
     assertEquals(List.of("fast3"), poller.values());
     tasks.removeLast().run();
     assertEquals(List.of("slow2", "fast3"), poller.values());

@@ -21,9 +21,14 @@ public sealed interface Submission {
    * fewer bundles.
    *
    * @param gasNeeded an upper bound on the delivery's gas; a smaller delivery may need less than
-   *     its proportional share
+   *     its proportional share. It is one above {@code gasMax} if the chain gave no figure
    */
-  record TooLarge(long gasNeeded, long gasMax) implements Submission {}
+  record TooLarge(long gasNeeded, long gasMax) implements Submission {
+    /** Returns false if it is only known that the delivery needs more than {@code gasMax}. */
+    public boolean isExact() {
+      return gasNeeded - 1 != gasMax;
+    }
+  }
 
   /**
    * The Inbox would reject the delivery. The reason begins with the name of the contract's error.

@@ -57,7 +57,10 @@ public record DetailsJson(
 
   private static Cost cost(MessageDetails.Cost cost) {
     BigInteger gas = BigInteger.valueOf(cost.gasUsed());
-    return new Cost(cost.gasUsed(), cost.messages(), cost.weiPerGas().map(gas::multiply));
+    return new Cost(
+        cost.gasUsed(),
+        cost.messages(),
+        cost.weiPerGas().map(gas::multiply).map(cost.dataFeeWei()::add));
   }
 
   private static Retry retryUntil(long seconds) {

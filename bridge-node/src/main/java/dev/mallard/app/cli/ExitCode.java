@@ -1,6 +1,6 @@
 package dev.mallard.app.cli;
 
-/** The exit codes of the {@code mallard} process. Codes 69, 75 and 78 follow sysexits.h. */
+/** The exit codes of the {@code mallard} process. Codes 69, 70, 75 and 78 follow sysexits.h. */
 public final class ExitCode {
   /** The command succeeded. */
   public static final int OK = 0;
@@ -13,6 +13,9 @@ public final class ExitCode {
 
   /** An audit could not read a chain or its file, and has no verdict. */
   public static final int UNAVAILABLE = 69;
+
+  /** The command ended with an unexpected error, which is a bug, and has no result. */
+  public static final int SOFTWARE = 70;
 
   /** Exported transactions must execute before the command can go on. */
   public static final int EXPORTED = 75;

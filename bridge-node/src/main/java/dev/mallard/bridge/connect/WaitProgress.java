@@ -2,6 +2,7 @@ package dev.mallard.bridge.connect;
 
 import dev.mallard.chain.Printable;
 import dev.mallard.family.model.Refusal;
+import dev.mallard.stake.internal.Backoff;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -81,8 +82,7 @@ public final class WaitProgress {
       output.accept("Retrying after an error: " + reason);
       nextErrorReport = clock.instant().plus(REPORT_INTERVAL_MIN);
     }
-    long millis = POLL_MILLIS_MIN << Math.min(count, Integer.SIZE);
-    sleep(Math.min(millis, POLL_MILLIS_MAX), "to retry (" + reason + ")");
+    sleep(Backoff.delay(POLL_MILLIS_MIN, count, POLL_MILLIS_MAX), "to retry (" + reason + ")");
   }
 
   private void sleep(long millis, String purpose) throws Refusal {

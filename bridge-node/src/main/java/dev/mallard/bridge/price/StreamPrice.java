@@ -103,8 +103,7 @@ public record StreamPrice(
     }
     BigInteger fees =
         measured().chargedGas(price().messageGas(), terms.byteGas()).multiply(price().weiPerGas());
-    return new Coverage(
-        share().apply(fees), costs.gasPrice().multiply(BigInteger.valueOf(measured().gas())));
+    return new Coverage(share().apply(fees), measured().costAt(costs.gasPrice()));
   }
 
   /**
@@ -118,7 +117,7 @@ public record StreamPrice(
     if (measured().deliveries() == 0) {
       return BigInteger.ZERO;
     }
-    BigDecimal cost = new BigDecimal(destinationWei.multiply(BigInteger.valueOf(measured().gas())));
+    BigDecimal cost = new BigDecimal(measured().costAt(destinationWei));
     BigDecimal earnedGas =
         new BigDecimal(share().apply(measured().chargedGas(messageGas, terms.byteGas())));
     return cost.divide(earnedGas.multiply(rate), 0, RoundingMode.CEILING).toBigInteger();

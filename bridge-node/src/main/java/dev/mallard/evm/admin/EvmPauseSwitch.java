@@ -217,7 +217,8 @@ public final class EvmPauseSwitch {
       return Optional.empty();
     }
     BigInteger start =
-        deployment.chain().block(begun.get().getBlockNumber().longValueExact()).getTimestamp();
+        BigInteger.valueOf(
+            deployment.chain().timeOf(begun.get().getBlockNumber().longValueExact()));
     return Optional.of(start.add(callView(guarded.PAUSE_SECONDS_MAX())));
   }
 

@@ -1,7 +1,6 @@
 package dev.mallard.evm.audit;
 
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
-import static dev.mallard.chain.evm.ContractsFeature.DEFERRED_CANCELLATIONS;
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
 import static dev.mallard.evm.client.ContractViews.callView;
 
@@ -12,6 +11,7 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.ContractState;
+import dev.mallard.evm.client.EventLogs;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.family.model.audit.OpenItem;
 import dev.mallard.family.model.audit.TokenAccounts;
@@ -31,9 +31,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.web3j.abi.EventEncoder;
 import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.methods.response.Log;
-import org.web3j.tx.Contract;
+import org.web3j.utils.Numeric;
 
 /**
  * The tokens, payouts and claims on one chain, which can only be listed by scanning its logs. An
@@ -41,6 +42,15 @@ import org.web3j.tx.Contract;
  * scans first, then chooses the block to audit, and scans only the few blocks added in between.
  */
 final class BridgeHistory {
+  private static final List<Event> BRIDGE_EVENTS =
+      List.of(
+          TokenBridge.HOMEREGISTERED_EVENT,
+          TokenBridge.BRIDGEDREGISTERED_EVENT,
+          TokenBridge.DELAYEDRELEASED_EVENT,
+          TokenBridge.DELAYEDCANCELLED_EVENT);
+  private static final List<Event> OUTBOX_EVENTS =
+      List.of(Outbox.CLAIMOPENED_EVENT, Outbox.CANCELLATIONDEFERRED_EVENT);
+
   /** The tokens of this chain that are registered for deposits. */
   private final Set<BridgeAddress> originTokens = new LinkedHashSet<>();
 
@@ -89,24 +99,27 @@ final class BridgeHistory {
     if (nextBlock == pinned.file().deploymentBlock()) {
       requireOldestLogs(pinned);
     }
-    TokenBridge bridge = pinned.bridge();
-    for (Log log : logs(pinned, bridge, TokenBridge.HOMEREGISTERED_EVENT)) {
+    BridgeAddress bridge = pinned.file().bridge();
+    List<Log> ofBridge = logs(pinned, bridge, BRIDGE_EVENTS, List.of());
+    for (Log log : EventLogs.of(ofBridge, bridge, TokenBridge.HOMEREGISTERED_EVENT)) {
       originTokens.add(BridgeAddress.fromHex(TokenBridge.getHomeRegisteredEventFromLog(log).token));
     }
-    for (Log log : logs(pinned, bridge, TokenBridge.BRIDGEDREGISTERED_EVENT)) {
+    for (Log log : EventLogs.of(ofBridge, bridge, TokenBridge.BRIDGEDREGISTERED_EVENT)) {
       var registered = TokenBridge.getBridgedRegisteredEventFromLog(log);
       wrappedContracts.add(BridgeAddress.fromHex(registered.token));
       if (registered.homeChain.equals(other)) {
         wrappedTokens.add(BridgeAddress.fromHex(registered.homeToken));
       }
     }
-    for (Log log : logs(pinned, bridge, TokenBridge.DELAYEDRELEASED_EVENT)) {
+    for (Log log : EventLogs.of(ofBridge, bridge, TokenBridge.DELAYEDRELEASED_EVENT)) {
       ended.add(TokenBridge.getDelayedReleasedEventFromLog(log).id);
     }
-    for (Log log : logs(pinned, bridge, TokenBridge.DELAYEDCANCELLED_EVENT)) {
+    for (Log log : EventLogs.of(ofBridge, bridge, TokenBridge.DELAYEDCANCELLED_EVENT)) {
       ended.add(TokenBridge.getDelayedCancelledEventFromLog(log).id);
     }
-    for (Log log : logs(pinned, pinned.inbox(), Inbox.ANSWERRECEIVED_EVENT, other)) {
+    List<Hash32> remote = List.of(Hash32.of(Numeric.toBytesPadded(other, Hash32.HASH_BYTES)));
+    for (Log log :
+        logs(pinned, pinned.file().inbox(), List.of(Inbox.ANSWERRECEIVED_EVENT), remote)) {
       var answer = Inbox.getAnswerReceivedEventFromLog(log);
       if (answer.handled) {
         refusedAnswers.remove(answer.entry.longValue());
@@ -114,15 +127,14 @@ final class BridgeHistory {
         refusedAnswers.put(answer.entry.longValue(), answer.index.longValue());
       }
     }
-    if (pinned.version().has(CLAIMS)) {
-      for (Log log : logs(pinned, pinned.outbox(), Outbox.CLAIMOPENED_EVENT, other)) {
-        claims.put(Hash32.fromHex(log.getTopics().get(2)), Hash32.fromHex(log.getData()));
-      }
+    BridgeAddress outbox = pinned.file().outbox();
+    List<Log> ofOutbox =
+        pinned.version().has(CLAIMS) ? logs(pinned, outbox, OUTBOX_EVENTS, remote) : List.of();
+    for (Log log : EventLogs.of(ofOutbox, outbox, Outbox.CLAIMOPENED_EVENT)) {
+      claims.put(Hash32.fromHex(log.getTopics().get(2)), Hash32.fromHex(log.getData()));
     }
-    if (pinned.version().has(DEFERRED_CANCELLATIONS)) {
-      for (Log log : logs(pinned, pinned.outbox(), Outbox.CANCELLATIONDEFERRED_EVENT, other)) {
-        deferredCancellations.add(log.getTopics().get(2));
-      }
+    for (Log log : EventLogs.of(ofOutbox, outbox, Outbox.CANCELLATIONDEFERRED_EVENT)) {
+      deferredCancellations.add(log.getTopics().get(2));
     }
     nextBlock = pinned.block() + 1;
   }
@@ -132,7 +144,7 @@ final class BridgeHistory {
    * tokens through old logs, so without them it would check no token and still pass.
    */
   static void requireOldestLogs(PinnedChain pinned) throws IOException {
-    if (pinned.events(pinned.outbox(), Outbox.WRITERSSET_EVENT).upTo(pinned.block()).isEmpty()) {
+    if (pinned.events(pinned.outbox(), Outbox.WRITERSSET_EVENT).oldest().isEmpty()) {
       throw new IOException(
           "the RPC of "
               + pinned.file().label()
@@ -141,9 +153,17 @@ final class BridgeHistory {
     }
   }
 
-  private List<Log> logs(PinnedChain pinned, Contract contract, Event event, BigInteger... topics)
+  /** Reads several events in one scan. An empty {@code firstArgument} matches any. */
+  private List<Log> logs(
+      PinnedChain pinned, BridgeAddress contract, List<Event> events, List<Hash32> firstArgument)
       throws IOException {
-    return pinned.events(contract, event, topics).since(nextBlock).upTo(pinned.block());
+    List<Hash32> kinds =
+        events.stream().map(event -> Hash32.fromHex(EventEncoder.encode(event))).toList();
+    return pinned
+        .chain()
+        .blocks()
+        .logs(List.of(contract), List.of(kinds, firstArgument))
+        .all(nextBlock, pinned.block());
   }
 
   List<BridgeAddress> wrappedContracts(PinnedChain pinned) throws IOException {

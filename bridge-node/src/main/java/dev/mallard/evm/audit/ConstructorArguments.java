@@ -9,6 +9,7 @@ import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.code.DeployedCode;
 import dev.mallard.evm.gateway.GatewayContract;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,6 @@ import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.DynamicBytes;
 import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.methods.response.Log;
-import org.web3j.protocol.core.methods.response.Transaction;
 
 /**
  * Recovers the arguments with which a contract was created. Most remain in its code or storage. The
@@ -72,10 +72,7 @@ public final class ConstructorArguments {
         List.of(new DynamicBytes(GatewayContract.open(chain).creationCode())));
   }
 
-  /**
-   * Finds the transaction through an event that the constructor emits. It reads the block, because
-   * nodes drop old transactions from their index of hashes.
-   */
+  /** Finds the transaction through an event that the constructor emits. */
   private static String fromTransaction(
       DeployedChain chain, BridgeAddress address, DeployedCode code, Event event)
       throws IOException {
@@ -87,14 +84,19 @@ public final class ConstructorArguments {
             .oldest();
     String creation = "0x" + code.contract().creation();
     if (first.isPresent()) {
-      for (Object each :
-          chain.chain().block(first.get().getBlockNumber().longValueExact()).getTransactions()) {
-        if (each instanceof Transaction sent
-            && first.get().getTransactionHash().equals(sent.getHash())
-            && sent.getInput() != null
-            && sent.getInput().startsWith(creation)) {
-          return sent.getInput().substring(creation.length());
-        }
+      Log log = first.get();
+      Optional<String> input =
+          chain
+              .chain()
+              .blocks()
+              .transaction(
+                  Hash32.fromHex(log.getTransactionHash()),
+                  Hash32.fromHex(log.getBlockHash()),
+                  log.getTransactionIndex().longValueExact())
+              .map(sent -> sent.call().data())
+              .filter(data -> data.startsWith(creation));
+      if (input.isPresent()) {
+        return input.get().substring(creation.length());
       }
     }
     throw new IOException(

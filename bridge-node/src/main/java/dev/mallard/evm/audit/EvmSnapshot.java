@@ -6,6 +6,7 @@ import static dev.mallard.evm.client.ContractViews.callViewIfImplemented;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.ContractsFeature;
+import dev.mallard.chain.evm.EvmTransaction;
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.ChainTime;
@@ -44,7 +45,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.web3j.protocol.core.methods.response.Log;
-import org.web3j.protocol.core.methods.response.Transaction;
 import org.web3j.utils.Numeric;
 
 /** An EVM chain at a pinned block. Its RPC must keep all logs. */
@@ -223,15 +223,16 @@ public final class EvmSnapshot implements Snapshot {
    */
   private Certified certificateOf(Log delivery) throws IOException {
     String hash = delivery.getTransactionHash();
-    Transaction transaction =
-        pinned.chain().web3j().ethGetTransactionByHash(hash).send().getResult();
-    if (transaction == null
-        || transaction.getInput() == null
-        || !pinned.file().inbox().toHex().equalsIgnoreCase(transaction.getTo())) {
-      throw CertifiedBlock.missing(pinned, "a direct call of the Inbox for delivery " + hash);
-    }
-    DeliveryCalldata call =
-        new DeliveryCalldata(Numeric.hexStringToByteArray(transaction.getInput()));
+    String input =
+        pinned
+            .chain()
+            .transaction(hash)
+            .map(EvmTransaction::call)
+            .filter(sent -> pinned.file().inbox().toHex().equals(sent.to()))
+            .orElseThrow(() ->
+                CertifiedBlock.missing(pinned, "a direct call of the Inbox for delivery " + hash))
+            .data();
+    DeliveryCalldata call = new DeliveryCalldata(Numeric.hexStringToByteArray(input));
     return new Certified(
         call.epoch().longValue(),
         Inbox.getDeliveredEventFromLog(delivery).sequence.longValue(),

@@ -3,6 +3,7 @@ package dev.mallard.evm.claim;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.FailureKind;
+import dev.mallard.chain.evm.EvmTransaction;
 import dev.mallard.chain.evm.LogSearch;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.DeployedChain;
@@ -14,6 +15,7 @@ import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Optional;
 import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.utils.Numeric;
 
@@ -46,26 +48,21 @@ public record EvmDeliveryLog(DeployedChain destination, RsmId source) implements
         event.sequence.longValue(),
         Hash32.of(event.acc),
         new BlockRef(log.getBlockNumber().longValue(), Hash32.fromHex(log.getBlockHash())),
-        log.getTransactionIndex().longValue());
+        log.getTransactionIndex().longValue(),
+        Optional.of(Hash32.fromHex(log.getTransactionHash())));
   }
 
-  /** Reads by position, because nodes drop old transactions from their index of hashes. */
   @Override
   public Contents contents(Logged delivery) throws IOException {
-    var transaction =
+    Hash32 block = delivery.block().hash();
+    EvmTransaction transaction =
         destination
             .chain()
-            .web3j()
-            .ethGetTransactionByBlockHashAndIndex(
-                Numeric.toHexString(delivery.block().hash().toBytes()),
-                BigInteger.valueOf(delivery.position()))
-            .send()
-            .getResult();
-    if (transaction == null) {
-      throw lacks("transaction " + delivery.position() + " of block " + delivery.block().hash());
-    }
+            .blocks()
+            .transaction(delivery.transaction().orElseThrow(), block, delivery.position())
+            .orElseThrow(() -> lacks("transaction " + delivery.position() + " of block " + block));
     DeliveryCalldata call =
-        new DeliveryCalldata(Numeric.hexStringToByteArray(transaction.getInput()));
+        new DeliveryCalldata(Numeric.hexStringToByteArray(transaction.call().data()));
     return new Contents(
         call.epoch().longValue(),
         call.contents(delivery.first(), (int) (delivery.last() - delivery.first() + 1)),

@@ -6,6 +6,9 @@ import dev.mallard.bridge.send.Runner;
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.chain.evm.EvmReader;
+import dev.mallard.chain.evm.EvmReceipt;
+import dev.mallard.chain.evm.EvmTransaction;
 import dev.mallard.chain.evm.LogSearch;
 import dev.mallard.chain.evm.ProbeReport;
 import dev.mallard.chain.evm.TransactionClient;
@@ -40,7 +43,6 @@ import org.web3j.protocol.core.DefaultBlockParameter;
 import org.web3j.protocol.core.DefaultBlockParameterName;
 import org.web3j.protocol.core.Response;
 import org.web3j.protocol.core.methods.request.Transaction;
-import org.web3j.protocol.core.methods.response.EthBlock;
 import org.web3j.protocol.core.methods.response.EthCall;
 import org.web3j.protocol.core.methods.response.EthEstimateGas;
 import org.web3j.protocol.core.methods.response.Log;
@@ -58,6 +60,9 @@ import org.web3j.utils.Numeric;
 public final class ChainClient implements AutoCloseable {
   private static final Duration RECEIPT_TIMEOUT = Duration.ofMinutes(3);
 
+  /** The gas of a plain transfer on Ethereum. */
+  public static final long TRANSFER_GAS = 21_000;
+
   private static final Duration THIRD_PARTY_TIMEOUT = Duration.ofSeconds(3);
   private static final int THIRD_PARTY_BYTES_MAX = 1 << 20;
 
@@ -69,12 +74,7 @@ public final class ChainClient implements AutoCloseable {
   private final long chainId;
   private final Web3j web3j;
 
-  /**
-   * The client for transaction receipts. It sends each request on its own, because the batching
-   * client drops the logs from a receipt.
-   */
-  private final Web3j unbatched;
-
+  private final EvmReader blocks;
   private final EvmNode node;
   private volatile TransactionClient transactions;
   private @Nullable ProbeReport probed;
@@ -86,8 +86,8 @@ public final class ChainClient implements AutoCloseable {
     this.chainId = chainId;
     this.node = node;
     this.currency = NativeToken.currency(chainId);
-    this.unbatched = node.web3j();
-    this.web3j = isBatched ? node.web3jForMany() : unbatched;
+    this.blocks = isBatched ? node.readerForMany() : node.reader();
+    this.web3j = blocks.web3j();
     this.transactions = node.transactions(new RsmId(chainId));
   }
 
@@ -206,6 +206,11 @@ public final class ChainClient implements AutoCloseable {
   /** Returns the web3j client, for use with generated contract wrappers. */
   public Web3j web3j() {
     return web3j;
+  }
+
+  /** Returns the reader of headers, logs, transactions and receipts. */
+  public EvmReader blocks() {
+    return blocks;
   }
 
   /** Returns the client for requests that web3j does not offer. */
@@ -330,6 +335,19 @@ public final class ChainClient implements AutoCloseable {
     return Math.max(needed, Math.min(needed / 4 * 5, transactions.gasMax()));
   }
 
+  /**
+   * Estimates the gas of sending native tokens to an account. It exceeds {@link #TRANSFER_GAS} on a
+   * rollup that charges a transaction's bytes as gas.
+   */
+  public long transferGas(String to) throws IOException {
+    Transaction empty = new Transaction(ZERO_ADDRESS, null, null, null, to, null, null);
+    EthEstimateGas response = web3j.ethEstimateGas(empty).send();
+    // Some clients refuse to estimate for an account without funds.
+    return response.hasError()
+        ? TRANSFER_GAS
+        : Math.max(TRANSFER_GAS, response.getAmountUsed().longValueExact());
+  }
+
   /** Returns the maximum fee that a transaction would currently offer, in wei per unit of gas. */
   public BigInteger feePerGas() throws IOException {
     return transactions.feePerGas();
@@ -379,7 +397,7 @@ public final class ChainClient implements AutoCloseable {
 
   /** Returns a transaction's receipt, or empty if it is not mined. */
   public Optional<TransactionReceipt> receipt(String hash) throws IOException {
-    return requireSuccess(unbatched.ethGetTransactionReceipt(hash).send()).getTransactionReceipt();
+    return blocks.receipt(Hash32.fromHex(hash)).map(EvmReceipt::toWeb3j);
   }
 
   /**
@@ -424,22 +442,22 @@ public final class ChainClient implements AutoCloseable {
    * empty if the call succeeds or the transaction is unknown.
    */
   private Optional<EthCall> replayFailure(String hash) throws IOException {
-    var transaction = requireSuccess(web3j.ethGetTransactionByHash(hash).send()).getTransaction();
-    if (transaction.isEmpty()) {
+    Optional<EvmTransaction> mined = transaction(hash).filter(sent -> sent.block().isPresent());
+    if (mined.isEmpty()) {
       return Optional.empty();
     }
-    var sent = transaction.get();
+    TransactionTemplate call = mined.get().call();
     Transaction again =
         new Transaction(
-            sent.getFrom(),
+            mined.get().from().toHex(),
             null,
             null,
-            sent.getGas(),
-            sent.getTo(),
-            sent.getValue(),
-            sent.getInput());
-    EthCall response =
-        web3j.ethCall(again, DefaultBlockParameter.valueOf(sent.getBlockNumber())).send();
+            BigInteger.valueOf(call.gas()),
+            call.to().isEmpty() ? null : call.to(),
+            call.value(),
+            call.data());
+    BigInteger block = BigInteger.valueOf(mined.get().block().orElseThrow());
+    EthCall response = web3j.ethCall(again, DefaultBlockParameter.valueOf(block)).send();
     return Optional.of(response).filter(EthCall::hasError);
   }
 
@@ -535,16 +553,17 @@ public final class ChainClient implements AutoCloseable {
 
   /** Returns the number of the newest block. */
   public long latestBlock() throws IOException {
-    return requireSuccess(web3j.ethBlockNumber().send()).getBlockNumber().longValueExact();
+    return blocks.blockNumber();
   }
 
-  /** Returns a block with its full transactions. */
-  public EthBlock.Block block(long number) throws IOException {
-    var which = DefaultBlockParameter.valueOf(BigInteger.valueOf(number));
-    EthBlock response = requireSuccess(web3j.ethGetBlockByNumber(which, true).send());
-    return Optional.ofNullable(response.getBlock())
-        .orElseThrow(
-            () -> new IOException(chainLabel(chainId) + " did not return block " + number));
+  /** Returns a block's timestamp, in seconds. */
+  public long timeOf(long block) throws IOException {
+    return blocks.header(block).timestampSeconds();
+  }
+
+  /** Returns a transaction, or empty if the RPC does not know its hash. */
+  public Optional<EvmTransaction> transaction(String hash) throws IOException {
+    return blocks.transaction(Hash32.fromHex(hash));
   }
 
   /** Returns a contract's logs of one event from the given block on, oldest first. */
@@ -554,7 +573,7 @@ public final class ChainClient implements AutoCloseable {
 
   /** Returns a contract's logs with the given first topic from the given block on, oldest first. */
   public List<Log> logs(String contract, String topic, long fromBlock) throws IOException {
-    return node.logs(BridgeAddress.fromHex(contract), List.of(topic)).all(fromBlock, latestBlock());
+    return search(contract, List.of(topic)).all(fromBlock, latestBlock());
   }
 
   /**
@@ -565,7 +584,13 @@ public final class ChainClient implements AutoCloseable {
   public EventQuery events(String contract, Event event, List<BigInteger> topics) {
     List<String> words = new ArrayList<>(List.of(EventEncoder.encode(event)));
     topics.forEach(topic -> words.add(Numeric.toHexStringWithPrefixZeroPadded(topic, 64)));
-    return new EventQuery(this, node.logs(BridgeAddress.fromHex(contract), words), 0);
+    return new EventQuery(this, search(contract, words), 0);
+  }
+
+  private LogSearch search(String contract, List<String> topics) {
+    return blocks.logs(
+        List.of(BridgeAddress.fromHex(contract)),
+        topics.stream().map(hex -> List.of(Hash32.fromHex(hex))).toList());
   }
 
   /**
@@ -579,13 +604,13 @@ public final class ChainClient implements AutoCloseable {
   @Override
   public void close() {
     web3j.shutdown();
-    unbatched.shutdown();
   }
 
   /** Returns a response, or throws its error. */
   public <T extends Response<?>> T requireSuccess(T response) throws IOException {
     if (response.hasError()) {
-      throw new RpcErrorException(chainId, String.valueOf(response.getError().getMessage()));
+      throw new RpcErrorException(
+          chainId, node.name(), String.valueOf(response.getError().getMessage()));
     }
     return response;
   }

@@ -10,7 +10,6 @@ import java.time.Instant;
  * block's timestamp may be hours old.
  */
 public final class ChainTime {
-  private static final long TRANSFER_GAS = 21_000;
 
   /**
    * The last second of the year 9999. Timestamps are capped at it, because a forged validator set
@@ -47,13 +46,13 @@ public final class ChainTime {
     ChainClient chain = payer.chain();
     return new Step(
         "produce a block with an empty transfer, because the chain is idle",
-        TRANSFER_GAS,
+        ChainClient.TRANSFER_GAS,
         () -> newest(chain).compareTo(seconds) >= 0 || now(chain).compareTo(seconds) < 0,
         () -> chain.transact(payer, payer.address(), BigInteger.ZERO, "0x"));
   }
 
   /** Returns the newest block's timestamp, in seconds. */
   public static BigInteger newest(ChainClient chain) throws IOException {
-    return chain.block(chain.latestBlock()).getTimestamp();
+    return BigInteger.valueOf(chain.blocks().latest().timestampSeconds());
   }
 }

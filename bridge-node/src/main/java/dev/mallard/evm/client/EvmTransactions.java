@@ -7,8 +7,11 @@ import dev.mallard.bridge.send.TransactionPort;
 import dev.mallard.bridge.send.TransactionRecord;
 import dev.mallard.bridge.send.TransactionRecord.Kind;
 import dev.mallard.bridge.send.TransactionRecord.Status;
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.evm.Contention;
+import dev.mallard.chain.evm.EvmReader;
 import dev.mallard.chain.evm.NonceTakenException;
 import dev.mallard.chain.evm.NotReplacedException;
 import dev.mallard.chain.evm.TransactionClient.NonceUse;
@@ -16,6 +19,7 @@ import dev.mallard.chain.evm.TransactionClient.Progress;
 import dev.mallard.chain.evm.TransactionClient.Versions;
 import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.chain.evm.UnconfirmedException;
+import dev.mallard.family.model.IoFunction;
 import dev.mallard.keys.WalletRpc;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
@@ -29,11 +33,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.web3j.protocol.core.DefaultBlockParameter;
 import org.web3j.protocol.core.DefaultBlockParameterName;
 import org.web3j.protocol.core.Request;
 import org.web3j.protocol.core.methods.request.Transaction;
-import org.web3j.protocol.core.methods.response.EthBlock;
 import org.web3j.protocol.core.methods.response.EthEstimateGas;
 
 /** Signs, sends and looks up a wallet's transactions. A recorded transaction keeps its nonce. */
@@ -164,8 +166,9 @@ record EvmTransactions(
   @Override
   public Map<Long, String> checkpoints(SignedTransaction signed) {
     Map<Long, String> hashes = new HashMap<>();
-    for (DefaultBlockParameter which : List.of(number(0), DefaultBlockParameterName.FINALIZED)) {
-      header(which).ifPresent(block -> hashes.put(block.getNumber().longValue(), block.getHash()));
+    for (Optional<BlockRef> known :
+        List.of(block(0), block(blocks -> blocks.header("finalized")))) {
+      known.ifPresent(block -> hashes.put(block.number(), block.hash().toHex()));
     }
     return hashes;
   }
@@ -307,8 +310,8 @@ record EvmTransactions(
 
   boolean isOfOtherChain(TransactionRecord transaction) {
     for (Map.Entry<Long, String> checkpoint : transaction.checkpoints().entrySet()) {
-      if (header(number(checkpoint.getKey()))
-          .filter(block -> !block.getHash().equals(checkpoint.getValue()))
+      if (block(checkpoint.getKey())
+          .filter(block -> !block.hash().toHex().equalsIgnoreCase(checkpoint.getValue()))
           .isPresent()) {
         return true;
       }
@@ -363,22 +366,22 @@ record EvmTransactions(
   }
 
   boolean isCanonical(SignedTransaction placed) {
-    return header(number(Long.parseLong(placed.get("block"))))
-        .filter(block -> block.getHash().equals(placed.get("blockHash")))
+    return block(Long.parseLong(placed.get("block")))
+        .filter(block -> block.hash().toHex().equals(placed.get("blockHash")))
         .isPresent();
   }
 
-  Optional<EthBlock.Block> header(DefaultBlockParameter which) {
+  private Optional<BlockRef> block(long number) {
+    return block(blocks -> Optional.of(blocks.header(number)));
+  }
+
+  /** Returns empty if the RPC does not serve the block. */
+  private Optional<BlockRef> block(IoFunction<EvmReader, Optional<BlockHead>> read) {
     try {
-      return Optional.ofNullable(chain.web3j().ethGetBlockByNumber(which, false).send().getBlock())
-          .filter(block -> block.getHash() != null && block.getNumberRaw() != null);
+      return read.apply(chain.blocks()).map(BlockHead::ref);
     } catch (IOException notServed) {
       return Optional.empty();
     }
-  }
-
-  private static DefaultBlockParameter number(long block) {
-    return DefaultBlockParameter.valueOf(BigInteger.valueOf(block));
   }
 
   private static SignedTransaction encode(Versions signed) {

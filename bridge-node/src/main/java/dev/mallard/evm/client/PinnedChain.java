@@ -1,7 +1,6 @@
 package dev.mallard.evm.client;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
-
+import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.evm.chainfile.ChainFile;
@@ -11,8 +10,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;
 import org.web3j.protocol.core.DefaultBlockParameter;
-import org.web3j.protocol.core.DefaultBlockParameterName;
-import org.web3j.protocol.core.methods.response.EthBlock;
 
 /**
  * A deployment whose contract views all read one fixed block. Log queries are not limited to that
@@ -20,11 +17,11 @@ import org.web3j.protocol.core.methods.response.EthBlock;
  */
 public final class PinnedChain extends DeployedChain {
   private final ContractsVersion version;
-  private final EthBlock.Block header;
+  private final BlockHead header;
 
   private PinnedChain(
-      ChainFile file, ChainClient chain, ContractsVersion version, EthBlock.Block header) {
-    super(file, chain, DefaultBlockParameter.valueOf(header.getNumber()));
+      ChainFile file, ChainClient chain, ContractsVersion version, BlockHead header) {
+    super(file, chain, parameter(header));
     this.version = version;
     this.header = header;
   }
@@ -32,7 +29,7 @@ public final class PinnedChain extends DeployedChain {
   /** Returns the deployment pinned at the chain's newest block. */
   public static PinnedChain newest(ChainFile file, ChainClient chain, ContractsVersion version)
       throws IOException {
-    return new PinnedChain(file, chain, version, header(chain, DefaultBlockParameterName.LATEST));
+    return new PinnedChain(file, chain, version, chain.blocks().latest());
   }
 
   /** Returns the deployment pinned at the newest block that the chain's profile counts as final. */
@@ -43,9 +40,8 @@ public final class PinnedChain extends DeployedChain {
             .finalizedHead()
             .orElseThrow(() -> new IOException(rpc + " has no finalized block"))
             .ref();
-    EthBlock.Block header =
-        header(deployed.chain(), DefaultBlockParameter.valueOf(BigInteger.valueOf(head.number())));
-    if (!Hash32.fromHex(header.getHash()).equals(head.hash())) {
+    BlockHead header = deployed.chain().blocks().header(head.number());
+    if (!header.ref().equals(head)) {
       throw new IOException(rpc + " returned two different blocks " + head.number());
     }
     return new PinnedChain(deployed.file(), deployed.chain(), deployed.version(), header);
@@ -58,8 +54,7 @@ public final class PinnedChain extends DeployedChain {
 
   /** Returns a copy pinned at the block with the given number. */
   public PinnedChain at(long block) throws IOException {
-    var number = DefaultBlockParameter.valueOf(BigInteger.valueOf(block));
-    return new PinnedChain(file(), chain(), version, header(chain(), number));
+    return new PinnedChain(file(), chain(), version, chain().blocks().header(block));
   }
 
   @Override
@@ -69,20 +64,19 @@ public final class PinnedChain extends DeployedChain {
 
   /** Returns the pinned block's number. */
   public long block() {
-    return header.getNumber().longValueExact();
+    return header.ref().number();
   }
 
   /** Returns the pinned block's timestamp. */
   public Instant time() {
-    return ChainTime.instant(header.getTimestamp());
+    return ChainTime.instant(BigInteger.valueOf(header.timestampSeconds()));
   }
 
   /** Returns the code at an address in the pinned block, in hex. */
   public String code(BridgeAddress address) throws IOException {
-    var number = DefaultBlockParameter.valueOf(header.getNumber());
     String code =
         chain()
-            .requireSuccess(chain().web3j().ethGetCode(address.toHex(), number).send())
+            .requireSuccess(chain().web3j().ethGetCode(address.toHex(), parameter(header)).send())
             .getCode();
     if (code == null) {
       throw new IOException(file().label() + " did not return the code of " + address.toHex());
@@ -92,29 +86,20 @@ public final class PinnedChain extends DeployedChain {
 
   /** Returns whether the pinned block is still on the canonical chain. */
   public boolean isCanonical() throws IOException {
-    var number = DefaultBlockParameter.valueOf(header.getNumber());
-    return header(chain(), number).getHash().equals(header.getHash());
+    return hashOf(block()).equals(header.ref().hash());
   }
 
   /** Returns the hash of the block that is currently canonical at a height. */
   public Hash32 hashOf(long block) throws IOException {
-    var number = DefaultBlockParameter.valueOf(BigInteger.valueOf(block));
-    return Hash32.fromHex(header(chain(), number).getHash());
+    return chain().blocks().header(block).ref().hash();
   }
 
   /** Returns the timestamp of the block at a height. */
   public Instant timeOf(long block) throws IOException {
-    var number = DefaultBlockParameter.valueOf(BigInteger.valueOf(block));
-    return ChainTime.instant(header(chain(), number).getTimestamp());
+    return ChainTime.instant(BigInteger.valueOf(chain().timeOf(block)));
   }
 
-  private static EthBlock.Block header(ChainClient chain, DefaultBlockParameter which)
-      throws IOException {
-    EthBlock response = chain.web3j().ethGetBlockByNumber(which, false).send();
-    if (response.hasError() || response.getBlock() == null) {
-      throw new IOException(
-          chainLabel(chain.chainId()) + " did not return block " + which.getValue());
-    }
-    return response.getBlock();
+  private static DefaultBlockParameter parameter(BlockHead header) {
+    return DefaultBlockParameter.valueOf(BigInteger.valueOf(header.ref().number()));
   }
 }

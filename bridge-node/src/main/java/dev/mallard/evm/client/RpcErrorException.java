@@ -10,8 +10,8 @@ public final class RpcErrorException extends IOException {
 
   private final String error;
 
-  RpcErrorException(long chainId, String error) {
-    super(chainLabel(chainId) + " refused: " + error);
+  RpcErrorException(long chainId, String endpoint, String error) {
+    super(chainLabel(chainId) + " refused: " + error + " (RPC " + endpoint + ")");
     this.error = error;
   }
 

@@ -4,14 +4,13 @@ import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.family.model.Refusal;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
 import org.web3j.crypto.Hash;
@@ -27,6 +26,8 @@ public record SafeContract(ChainClient chain, String address) {
   /** The offset of the last parameter, in which alone the next two functions differ. */
   private static final int LAST_PARAMETER = 9 * WORD;
 
+  private static final Hash32 SUCCESS = topic("ExecutionSuccess");
+  private static final Hash32 FAILURE = topic("ExecutionFailure");
   private static final Bytes EXECUTE = selector("execTransaction" + PARAMETERS + "bytes)");
   private static final Bytes HASH = selector("getTransactionHash" + PARAMETERS + "uint256)");
   private static final Bytes MULTI_SEND = selector("multiSend(bytes)");
@@ -82,11 +83,13 @@ public record SafeContract(ChainClient chain, String address) {
 
   /** Returns the executions in the given blocks that include a call, oldest first. */
   List<Execution> executionsOf(Call call, long firstBlock, long lastBlock) throws IOException {
-    List<Log> successes = logs("ExecutionSuccess", firstBlock, lastBlock);
     List<Log> all =
-        Stream.concat(successes.stream(), logs("ExecutionFailure", firstBlock, lastBlock).stream())
-            .sorted(Comparator.comparing(Log::getBlockNumber).thenComparing(Log::getLogIndex))
-            .toList();
+        chain
+            .blocks()
+            .logs(List.of(BridgeAddress.fromHex(address)), List.of(List.of(SUCCESS, FAILURE)))
+            .all(firstBlock, lastBlock);
+    List<Log> successes =
+        all.stream().filter(log -> log.getTopics().getFirst().equals(SUCCESS.toHex())).toList();
     BigInteger next = nonceAt(lastBlock);
     List<Execution> found = new ArrayList<>();
     for (Log log : successes) {
@@ -112,10 +115,8 @@ public record SafeContract(ChainClient chain, String address) {
       throws IOException {
     Bytes input =
         chain
-            .requireSuccess(
-                chain.web3j().ethGetTransactionByHash(execution.log().getTransactionHash()).send())
-            .getTransaction()
-            .map(sent -> Bytes.fromHexString(sent.getInput()))
+            .transaction(execution.log().getTransactionHash())
+            .map(sent -> Bytes.fromHexString(sent.call().data()))
             .orElse(Bytes.EMPTY);
     for (int at = 0; at + EXECUTE.size() + LAST_PARAMETER + WORD <= input.size(); at++) {
       Bytes arguments = input.slice(at + EXECUTE.size());
@@ -183,11 +184,8 @@ public record SafeContract(ChainClient chain, String address) {
     return size == 0 ? Bytes.EMPTY : bytes.slice(at + WORD, size);
   }
 
-  private List<Log> logs(String event, long first, long last) throws IOException {
-    return chain
-        .node()
-        .logs(BridgeAddress.fromHex(address), List.of(Hash.sha3String(event + "(bytes32,uint256)")))
-        .all(first, last);
+  private static Hash32 topic(String event) {
+    return Hash32.fromHex(Hash.sha3String(event + "(bytes32,uint256)"));
   }
 
   private Bytes view(Bytes data, long block) throws IOException {

@@ -121,7 +121,7 @@ record SafeExport(EvmTransactions port) implements ExportPort<TransactionTemplat
   }
 
   private long seconds(long block) throws IOException {
-    return port.chain().block(block).getTimestamp().longValueExact();
+    return port.chain().timeOf(block);
   }
 
   @Override

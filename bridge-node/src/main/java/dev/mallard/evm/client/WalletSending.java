@@ -7,6 +7,7 @@ import dev.mallard.bridge.send.TransactionRecord.Status;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.evm.Contention;
+import dev.mallard.chain.evm.EvmTransaction;
 import dev.mallard.chain.evm.NonceTakenException;
 import dev.mallard.chain.evm.NotReplacedException;
 import dev.mallard.chain.evm.TransactionClient.Versions;
@@ -19,12 +20,9 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.web3j.protocol.core.DefaultBlockParameterName;
-import org.web3j.protocol.core.methods.response.EthBlock;
 import org.web3j.utils.Numeric;
 
 /**
@@ -88,9 +86,7 @@ record WalletSending(EvmTransactions port, WalletRpc wallet, TransactionPort.Rec
         essentials(port.wallet().address(), wanted.nonce(), wanted.template());
     fields.put("chainId", quantity(chain.chainId()));
     fields.put("gas", quantity(wanted.template().gas()));
-    if (port.header(DefaultBlockParameterName.LATEST)
-        .map(EthBlock.Block::getBaseFeePerGasRaw)
-        .isPresent()) {
+    if (chain.transactions().hasBaseFee()) {
       fields.put("maxFeePerGas", Numeric.encodeQuantity(wanted.feePerGas()));
       fields.put("maxPriorityFeePerGas", Numeric.encodeQuantity(wanted.priorityFee()));
     } else {
@@ -164,26 +160,17 @@ record WalletSending(EvmTransactions port, WalletRpc wallet, TransactionPort.Rec
   /** Records the wallet's transaction once the node shows it, and fails if it is another one. */
   private TransactionRecord verify(TransactionRecord recorded, Hash32 hash) throws IOException {
     ChainClient chain = port.chain();
-    var sent =
-        chain
-            .requireSuccess(chain.web3j().ethGetTransactionByHash(hash.toHex()).send())
-            .getResult();
-    if (sent == null) {
+    Optional<EvmTransaction> found = chain.blocks().transaction(hash);
+    if (found.isEmpty() || found.get().nonce().isEmpty()) {
       return recorded;
     }
+    EvmTransaction sent = found.get();
     Versions wanted = EvmTransactions.decode(recorded.signed());
-    long nonce = sent.getNonce().longValueExact();
+    long nonce = sent.nonce().orElseThrow().longValueExact();
     List<String> changed =
         WalletRequest.differences(
             essentials(port.wallet().address(), wanted.nonce(), wanted.template()),
-            essentials(
-                sent.getFrom(),
-                nonce,
-                new TransactionTemplate(
-                    Objects.requireNonNullElse(sent.getTo(), ""),
-                    sent.getValue(),
-                    sent.getInput(),
-                    0)));
+            essentials(sent.from().toHex(), nonce, sent.call()));
     List<String> ids =
         Stream.concat(
                 recorded.signed().ids().stream().filter(id -> !id.startsWith(ID_PREFIX)),

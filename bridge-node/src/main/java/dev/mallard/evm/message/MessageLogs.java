@@ -103,7 +103,7 @@ public record MessageLogs(DeployedChain deployment) {
 
   private ChainLocation locationOf(Log log) throws IOException {
     long block = log.getBlockNumber().longValueExact();
-    long seconds = deployment.chain().block(block).getTimestamp().longValueExact();
+    long seconds = deployment.chain().timeOf(block);
     return new ChainLocation(Instant.ofEpochSecond(seconds), block, log.getTransactionHash());
   }
 }

@@ -5,6 +5,7 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.ContractErrors;
+import dev.mallard.chain.evm.EvmReceipt;
 import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.Inbox;
@@ -27,8 +28,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.tuweni.bytes.Bytes;
 import org.web3j.protocol.core.methods.response.Log;
-import org.web3j.protocol.core.methods.response.TransactionReceipt;
-import org.web3j.utils.Numeric;
 
 /**
  * Reads a message's details from the receipts of the transactions that sent and delivered it, with
@@ -53,12 +52,11 @@ public final class MessageReceipts {
   public static Optional<MessageDetails> sending(DeployedChain source, MessageId id, Hash32 sentIn)
       throws IOException {
 
-    Optional<TransactionReceipt> sending = source.chain().receipt(sentIn.toHex());
+    Optional<EvmReceipt> sending = source.chain().blocks().receipt(sentIn);
     if (sending.isEmpty()) {
       return Optional.empty();
     }
-    List<Log> sent =
-        EventLogs.of(sending.get().getLogs(), source.file().outbox(), Outbox.SENT_EVENT);
+    List<Log> sent = EventLogs.of(sending.get().logs(), source.file().outbox(), Outbox.SENT_EVENT);
     BigInteger destination = BigInteger.valueOf(id.stream().destination().value());
     return SentSearch.in(sent, source.file(), destination).stream()
         .filter(candidate -> candidate.id().equals(id))
@@ -77,10 +75,10 @@ public final class MessageReceipts {
       throws IOException {
 
     OutboxEntry entry = sent.entry();
-    Optional<TransactionReceipt> delivery =
+    Optional<EvmReceipt> delivery =
         deliveredIn.isEmpty()
             ? Optional.empty()
-            : destination.chain().receipt(deliveredIn.get().toHex());
+            : destination.chain().blocks().receipt(deliveredIn.get());
     return sent.withDelivery(
         delivery.map(receipt -> cost(receipt, deliveredCount(receipt, destination))),
         delivery.flatMap(receipt -> result(id, receipt, destination)),
@@ -91,34 +89,28 @@ public final class MessageReceipts {
   }
 
   private static Optional<BridgeAddress> transferSender(
-      MessageId id, TransactionReceipt receipt, DeployedChain source) {
+      MessageId id, EvmReceipt receipt, DeployedChain source) {
     long to = id.stream().destination().value();
     return EventLogs.of(
-            receipt.getLogs(),
-            source.file().bridge(),
-            TokenBridge.TRANSFERSENT_EVENT,
-            to,
-            id.index())
+            receipt.logs(), source.file().bridge(), TokenBridge.TRANSFERSENT_EVENT, to, id.index())
         .stream()
         .map(log -> BridgeAddress.fromHex(TokenBridge.getTransferSentEventFromLog(log).sender))
         .findFirst();
   }
 
-  private static MessageDetails.Cost cost(TransactionReceipt receipt, int messages) {
+  private static MessageDetails.Cost cost(EvmReceipt receipt, int messages) {
     return new MessageDetails.Cost(
-        receipt.getGasUsed().longValue(),
-        Optional.ofNullable(receipt.getEffectiveGasPrice()).map(Numeric::toBigInt),
-        messages);
+        receipt.gasUsed(), receipt.gasPrice(), messages, receipt.dataFee());
   }
 
   /**
    * Returns the number of entries that a transaction delivered. A retry emits no {@code Delivered}
    * event, and counts as one.
    */
-  private static int deliveredCount(TransactionReceipt receipt, DeployedChain destination) {
+  private static int deliveredCount(EvmReceipt receipt, DeployedChain destination) {
     return Math.max(
         1,
-        EventLogs.of(receipt.getLogs(), destination.file().inbox(), Inbox.DELIVERED_EVENT).stream()
+        EventLogs.of(receipt.logs(), destination.file().inbox(), Inbox.DELIVERED_EVENT).stream()
             .mapToInt(log -> Inbox.getDeliveredEventFromLog(log).outcomes.length)
             .sum());
   }
@@ -128,20 +120,20 @@ public final class MessageReceipts {
    * the source. The result is empty if the delivery sent no receipt of a successful execution.
    */
   private static Optional<Bytes> result(
-      MessageId id, TransactionReceipt delivery, DeployedChain destination) {
+      MessageId id, EvmReceipt delivery, DeployedChain destination) {
     BigInteger back = BigInteger.valueOf(id.stream().source().value());
     return AnswerPayload.resultOf(
         id.index(),
-        SentSearch.in(delivery.getLogs(), destination.file(), back).stream().map(Sent::entry));
+        SentSearch.in(delivery.logs(), destination.file(), back).stream().map(Sent::entry));
   }
 
   private static Optional<MessageDetails.GatewayFailure> gatewayFailure(
-      MessageId id, TransactionReceipt delivery, DeployedChain destination) throws IOException {
+      MessageId id, EvmReceipt delivery, DeployedChain destination) throws IOException {
     long from = id.stream().source().value();
     Optional<BridgeAddress> address = destination.file().gateway();
     Optional<Log> failed =
         address.flatMap(at ->
-            EventLogs.of(delivery.getLogs(), at, Gateway.MESSAGEFAILED_EVENT, from, id.index())
+            EventLogs.of(delivery.logs(), at, Gateway.MESSAGEFAILED_EVENT, from, id.index())
                 .stream()
                 .findFirst());
     if (failed.isEmpty()) {

@@ -10,12 +10,11 @@ import dev.mallard.evm.price.PriceNotices;
 import dev.mallard.family.model.guide.Governance;
 import dev.mallard.family.model.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +23,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.web3j.abi.EventEncoder;
-import org.web3j.protocol.core.DefaultBlockParameter;
-import org.web3j.protocol.core.methods.request.EthFilter;
-import org.web3j.protocol.core.methods.response.EthLog;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
@@ -45,7 +41,7 @@ public final class GovernancePoller {
   private static final int REORG_BLOCKS = 32;
 
   /** Events such as {@code Paused} are listed once, because all contracts use the same topic. */
-  private static final List<String> EVENTS =
+  private static final List<Hash32> EVENTS =
       Stream.of(
               Outbox.ADMINCHANGED_EVENT,
               Outbox.PAUSED_EVENT,
@@ -57,7 +53,7 @@ public final class GovernancePoller {
               Inbox.TABLETAKENUP_EVENT,
               Inbox.UNWOUND_EVENT,
               Council.PROPOSED_EVENT)
-          .map(EventEncoder::encode)
+          .map(event -> Hash32.fromHex(EventEncoder.encode(event)))
           .toList();
 
   /** The maximum number of a council's newest proposals that each poll reads. */
@@ -80,7 +76,7 @@ public final class GovernancePoller {
       Instant blockTime,
       Instant wallTime,
       List<String> contracts,
-      Optional<Set<String>> events) {}
+      Optional<Set<Log>> events) {}
 
   GovernancePoller(List<RsmId> remotes) {
     this.remotes = List.copyOf(remotes);
@@ -105,7 +101,7 @@ public final class GovernancePoller {
     chain.guarded().values().forEach(contract -> unique.add(contract.getContractAddress()));
     List<String> contracts = List.copyOf(unique);
     // Read the events before the state, so that the next poll notices a reorg between the two.
-    Optional<Set<String>> events = events(chain, chain.block(), contracts);
+    Optional<Set<Log>> events = events(chain, chain.block(), contracts);
     return new Snapshot(
         GovernanceReader.read(chain, remotes, PROPOSALS_MAX, prices, tokens),
         chain.block(),
@@ -129,35 +125,22 @@ public final class GovernancePoller {
   }
 
   /**
-   * Identifies the events from {@link #REORG_BLOCKS} before {@code readBlock} to the newest block.
+   * Returns the events from {@link #REORG_BLOCKS} before {@code readBlock} to the newest block.
    * Every poll searches that whole range, in case the RPC omitted a log earlier. Returns empty if
    * the RPC refuses the query.
    */
-  private static Optional<Set<String>> events(
+  private static Optional<Set<Log>> events(
       PinnedChain chain, long readBlock, List<String> contracts) {
-    EthFilter filter =
-        new EthFilter(
-            number(Math.max(0, readBlock - REORG_BLOCKS)), number(chain.block()), contracts);
-    filter.addOptionalTopics(EVENTS.toArray(String[]::new));
     try {
-      EthLog logs = chain.chain().web3j().ethGetLogs(filter).send();
-      if (logs.hasError() || logs.getLogs() == null) {
-        return Optional.empty();
-      }
-      Set<String> ids = new HashSet<>();
-      for (EthLog.LogResult<?> result : logs.getLogs()) {
-        if (!(result.get() instanceof Log log)) {
-          return Optional.empty();
-        }
-        ids.add(log.getBlockHash() + "/" + log.getLogIndexRaw());
-      }
-      return Optional.of(ids);
+      List<Log> logs =
+          chain
+              .chain()
+              .blocks()
+              .logs(contracts.stream().map(BridgeAddress::fromHex).toList(), List.of(EVENTS))
+              .poll(Math.max(0, readBlock - REORG_BLOCKS), chain.block());
+      return Optional.of(Set.copyOf(logs));
     } catch (IOException refused) {
       return Optional.empty(); // The caller then reads the state, which needs no logs.
     }
-  }
-
-  private static DefaultBlockParameter number(long block) {
-    return DefaultBlockParameter.valueOf(BigInteger.valueOf(block));
   }
 }

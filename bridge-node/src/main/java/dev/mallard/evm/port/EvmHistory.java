@@ -87,11 +87,8 @@ record EvmHistory(DeployedChain chain, PolledChain polled) implements History {
     long block = log.get().getBlockNumber().longValueExact();
     return chain
         .chain()
-        .web3j()
-        .ethGetTransactionByHash(hash)
-        .send()
-        .getTransaction()
-        .map(transaction -> new RawDelivery(block, hash, transaction.getInput()));
+        .transaction(hash)
+        .map(transaction -> new RawDelivery(block, hash, transaction.call().data()));
   }
 
   @Override

@@ -100,7 +100,7 @@ record EvmInbox(DeployedChain chain) implements InboxPort {
             .orElseThrow(() -> new IOException(missing));
     BigInteger longest = callView(chain.inbox().tableSecondsMax(number(source)));
     BigInteger arrivedAt =
-        chain.chain().block(arrival.getBlockNumber().longValueExact()).getTimestamp();
+        BigInteger.valueOf(chain.chain().timeOf(arrival.getBlockNumber().longValueExact()));
     return held.end().equals(arrivedAt.add(longest));
   }
 

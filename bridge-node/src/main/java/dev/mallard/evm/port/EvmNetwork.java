@@ -34,8 +34,6 @@ import java.util.function.BiConsumer;
 
 /** An EVM chain, with or without the contracts. */
 public final class EvmNetwork implements Network {
-  private static final long TRANSFER_GAS = 21_000;
-
   private final URI rpc;
   private final ChainProfile profile;
   private final Optional<String> label;
@@ -101,7 +99,8 @@ public final class EvmNetwork implements Network {
       steps.add(
           new Step(
                   "send " + chain.currency().exact(amount) + " to " + to + " on " + id().label(),
-                  isContract ? 2 * TRANSFER_GAS : TRANSFER_GAS,
+                  chain.transferGas(recipient.toHex())
+                      + (isContract ? ChainClient.TRANSFER_GAS : 0),
                   () -> onPaid.accept(to, chain.transfer(wallet, recipient.toHex(), amount)))
               .paying(amount + " " + recipient.toHex()));
     }

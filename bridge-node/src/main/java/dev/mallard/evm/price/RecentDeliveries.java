@@ -1,14 +1,16 @@
 package dev.mallard.evm.price;
 
 import static dev.mallard.evm.client.ContractViews.callView;
-import static dev.mallard.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.chain.evm.EvmReceipt;
+import dev.mallard.chain.evm.EvmTransaction;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.family.model.price.DeliveryTotals;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -17,11 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.web3j.protocol.core.methods.response.EthTransaction;
 import org.web3j.protocol.core.methods.response.Log;
-import org.web3j.protocol.core.methods.response.Transaction;
-import org.web3j.protocol.core.methods.response.TransactionReceipt;
-import org.web3j.utils.Numeric;
 
 /**
  * Tracks the cost and fees of one stream's most recent successful deliveries. Only deliveries by
@@ -122,31 +120,24 @@ public final class RecentDeliveries {
    * a reorg, or cannot be decoded.
    */
   private static Optional<Measured> measure(ChainClient chain, Log log) throws IOException {
-    String hash = log.getTransactionHash();
-    EthTransaction response = chain.web3j().ethGetTransactionByHash(hash).send();
-    if (response.hasError()) {
-      throw new IOException(
-          chainLabel(chain.chainId()) + " refused: " + response.getError().getMessage());
-    }
-    // Unlike ChainClient.receipt, a node's batching client skips the receipt's many logs.
-    Optional<TransactionReceipt> receipt =
-        chain
-            .requireSuccess(chain.web3j().ethGetTransactionReceipt(hash).send())
-            .getTransactionReceipt();
-    if (response.getTransaction().isEmpty() || receipt.isEmpty()) {
+    Hash32 hash = Hash32.fromHex(log.getTransactionHash());
+    Optional<EvmTransaction> sent = chain.blocks().transaction(hash);
+    Optional<EvmReceipt> receipt = chain.blocks().receipt(hash);
+    if (sent.isEmpty() || receipt.isEmpty()) {
       return Optional.empty();
     }
-    Transaction sent = response.getTransaction().get();
     // Transaction receipts from before EIP-1559 have no effective gas price.
-    String effective = receipt.get().getEffectiveGasPrice();
-    BigInteger price = effective == null ? sent.getGasPrice() : Numeric.decodeQuantity(effective);
-    BigInteger gas = receipt.get().getGasUsed();
+    Optional<BigInteger> price = receipt.get().gasPrice().or(sent.get()::gasPrice);
+    if (price.isEmpty()) {
+      return Optional.empty();
+    }
     DeliveryTotals paid =
-        new DeliveryTotals(1, gas.longValueExact(), gas.multiply(price), 0, BigInteger.ZERO, 0, 0);
+        DeliveryTotals.ofTransaction(receipt.get().gasUsed(), price.get(), receipt.get().dataFee());
     int executed = Inbox.getDeliveredEventFromLog(log).outcomes.length;
     try {
       return Optional.of(
-          new Measured(blockOf(log), paid.plus(DeliveryInput.messages(sent.getInput(), executed))));
+          new Measured(
+              blockOf(log), paid.plus(DeliveryInput.messages(sent.get().call().data(), executed))));
     } catch (IOException unusualEncoding) {
       return Optional.empty();
     }

@@ -178,8 +178,8 @@ public final class AcceptedHistory {
 
   DeliveryCalldata call(Delivery delivery) throws IOException {
     String hash = delivery.transaction();
-    var found = destination.chain().web3j().ethGetTransactionByHash(hash).send().getResult();
-    if (found == null) {
+    var found = destination.chain().transaction(hash);
+    if (found.isEmpty()) {
       throw new IOException(
           "the RPC of "
               + chainLabel(stream.destination())
@@ -187,6 +187,6 @@ public final class AcceptedHistory {
               + hash
               + ": use another");
     }
-    return new DeliveryCalldata(Numeric.hexStringToByteArray(found.getInput()));
+    return new DeliveryCalldata(Numeric.hexStringToByteArray(found.get().call().data()));
   }
 }

@@ -2,6 +2,7 @@ package dev.mallard.evm.transfer;
 
 import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.family.model.IoFuture;
 import dev.mallard.family.model.token.RateLimit;
@@ -9,11 +10,9 @@ import dev.mallard.family.model.transfer.LimitBucket;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.time.Instant;
 import java.util.Optional;
 import org.web3j.crypto.Hash;
 import org.web3j.protocol.core.DefaultBlockParameterName;
-import org.web3j.protocol.core.methods.response.EthBlock;
 import org.web3j.protocol.core.methods.response.EthGetStorageAt;
 import org.web3j.utils.Numeric;
 
@@ -73,7 +72,7 @@ final class LimitStorage {
     IoFuture<BigInteger> used = IoFuture.start(() -> word(deployment, slot.add(BigInteger.ONE)));
     IoFuture<BigInteger> queued = IoFuture.start(() -> word(deployment, slot.add(BigInteger.TWO)));
     try {
-      BigInteger now = now(deployment);
+      BigInteger now = ChainTime.now(deployment.chain());
       if (!settings.get().equals(limit.perSecond().shiftLeft(CAPACITY_BITS).or(limit.capacity()))) {
         return Optional.empty();
       }
@@ -90,23 +89,6 @@ final class LimitStorage {
     BigInteger stored = word.subtract(since.shiftLeft(LEVEL_BITS));
     long seconds = now.subtract(since).max(BigInteger.ZERO).longValue();
     return LimitBucket.drained(stored, limit.perSecond(), seconds);
-  }
-
-  /**
-   * Returns the chain's time in seconds, like {@code ChainTime.now}. It does not fetch the block's
-   * transactions, because the RPC clients that serve quotes reject large responses.
-   */
-  private static BigInteger now(DeployedChain deployment) throws IOException {
-    EthBlock head =
-        deployment
-            .chain()
-            .web3j()
-            .ethGetBlockByNumber(DefaultBlockParameterName.LATEST, false)
-            .send();
-    if (head.hasError() || head.getBlock() == null) {
-      throw new IOException(deployment.file().label() + " did not return its newest block");
-    }
-    return head.getBlock().getTimestamp().max(BigInteger.valueOf(Instant.now().getEpochSecond()));
   }
 
   private static BigInteger word(DeployedChain deployment, BigInteger slot) throws IOException {

@@ -418,7 +418,7 @@ public final class Registration implements RegistryPlanner {
                 + " to "
                 + account
                 + ", which pays for deliveries",
-            21_000,
+            chain.transferGas(account),
             () -> chain.balance(account).compareTo(wei) >= 0,
             () -> fund(account, wei, missing));
     return new Plan(owner, missing, List.of(fund));

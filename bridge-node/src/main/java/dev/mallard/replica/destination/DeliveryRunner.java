@@ -289,7 +289,7 @@ final class DeliveryRunner {
           retryWithFewerBundles(
               result.bundles(),
               "a bundle needs "
-                  + large.gasNeeded()
+                  + (large.isExact() ? large.gasNeeded() : "more than " + large.gasMax())
                   + " gas, and a transaction may have "
                   + large.gasMax()
                   + ": raise delivery.gas-max, chain.transaction-gas-max or the block gas limit,"

@@ -86,13 +86,27 @@ final class BusyNodeTest {
       return new JsonObject()
           .put("jsonrpc", "2.0")
           .put("id", call.getValue("id"))
-          .put("result", new JsonObject().put("status", "0x1"));
+          .put(
+              "result",
+              JsonObject.of(
+                  "status",
+                  "0x1",
+                  "gasUsed",
+                  "0x1",
+                  "blockNumber",
+                  "0x1",
+                  "blockHash",
+                  "0x" + ONE,
+                  "transactionHash",
+                  call.getJsonArray("params").getValue(0)));
     }
     String result =
         text.contains(NAME) || text.contains(SYMBOL)
             ? TEXT
             : text.contains("eth_call") ? "0x" + words : "0x1";
-    JsonObject block = new JsonObject().put("number", "0x1").put("timestamp", "0x1");
+    JsonObject block =
+        JsonObject.of(
+            "number", "0x1", "timestamp", "0x1", "hash", "0x" + ONE, "parentHash", "0x" + ONE);
     Object value =
         text.contains("eth_getLogs")
             ? new JsonArray()

@@ -85,6 +85,10 @@ final class TokenScanTest {
       logs.add(
           new JsonObject()
               .put("blockNumber", "0x" + Long.toHexString(block))
+              .put("blockHash", "0x" + "ab".repeat(32))
+              .put("transactionHash", "0x" + "ab".repeat(32))
+              .put("logIndex", "0x0")
+              .put("address", filter.getString("address"))
               .put("data", "0x")
               .put("topics", new JsonArray(topics)));
     }

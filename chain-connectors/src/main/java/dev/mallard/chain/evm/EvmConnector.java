@@ -53,6 +53,7 @@ import dev.mallard.chain.evm.internal.registry.AccumulatorHistory;
 import dev.mallard.chain.evm.internal.registry.RegistryCalls;
 import dev.mallard.chain.evm.internal.registry.RegistryDuties;
 import dev.mallard.chain.evm.internal.registry.RegistryReport;
+import dev.mallard.chain.evm.internal.rpc.EndpointState;
 import dev.mallard.chain.evm.internal.rpc.HttpEnvironment;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
@@ -236,6 +237,8 @@ public final class EvmConnector implements ChainConnector {
     stateCache.clear();
     recent.clear();
     outboxReader.forgetCursors();
+    heads.forget();
+    pool.endpoints().forEach(EndpointState::checkSoon);
   }
 
   @Override

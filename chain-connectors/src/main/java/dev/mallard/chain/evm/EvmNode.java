@@ -5,11 +5,7 @@ import dev.mallard.chain.evm.internal.probe.Besu;
 import dev.mallard.chain.evm.internal.probe.ChainProbe;
 import dev.mallard.chain.evm.internal.read.ContractsVersionQuery;
 import dev.mallard.chain.evm.internal.registry.QbftReader;
-import dev.mallard.chain.evm.internal.rpc.BatchingWeb3jService;
-import dev.mallard.chain.evm.internal.rpc.BlockReader;
-import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.JsonRpcWire;
-import dev.mallard.chain.evm.internal.rpc.RetryingWeb3jService;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
@@ -17,12 +13,12 @@ import dev.mallard.chain.evm.internal.rpc.RpcRetry;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.chain.http.Throttle;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -94,10 +90,24 @@ public final class EvmNode {
     return new TransactionClient(chain, endpoint, overrides);
   }
 
+  /** Returns a reader for a command, which repeats a request after an error or an empty result. */
+  public EvmReader reader() {
+    return new EvmReader(endpoint);
+  }
+
+  /**
+   * Returns a reader for many concurrent callers, which combines their calls into JSON-RPC batches.
+   * Shutting down its web3j client closes it.
+   */
+  public EvmReader readerForMany() {
+    return new EvmReader(
+        endpoint, new RpcEndpoint(http, new JsonRpcWire(), throttledMax, overrides));
+  }
+
   /** Returns a search for a contract's logs that start with the given topics, which are in hex. */
   public LogSearch logs(BridgeAddress contract, List<String> topics) {
-    List<Object> wanted = List.copyOf(topics);
-    return new LogSearch(endpoint, (from, to) -> RpcCall.logs(contract, wanted, from, to));
+    return reader()
+        .logs(List.of(contract), topics.stream().map(hex -> List.of(Hash32.fromHex(hex))).toList());
   }
 
   /**
@@ -107,13 +117,14 @@ public final class EvmNode {
    * @param secondArgument the required second indexed argument, as a 32-byte word in hex
    */
   public LogSearch logsAnywhere(List<String> kinds, String secondArgument) {
-    List<Object> wanted = Arrays.asList(List.copyOf(kinds), null, secondArgument);
-    return new LogSearch(endpoint, (from, to) -> RpcCall.logs(wanted, from, to));
+    List<Hash32> events = kinds.stream().map(Hash32::fromHex).toList();
+    return reader()
+        .logs(List.of(), List.of(events, List.of(), List.of(Hash32.fromHex(secondArgument))));
   }
 
   /**
-   * Returns the node's URL without credentials. Exceptions from this class's own requests do not
-   * include it, so callers add it to their messages.
+   * Returns the node's URL without credentials. Only the exceptions of an {@link EvmReader} are
+   * sure to include it.
    */
   public String name() {
     return http.name();
@@ -126,10 +137,7 @@ public final class EvmNode {
 
   /** Returns the number of the node's newest block. */
   public long blockNumber() throws IOException {
-    return endpoint
-        .send(new RpcCall("eth_blockNumber", List.of()))
-        .object("the newest block")
-        .asNumber();
+    return reader().blockNumber();
   }
 
   /**
@@ -138,11 +146,7 @@ public final class EvmNode {
    * @param tag {@code latest} or {@code finalized}
    */
   public Optional<BlockHead> block(String tag) throws IOException {
-    try {
-      return Optional.of(BlockReader.head(endpoint.send(RpcCall.block(tag)), tag));
-    } catch (EndpointFaultException.BlockUnknown none) {
-      return Optional.empty();
-    }
+    return reader().header(tag);
   }
 
   /** Returns the newest block's header, or empty if the chain does not run QBFT. */
@@ -217,7 +221,7 @@ public final class EvmNode {
 
   /** Returns a web3j client for the generated contract wrappers. The caller must shut it down. */
   public Web3j web3j() {
-    return Web3j.build(new RetryingWeb3jService(endpoint));
+    return reader().web3j();
   }
 
   /**
@@ -225,8 +229,6 @@ public final class EvmNode {
    * batches. The caller must shut it down.
    */
   public Web3j web3jForMany() {
-    return Web3j.build(
-        new BatchingWeb3jService(
-            new RpcEndpoint(http, new JsonRpcWire(), throttledMax, overrides)));
+    return readerForMany().web3j();
   }
 }

@@ -4,7 +4,9 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.LogFilter;
 import dev.mallard.chain.evm.internal.rpc.LogReader;
+import dev.mallard.chain.evm.internal.rpc.LogRecord;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
@@ -12,32 +14,43 @@ import dev.mallard.chain.evm.internal.rpc.RpcRetry;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Predicate;
-import org.web3j.protocol.ObjectMapperFactory;
 import org.web3j.protocol.core.methods.response.Log;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
 
 /**
- * A log search for CLI commands. The endpoint's {@link LogReader} splits it into block ranges that
- * the endpoint accepts.
+ * A search for logs at one endpoint. Its {@link LogReader} splits the search into block ranges that
+ * the endpoint accepts. A command's search requests each range twice, because a response may
+ * silently lack logs.
  */
 public final class LogSearch {
   /** Only queries this close to a search's end check their backend's height, to save calls. */
   private static final int LAG_BLOCKS_MAX = 1_024;
 
   private final RpcEndpoint endpoint;
-  private final BiFunction<Long, Long, RpcCall> callForRange;
+  private final LogFilter filter;
+  private final boolean isRepeated;
 
-  LogSearch(RpcEndpoint endpoint, BiFunction<Long, Long, RpcCall> callForRange) {
+  LogSearch(RpcEndpoint endpoint, LogFilter filter, boolean isRepeated) {
     this.endpoint = endpoint;
-    this.callForRange = callForRange;
+    this.filter = filter;
+    this.isRepeated = isRepeated;
   }
 
   /** Returns all matching logs of blocks {@code from..to}, which must exist, in order. */
   public List<Log> all(long from, long to) throws IOException {
-    return RpcRetry.run(() -> endpoint.logs().all(from, to, queryUpTo(to)));
+    return toWeb3j(retried(() -> endpoint.logs().all(from, to, queryUpTo(to))));
+  }
+
+  /**
+   * Returns the matching logs of a few blocks with a single call. It does not retry, split the
+   * range or check the endpoint's height, so the caller must tolerate missing logs.
+   */
+  public List<Log> poll(long from, long to) throws IOException {
+    try {
+      return toWeb3j(filter.at(endpoint).in(from, to));
+    } catch (EndpointFaultException fault) {
+      throw endpoint.named(fault);
+    }
   }
 
   /**
@@ -46,7 +59,7 @@ public final class LogSearch {
    *
    * @throws IOException if a request fails or the wait times out
    */
-  public Optional<Log> newest(long from, long to, Predicate<Log> filter, TimedWait wait)
+  public Optional<Log> newest(long from, long to, Predicate<Log> isWanted, TimedWait wait)
       throws IOException {
     long next = to;
     while (next >= from) {
@@ -58,9 +71,9 @@ public final class LogSearch {
                 + end
                 + "; use an RPC that serves wider ranges, and raise log-range-blocks-max");
       }
-      LogReader.Page<Log> page =
-          RpcRetry.run(() -> endpoint.logs().newest(from, end, queryUpTo(to)));
-      Optional<Log> found = page.logs().reversed().stream().filter(filter).findFirst();
+      LogReader.Page page = retried(() -> endpoint.logs().newest(from, end, queryUpTo(to)));
+      Optional<Log> found =
+          page.logs().reversed().stream().map(LogRecord::toWeb3j).filter(isWanted).findFirst();
       if (found.isPresent()) {
         return found;
       }
@@ -80,33 +93,43 @@ public final class LogSearch {
    */
   public Tail tail(long from, long to) throws IOException {
     try {
-      LogReader.Page<Log> page = endpoint.logs().newest(from, to, queryUpTo(to));
-      return new Tail(page.from(), page.logs());
+      LogReader.Page page = endpoint.logs().newest(from, to, queryUpTo(to));
+      return new Tail(page.from(), toWeb3j(page.logs()));
     } catch (EndpointFaultException.Pruned pruned) {
       throw new ChainUnavailableException(
           FailureKind.HISTORY_LOST,
           endpoint.name() + " has pruned the logs of block " + to,
           pruned);
+    } catch (EndpointFaultException fault) {
+      throw endpoint.named(fault);
     }
   }
 
-  private LogReader.Query<Log> queryUpTo(long end) {
-    return (from, to) -> {
-      List<RpcCall> call = List.of(callForRange.apply(from, to));
-      List<RpcResponse> response =
-          end - to < LAG_BLOCKS_MAX ? endpoint.sendCheckingHeight(to, call) : endpoint.send(call);
-      return parse(response.getFirst().value());
-    };
-  }
-
-  private static List<Log> parse(JsonNode logs) throws EndpointFaultException {
+  private <T> T retried(RpcRetry.Requests<T> requests) throws IOException {
     try {
-      // getObjectMapper would build a new mapper for each call.
-      return logs.isNull()
-          ? List.of()
-          : List.of(ObjectMapperFactory.getObjectReader().treeToValue(logs, Log[].class));
-    } catch (JacksonException malformed) {
-      throw new EndpointFaultException("malformed response: not a list of logs", malformed);
+      return RpcRetry.run(requests);
+    } catch (EndpointFaultException fault) {
+      throw endpoint.named(fault);
     }
+  }
+
+  private LogReader.Query queryUpTo(long end) {
+    LogReader.Query query =
+        (from, to) -> {
+          List<RpcCall> call = List.of(filter.in(from, to));
+          List<RpcResponse> response =
+              end - to < LAG_BLOCKS_MAX
+                  ? endpoint.sendCheckingHeight(to, call)
+                  : endpoint.send(call);
+          // Go encodes an empty list as null, unless a client takes care.
+          return response.getFirst() instanceof RpcResponse.Result result && result.value().isNull()
+              ? List.of()
+              : filter.read(response.getFirst());
+        };
+    return isRepeated ? query.repeated() : query;
+  }
+
+  private static List<Log> toWeb3j(List<LogRecord> logs) {
+    return logs.stream().map(LogRecord::toWeb3j).toList();
   }
 }

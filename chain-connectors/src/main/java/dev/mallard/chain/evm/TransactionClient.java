@@ -72,6 +72,11 @@ public final class TransactionClient {
     return sender.suggest(price().withMinimum()).feePerGas();
   }
 
+  /** Returns whether the chain's blocks have a base fee (EIP-1559). */
+  public boolean hasBaseFee() throws IOException {
+    return price().hasBaseFee();
+  }
+
   /** Returns the highest gas limit that a transaction may have. */
   public long gasMax() throws IOException {
     return sender.gasMax(price());
@@ -347,7 +352,7 @@ public final class TransactionClient {
       try {
         price = RpcRetry.run(() -> GasPrice.read(endpoint));
       } catch (EndpointFaultException fault) {
-        throw new IOException(endpoint.name() + ": " + fault.getMessage(), fault);
+        throw endpoint.named(fault);
       }
       priceReadAtNanos = System.nanoTime();
     }

@@ -280,7 +280,7 @@ final class OutboxFaultsTest {
           JsonNode topics = log.get("topics");
           log.putArray("topics").add(topics.get(0)).add(topics.get(1));
         }));
-    assertThrows(ChainUnavailableException.class, () -> read(chain, start));
+    assertInstanceOf(OutboxRead.Suspect.class, read(chain, start));
   }
 
   @Test

@@ -124,6 +124,25 @@ final class PrunedHistoryTest {
   }
 
   @Test
+  void aChainThatRestartsWithoutItsHistoryIsFollowedByItsParentHash() throws Exception {
+    sendLater(1);
+    OutboxCursor cursor = ((OutboxRead.Progress) read(chain, chain.start(stream))).next();
+    prune(chain.heads().finalized().ref().number() + 1, "", false);
+    sendLater(2);
+    assertEquals(read(archive, cursor), read(chain, cursor));
+  }
+
+  @Test
+  void aRebuiltFollowerNeedsNoMoreHistoryThanARestartedOne() throws Exception {
+    sendLater(1);
+    OutboxCursor cursor = ((OutboxRead.Progress) read(chain, chain.start(stream))).next();
+    prune(sendLater(2), "", false);
+    assertThrows(ChainUnavailableException.class, chain::heads);
+    chain.dropCaches();
+    assertEquals(read(archive, cursor), read(chain, cursor));
+  }
+
+  @Test
   void aStreamStartsWithoutItsDeploymentBlock() throws Exception {
     anvil.mine(10);
     prune(anvil.blockNumber() - 3, "", false);

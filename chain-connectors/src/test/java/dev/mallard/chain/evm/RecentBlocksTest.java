@@ -53,10 +53,10 @@ final class RecentBlocksTest extends PolledConnectorFixture {
         assertEquals(150, readAll().size());
       }
       // The cursor lags at first, so the first read of block 3 also requests the state.
-      // Finality adds the tag's second request, the delivery check, the events, their header, and
-      // the Outbox's headers.
+      // Finality adds the tag's second request, the delivery check, the events twice, their header,
+      // and the Outbox's headers.
       assertEquals(
-          requests + (block == 3 ? 6 : block > 3 ? 5 : 0),
+          requests + (block == 3 ? 7 : block > 3 ? 6 : 0),
           proxy.requests() - before,
           "block " + block);
     }
@@ -78,7 +78,7 @@ final class RecentBlocksTest extends PolledConnectorFixture {
     assertEquals(skipped, confirm().count());
     requireTrueReads();
     assertEquals(3L * skipped, cursor.count());
-    assertEquals(6 + 5, proxy.requests() - before, "with the five requests that check finality");
+    assertEquals(6 + 6, proxy.requests() - before, "with the six requests that check finality");
   }
 
   @ParameterizedTest
@@ -218,7 +218,7 @@ final class RecentBlocksTest extends PolledConnectorFixture {
     assertEquals(2, events(heads.finalized()).size());
     assertEquals(3, readAll().size());
     assertEquals(
-        6, proxy.requests() - before, "heads, delivery check, events, two headers, entries");
+        7, proxy.requests() - before, "heads, delivery check, events twice, two headers, entries");
   }
 
   @Test
@@ -230,7 +230,7 @@ final class RecentBlocksTest extends PolledConnectorFixture {
     mineEmpty(2);
     long before = proxy.requests();
     requireTrueReads();
-    assertEquals(4, proxy.requests() - before, "two for the events, and two for the Outbox");
+    assertEquals(5, proxy.requests() - before, "three for the events, and two for the Outbox");
     assertEquals(152, cursor.count());
   }
 

@@ -263,6 +263,26 @@ final class SubmitterTest {
     assertEquals(before, minedCount());
   }
 
+  /** A rollup that charges data as gas can exceed both the gas model and the configured maximum. */
+  @Test
+  void aSingleBundleThatIsTooLargeNamesTheGasThatItNeeds() throws Exception {
+    long needed = 90_000_000;
+    proxy.inject((method, params, response) -> {
+      if (method.equals("eth_estimateGas") && params.get(0).has("gas")) {
+        response.remove("result");
+        response
+            .putObject("error")
+            .put("code", -32000)
+            .put("message", "gas required exceeds allowance");
+      } else if (method.equals("eth_estimateGas")) {
+        response.put("result", "0x" + Long.toHexString(needed));
+      }
+    });
+    Submission.TooLarge large =
+        assertInstanceOf(Submission.TooLarge.class, submitter.submit(bridge.delivery(1, 1)));
+    assertEquals(needed, large.gasNeeded());
+  }
+
   @Test
   void gasModelExceedsTheGasUsed() throws Exception {
     SubmissionStatus.Mined mined = submissions.mined(bridge.delivery(1, 10));

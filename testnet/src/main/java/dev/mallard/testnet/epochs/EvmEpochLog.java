@@ -100,7 +100,7 @@ final class EvmEpochLog implements EpochLog {
                         + " lacks the expected log of event "
                         + event.getName()));
     return new Inclusion(
-        chain.block(log.getBlockNumber().longValueExact()).getTimestamp().longValueExact(),
+        chain.timeOf(log.getBlockNumber().longValueExact()),
         chain.awaitReceipt(log.getTransactionHash()).getGasUsed().longValueExact());
   }
 

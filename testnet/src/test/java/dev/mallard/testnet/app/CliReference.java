@@ -19,7 +19,6 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 /** Renders docs/reference/CLI.md from the help of every visible command. */
 final class CliReference {
   private static final int WIDTH = 110;
-  private static final int BUILD_FAILED = 70;
 
   /** An option is described only once if this many commands give it the same help. */
   private static final int COMMON_USES_MIN = 4;
@@ -47,7 +46,10 @@ final class CliReference {
                 exitCode(
                     ExitCode.UNAVAILABLE,
                     "`audit` could not read a chain or its file, and has no verdict. From a checkout's `./mallard`, also a missing prerequisite."))
-            .append(exitCode(BUILD_FAILED, "A checkout's `./mallard` could not build the program."))
+            .append(
+                exitCode(
+                    ExitCode.SOFTWARE,
+                    "An internal error, so there is no result. Or a checkout's `./mallard` could not build the program."))
             .append(
                 exitCode(
                     ExitCode.EXPORTED,

@@ -248,7 +248,7 @@ final class ContractCodeTest {
   void prunedBlocksLeaveOutOnlyTheirArguments() throws IOException {
     try (var _ =
         proxy(call ->
-            call.is("eth_getBlockByNumber") && call.params().getBoolean(1)
+            call.is("eth_getTransactionBy")
                 ? new JsonObject().putNull("result")
                 : call.forward())) {
       assertEquals(ExitCode.UNAVAILABLE, TestCli.execute(sources()));

@@ -5,6 +5,7 @@ import static dev.mallard.testnet.app.DialectProxy.error;
 import dev.mallard.testnet.app.DialectProxy.HttpRefusal;
 import dev.mallard.testnet.app.DialectProxy.Rule;
 import dev.mallard.testnet.app.DialectProxy.SentTransaction;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -13,6 +14,8 @@ import java.util.function.Predicate;
 /** Reusable {@code DialectProxy} rules, from which tests compose the behaviour of an RPC client. */
 final class DialectRules {
   static final long GWEI = 1_000_000_000;
+
+  private static final int ENVELOPE_BYTES = 140;
 
   static final Rule NO_FINALIZED_TAG =
       call -> call.params().contains("finalized") ? error(-39001, "Unknown block") : null;
@@ -33,6 +36,42 @@ final class DialectRules {
         block.put(field, value);
       }
       return response;
+    };
+  }
+
+  static Rule receipt(String field, String value) {
+    return call -> {
+      JsonObject response = call.is("eth_getTransactionReceipt") ? call.forward() : null;
+      if (response != null && response.getValue("result") instanceof JsonObject receipt) {
+        receipt.put(field, value);
+      }
+      return response;
+    };
+  }
+
+  static Rule eachLogTwice() {
+    return call -> {
+      JsonObject response = call.is("eth_getLogs") ? call.forward() : null;
+      if (response != null && response.getValue("result") instanceof JsonArray logs) {
+        logs.addAll(logs.copy());
+      }
+      return response;
+    };
+  }
+
+  /** Returns a rule that adds gas to each estimate, for each byte of a call and of its envelope. */
+  static Rule chargesDataAsGas(long gasPerByte) {
+    return call -> {
+      JsonObject response = call.is("eth_estimateGas") ? call.forward() : null;
+      if (response == null || !(response.getValue("result") instanceof String estimate)) {
+        return response;
+      }
+      JsonObject sent = call.params().getJsonObject(0);
+      int bytes = sent.getString("data", "0x").length() / 2 - 1;
+      long needed = Long.decode(estimate) + gasPerByte * (ENVELOPE_BYTES + bytes);
+      return sent.containsKey("gas") && needed > Long.decode(sent.getString("gas"))
+          ? error(-32000, "gas required exceeds allowance")
+          : JsonObject.of("result", hex(needed));
     };
   }
 

@@ -6,6 +6,8 @@ import static dev.mallard.testnet.app.DialectProxy.error;
 import static dev.mallard.testnet.app.DialectRules.BFT_HEADERS;
 import static dev.mallard.testnet.app.DialectRules.GWEI;
 import static dev.mallard.testnet.app.DialectRules.NO_FINALIZED_TAG;
+import static dev.mallard.testnet.app.DialectRules.chargesDataAsGas;
+import static dev.mallard.testnet.app.DialectRules.eachLogTwice;
 import static dev.mallard.testnet.app.DialectRules.every;
 import static dev.mallard.testnet.app.DialectRules.header;
 import static dev.mallard.testnet.app.DialectRules.hex;
@@ -14,16 +16,22 @@ import static dev.mallard.testnet.app.DialectRules.keepsLogsOf;
 import static dev.mallard.testnet.app.DialectRules.lacks;
 import static dev.mallard.testnet.app.DialectRules.losesResponses;
 import static dev.mallard.testnet.app.DialectRules.rangeOver;
+import static dev.mallard.testnet.app.DialectRules.receipt;
 import static dev.mallard.testnet.app.DialectRules.refuses;
 import static dev.mallard.testnet.app.DialectRules.result;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.testnet.app.DialectProxy.Rule;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +46,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("system")
 @Tag("daily")
 final class DialectTest {
+  private static final long DATA_GAS = 2_000;
+
   @FunctionalInterface
   interface Scenario {
     void run(DialectBridge bridge) throws IOException;
@@ -105,6 +115,10 @@ final class DialectTest {
             .withAnvilFlags("--base-fee=0", "--disable-min-priority-fee"),
         dialect("geth: pruned history", keepsLogsOf(128)).then(DialectTest::lostDisk),
         dialect("geth: pruned state while finality lags").then(DialectTest::restartWithoutState),
+        dialect("Frontier: each log twice", eachLogTwice()),
+        dialect("Arbitrum: data is charged as gas").then(DialectTest::dataAsGas),
+        dialect("OP Stack: a data fee", receipt("l1Fee", hex(10_000_000 * GWEI)))
+            .then(DialectTest::dataFee),
         dialect("hosted: 429", http(every(40, "eth_"), 429, "Too Many Requests")),
         dialect("hosted: range cap as HTTP 413", http(rangeOver(20), 413, "upgrade your plan"))
             .then(DialectTest::longDowntime),
@@ -180,6 +194,36 @@ final class DialectTest {
     TestCli.run(bridge.transfer(B, false));
     bridge.start(B, Map.of());
     TestCli.run(bridge.transfer(A, true));
+  }
+
+  private static void dataAsGas(DialectBridge bridge) throws IOException {
+    bridge.proxy().setRules(List.of(chargesDataAsGas(DATA_GAS)));
+    String rpc = "--rpc=" + bridge.proxy().url();
+    TestCli.assertContains(TestCli.run("probe", rpc), "a plain transfer needs 301000 gas");
+    String[] payment =
+        bridge.withAdminKey("key", "send", rpc, "--amount=1", "--dry-run", "0x" + "5a".repeat(20));
+    Matcher planned = Pattern.compile("plus about (\\S+)").matcher(TestCli.run(payment));
+    assertTrue(planned.find());
+    BigDecimal price =
+        new BigDecimal(
+            Long.decode(new EvmNode(URI.create(bridge.proxy().url())).ask("eth_gasPrice")));
+    BigDecimal cost = price.multiply(BigDecimal.valueOf(301_000)).movePointLeft(18);
+    assertTrue(
+        new BigDecimal(planned.group(1)).multiply(BigDecimal.TWO).compareTo(cost) > 0,
+        planned.group());
+    TestCli.run(bridge.transfer(A, true));
+  }
+
+  private static void dataFee(DialectBridge bridge) throws IOException {
+    TestCli.run(bridge.transfer(A, true));
+    String report =
+        TestCli.output(
+            "price", bridge.file(A).toString(), bridge.file(B).toString(), "--coin-value=1");
+    TestCli.assertContains(report, "include data fees", "LOSS");
+    String rpc = bridge.proxy().url();
+    new EvmNode(URI.create(rpc))
+        .order("anvil_setCode", "0x420000000000000000000000000000000000000F", "0x00");
+    TestCli.assertContains(TestCli.run("probe", "--rpc=" + rpc), "charges a data fee");
   }
 
   private static void paysOnce(DialectBridge bridge) throws IOException {

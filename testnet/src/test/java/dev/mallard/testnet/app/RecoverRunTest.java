@@ -181,7 +181,7 @@ final class RecoverRunTest {
         proxy.setRules(List.of(DialectRules.http(_ -> true, 403, "gone")));
         waiting.awaitOutput("could not be checked");
         awaitProlongation(waiting);
-        proxy.setRules(List.of(DialectRules.result("eth_blockNumber", "0xffffffffffffffffff")));
+        proxy.setRules(List.of(DialectRules.result("eth_call", "0x" + "7f".repeat(32 * 16))));
         waiting.awaitOutput("the pause on chain 72 could not be checked: BigInteger");
         awaitProlongation(waiting);
       }

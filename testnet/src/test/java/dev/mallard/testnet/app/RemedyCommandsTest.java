@@ -316,7 +316,13 @@ final class RemedyCommandsTest extends HolderTestBase {
         "/transfers/3/amount='1000001000000000000'");
     assertEquals(
         two,
-        chains.b.client.awaitReceipt(report.at("/transfers/3/transaction").asString()).getTo());
+        chains
+            .b
+            .client
+            .transaction(report.at("/transfers/3/transaction").asString())
+            .orElseThrow()
+            .call()
+            .to());
     BigInteger amount = new BigInteger("1000001000000000000");
     assertEquals(amount, chains.a.client.balance(two));
     assertEquals(amount, chains.b.client.balance(one));

@@ -119,7 +119,7 @@ final class ValidatorFeesTest {
     keys.forEach(
         hex -> rows.add(new Validator(rows.size(), BridgeAddress.fromHex(hex), Stake.of(10))));
     FaultModel faults = FaultModel.bft(Stake.of(10L * rows.size()));
-    long now = client.block(client.latestBlock()).getTimestamp().longValueExact();
+    long now = client.timeOf(client.latestBlock());
     return TableUpdate.write(new StakeTable(LOCAL, new Epoch(epoch), rows, faults), now + 3_600)
         .toArray();
   }

@@ -392,9 +392,14 @@ final class WatchCommandTest {
       Instant audited = watcher.auditedAt().orElseThrow();
       proxy.setRules(List.of(_ -> DialectProxy.error(-32000, "out of order")));
       assertTrue(pollAfter(HOUR).containsKey("audit_failed"));
+      assertFalse(watcher.alerts().containsKey("unaudited"));
       assertEquals(Optional.of(audited), watcher.auditedAt());
+      // Only the audit reads balances, so the streams are still watched.
+      proxy.setRules(List.of(DialectRules.lacks("eth_getBalance")));
+      pollAfter(HOUR.multipliedBy(5));
+      assertAlert("unaudited", proxy.url());
       proxy.setRules(List.of());
-      pollAfter(HOUR);
+      assertFalse(pollAfter(HOUR).containsKey("unaudited"));
       assertTrue(watcher.auditedAt().orElseThrow().isAfter(audited));
     }
   }

@@ -251,8 +251,7 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
   private void acceptWithHashOfBlock(int offset) throws IOException {
     long index = toAlgorand(ETHER, 1, Fate.ARRIVES).index();
     SentSearch.Sent sent = bridge.evm.sent().getLast();
-    Hash32 block =
-        Hash32.fromHex(bridge.evm.chain().chain().block(sent.block() + offset).getHash());
+    Hash32 block = bridge.evm.chain().chain().blocks().header(sent.block() + offset).ref().hash();
     bridge.accept(
         sent.entry(),
         BundleHeaderHash.of(

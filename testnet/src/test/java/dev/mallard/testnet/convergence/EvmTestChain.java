@@ -16,6 +16,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.app.DialectProxy;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
+import dev.mallard.testnet.localnet.chain.FullBlocks;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -98,7 +99,7 @@ final class EvmTestChain implements TestChain {
 
   /** Returns a deadline of five minutes by this chain's clock. */
   long shortDeadline() throws IOException {
-    return client.block(client.latestBlock()).getTimestamp().longValueExact() + 300;
+    return client.timeOf(client.latestBlock()) + 300;
   }
 
   @Override
@@ -221,7 +222,7 @@ final class EvmTestChain implements TestChain {
   @Override
   public void readEvents(Oracle oracle) throws IOException {
     for (long last = client.latestBlock(); nextBlock <= last; nextBlock++) {
-      var block = client.block(nextBlock);
+      var block = FullBlocks.read(client, nextBlock);
       for (Object included : block.getTransactions()) {
         String hash = ((Transaction) included).getHash();
         Facts.At at = new Facts.At(hash, 1_000 * block.getTimestamp().longValueExact());

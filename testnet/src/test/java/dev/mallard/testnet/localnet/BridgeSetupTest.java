@@ -64,7 +64,7 @@ final class BridgeSetupTest {
       chain.startClock();
       long before = client.latestBlock();
       waitForProcess("two new blocks", Duration.ofSeconds(10), () -> newest(client) > before + 1);
-      long timestamp = client.block(client.latestBlock()).getTimestamp().longValueExact();
+      long timestamp = client.timeOf(client.latestBlock());
       assertEquals(System.currentTimeMillis() / 1000.0, (double) timestamp, 2.5);
     }
   }

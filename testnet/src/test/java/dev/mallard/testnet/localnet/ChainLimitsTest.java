@@ -24,6 +24,7 @@ import dev.mallard.node.MallardNode;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.localnet.chain.FullBlocks;
 import dev.mallard.testnet.localnet.chain.HardforkChain;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -188,7 +189,8 @@ final class ChainLimitsTest {
           .send(from.writable.wallet(), from.outbox().getContractAddress(), ZERO, data, 200_000);
     }
     from.rpc.order("anvil_mine", 1);
-    assertEquals(4, from.writable.chain().block(from.rpc.blockNumber()).getTransactions().size());
+    assertEquals(
+        4, FullBlocks.read(from.writable.chain(), from.rpc.blockNumber()).getTransactions().size());
   }
 
   private static void transfer(HardforkChain from, HardforkChain to, String recipient)

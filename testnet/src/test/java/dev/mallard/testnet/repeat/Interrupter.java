@@ -13,6 +13,7 @@ import dev.mallard.fixture.StubHttpServer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +58,7 @@ public final class Interrupter implements AutoCloseable {
   private Supplier<Point> points = () -> Point.NEVER;
   private volatile Map<Path, String> filesAtKill;
   private ObservedChain withPending;
+  private volatile Responder responder;
   private final Set<ObservedChain> withUnderpriced = new HashSet<>();
 
   /** When a command is killed, relative to one of its transactions. */
@@ -68,6 +70,12 @@ public final class Interrupter implements AutoCloseable {
     /** A replacement wins: the original is stuck, and the next block follows the next sending. */
     WHILE_UNDERPRICED,
     AFTER_INCLUSION
+  }
+
+  /** Responds in place of the chains. */
+  @FunctionalInterface
+  public interface Responder {
+    byte[] respond(ObservedChain chain, String path, byte[] body) throws IOException;
   }
 
   /** How a command ended. */
@@ -92,6 +100,16 @@ public final class Interrupter implements AutoCloseable {
 
   public List<ObservedChain> chains() {
     return List.copyOf(proxies.keySet());
+  }
+
+  /** Returns the URL of a chain's proxy. */
+  public URI url(ObservedChain chain) {
+    return URI.create(proxies.get(chain).url());
+  }
+
+  /** Passes all requests to a responder, or to the chains again if it is null. */
+  public void respondWith(Responder replacement) {
+    responder = replacement;
   }
 
   /** Kills the running command now. */
@@ -178,6 +196,10 @@ public final class Interrupter implements AutoCloseable {
   }
 
   private byte[] forward(ObservedChain chain, String path, byte[] body) throws IOException {
+    Responder replacement = responder;
+    if (replacement != null) {
+      return replacement.respond(chain, path, body);
+    }
     if (filesAtKill != null) {
       throw new HttpStatusException(503, "", "killed");
     }

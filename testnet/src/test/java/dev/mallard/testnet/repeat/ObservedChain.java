@@ -8,6 +8,7 @@ import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.chain.http.HttpStatusException;
 import dev.mallard.evm.client.ChainClient;
+import dev.mallard.testnet.localnet.chain.FullBlocks;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -190,7 +191,7 @@ public interface ObservedChain {
     public List<String> newTransactions() throws IOException {
       List<String> found = new ArrayList<>();
       while (block < client.latestBlock()) {
-        for (Object included : client.block(++block).getTransactions()) {
+        for (Object included : FullBlocks.read(client, ++block).getTransactions()) {
           Transaction sent = (Transaction) included;
           assertFalse(underpriced.contains(sent.getHash()), sent.getHash() + " was not replaced");
           if (isEmpty(sent.getValue(), sent.getInput())) {

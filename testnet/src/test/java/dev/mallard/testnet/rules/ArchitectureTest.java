@@ -15,6 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
@@ -26,10 +27,14 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -199,6 +204,31 @@ final class ArchitectureTest {
         .callMethodWhere(
             target(nameMatching("createHttpClient|httpClientBuilder|createWebSocketClient")))
         .check(all);
+  }
+
+  /** A second reader would lack the first one's handling of ranges, repeats and clients' quirks. */
+  @Test
+  void oneReaderRequestsEvmBlocksLogsAndReceipts() throws IOException {
+    String methods =
+        "(?i)eth_?(getLogs|getFilter\\w+|new\\w*Filter|getBlock(By[HN]\\w+|Receipts)|blockNumber|getTransaction(Receipt|By\\w+))";
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("dev.mallard.testnet..")
+        .should()
+        .accessTargetWhere(JavaAccess.Predicates.target(nameMatching(methods)))
+        .check(all);
+    Pattern literal = Pattern.compile('"' + methods + '"');
+    List<String> naming = new ArrayList<>();
+    for (String module : List.of("bridge-node", "chain-connectors")) {
+      try (Stream<Path> files = Files.walk(SpecMapTest.ROOT.resolve(module + "/src/main/java"))) {
+        for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+          if (literal.matcher(Files.readString(file)).find()) {
+            naming.add(file.getFileName().toString());
+          }
+        }
+      }
+    }
+    assertEquals(List.of("LogFilter.java", "RpcCall.java", "TransactionReader.java"), naming);
   }
 
   /** A transaction that bypasses the runner has no record, so a repeat could pay it again. */

@@ -11,6 +11,7 @@ import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.fixture.Waiter;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.testnet.localnet.chain.FullBlocks;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.ObservedChain;
 import dev.mallard.testnet.repeat.Story;
@@ -209,7 +210,8 @@ final class ExternalSignersTest extends OneChain {
       expect(0, pay.replaceAll("--rpc .*", "--chain ./chain.toml") + wallet + ACCOUNT, "done");
       assertEquals(
           "0x0",
-          ((Transaction) chain.block(chain.latestBlock()).getTransactions().getFirst()).getType());
+          ((Transaction) FullBlocks.read(chain, chain.latestBlock()).getTransactions().getFirst())
+              .getType());
       clef.edit = fields -> fields.put("value", "0x1");
       expect(1, pay + wallet + ACCOUNT, "changed the transaction's value");
       clef.declines = true;

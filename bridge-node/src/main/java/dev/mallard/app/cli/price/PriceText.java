@@ -102,6 +102,12 @@ final class PriceText {
           ("  recent deliveries: " + measured.deliveries() + ", with " + measured.gas() + " gas")
               + ("; their messages: " + measured.messages() + ", with fees of ")
               + unit(stream.source()).balance(measured.feesWei()));
+      if (measured.dataFeesWei().signum() > 0) {
+        lines.add(
+            "  both costs include data fees of "
+                + unit(stream.destination()).estimate(measured.dataFeesWei())
+                + ", as they were paid");
+      }
       TextTable table =
           new TextTable(
               List.of("", "cost on " + destination, "earned on " + source, "break-even rate", ""));

@@ -72,6 +72,13 @@ public record MessageDetails(
    * @param gasUsed 0 on a chain without gas
    * @param weiPerGas the effective gas price; empty if the chain's receipts do not include it
    * @param messages the number of messages that the transaction sent or delivered
+   * @param dataFeeWei what a rollup has charged besides the gas
    */
-  public record Cost(long gasUsed, Optional<BigInteger> weiPerGas, int messages) {}
+  public record Cost(
+      long gasUsed, Optional<BigInteger> weiPerGas, int messages, BigInteger dataFeeWei) {
+    /** Creates the cost of a transaction that paid no data fee. */
+    public Cost(long gasUsed, Optional<BigInteger> weiPerGas, int messages) {
+      this(gasUsed, weiPerGas, messages, BigInteger.ZERO);
+    }
+  }
 }

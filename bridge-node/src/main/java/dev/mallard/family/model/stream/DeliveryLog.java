@@ -5,6 +5,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The past deliveries of one incoming stream, on a chain whose transactions hold their entries. A
@@ -17,8 +18,21 @@ public interface DeliveryLog {
    * @param sequence the number of its last bundle
    * @param acc the Inbox's accumulator after entry {@code last}
    * @param position the transaction's index in its block
+   * @param transaction its hash, on a chain where the position may be wrong
    */
-  record Logged(long first, long last, long sequence, Hash32 acc, BlockRef block, long position) {}
+  record Logged(
+      long first,
+      long last,
+      long sequence,
+      Hash32 acc,
+      BlockRef block,
+      long position,
+      Optional<Hash32> transaction) {
+    /** Creates a delivery whose transaction is found by its position alone. */
+    public Logged(long first, long last, long sequence, Hash32 acc, BlockRef block, long position) {
+      this(first, last, sequence, acc, block, position, Optional.empty());
+    }
+  }
 
   /**
    * The deliveries of a range of blocks, oldest first.

@@ -82,9 +82,21 @@ final class ArrivalWaitTest {
           case "eth_getCode" -> "0x";
           case "eth_getLogs" ->
               emptyResponses.getAndDecrement() > 0 ? JsonArray.of() : JsonArray.of(delivered());
-          case "eth_getBlockByNumber" -> JsonObject.of("number", "0x1", "timestamp", "0x1");
+          case "eth_getBlockByNumber" ->
+              JsonObject.of(
+                  "number",
+                  "0x1",
+                  "timestamp",
+                  "0x1",
+                  "hash",
+                  "0x" + ONE,
+                  "parentHash",
+                  "0x" + ONE);
           case "eth_getTransactionReceipt" ->
-              JsonObject.of("status", "0x1", "logs", JsonArray.of(delivered()));
+              delivered()
+                  .put("status", "0x1")
+                  .put("gasUsed", "0x1")
+                  .put("logs", JsonArray.of(delivered()));
           default -> "0x1";
         };
     return JsonObject.of("jsonrpc", "2.0", "id", call.getValue("id"), "result", result).encode();
@@ -96,6 +108,7 @@ final class ArrivalWaitTest {
     return new JsonObject()
         .put("address", CONTRACT.toHex())
         .put("blockNumber", "0x1")
+        .put("blockHash", "0x" + ONE)
         .put("logIndex", "0x0")
         .put("transactionHash", "0x" + ONE)
         .put("topics", JsonArray.of(EventEncoder.encode(Inbox.DELIVERED_EVENT), "0x" + ONE))

@@ -298,7 +298,7 @@ public final class ForgeryDemo {
   }
 
   private BigInteger timeOf(long block) throws IOException {
-    return client.block(block).getTimestamp();
+    return BigInteger.valueOf(client.timeOf(block));
   }
 
   private String amount(BigInteger wei) {

@@ -8,6 +8,7 @@ import dev.mallard.evm.client.EventLogs;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.demo.evidence.StreamEvidence.DeliveryTransaction;
 import dev.mallard.testnet.demo.evidence.StreamEvidence.Execution;
+import dev.mallard.testnet.localnet.chain.FullBlocks;
 import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -107,7 +108,7 @@ final class ContractLogs {
       throws IOException {
     List<DeliveryTransaction> deliveries = new ArrayList<>();
     for (long number = first; number <= last; number++) {
-      EthBlock.Block block = chain.block(number);
+      EthBlock.Block block = FullBlocks.read(chain, number);
       for (EthBlock.TransactionResult<?> result : block.getTransactions()) {
         if (result.get() instanceof EthBlock.TransactionObject transaction
             && contracts.inbox().equalsIgnoreCase(transaction.getTo())) {

@@ -155,8 +155,7 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
     ChainUser user = users.get(order.route().from());
     TransactionReceipt receipt = user.awaitMined(transaction);
     long block = receipt.getBlockNumber().longValueExact();
-    return !receipt.isStatusOK()
-        && user.chain().block(block).getTimestamp().longValueExact() > deadlineSeconds;
+    return !receipt.isStatusOK() && user.chain().timeOf(block) > deadlineSeconds;
   }
 
   @Override

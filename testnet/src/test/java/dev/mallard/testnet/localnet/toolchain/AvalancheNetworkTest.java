@@ -13,6 +13,7 @@ import dev.mallard.testnet.localnet.BftNetworkTest;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkStarter;
 import dev.mallard.testnet.localnet.chain.BftChainTest;
+import dev.mallard.testnet.localnet.chain.FullBlocks;
 import dev.mallard.testnet.localnet.process.Checkout;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import dev.mallard.testnet.localnet.state.ChainFamily;
@@ -78,10 +79,10 @@ final class AvalancheNetworkTest {
     try (ChainClient chain = ChainClient.open(side.chainId(), side.rpcUrl())) {
       assertEquals(
           1,
-          chain.block(1).getTransactions().size(),
+          FullBlocks.read(chain, 1).getTransactions().size(),
           "otherwise validators build conflicting blocks");
       for (long number = chain.latestBlock(); number > 0; number--) {
-        var block = chain.block(number);
+        var block = FullBlocks.read(chain, number);
         assertEquals(8_000_000, block.getGasLimit().longValueExact());
         assertTrue(block.getGasUsed().signum() > 0, "block " + number + " is empty");
       }

@@ -84,9 +84,14 @@ public final class BridgeAbi {
     return Hash32.of(TypedData.word(other.value()));
   }
 
-  /** Encodes a number as a 32-byte word in hex, the form of a log topic. */
+  /** Encodes a number as a 32-byte word in hex. */
   public static String word(long number) {
     return WORD_PREFIX + HexFormat.of().toHexDigits(number);
+  }
+
+  /** Encodes a number as a log topic. */
+  public static Hash32 topic(long number) {
+    return Hash32.of(TypedData.word(number));
   }
 
   static Hash32 topic(Event event) {

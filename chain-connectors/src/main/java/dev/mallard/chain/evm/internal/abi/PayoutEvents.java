@@ -5,6 +5,7 @@ import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.LogFilter;
 import dev.mallard.chain.evm.internal.rpc.LogRecord;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
@@ -25,19 +26,18 @@ public record PayoutEvents(BridgeAddress bridge) {
   private static final Hash32 CANCELLED = BridgeAbi.topic(TokenBridge.DELAYEDCANCELLED_EVENT);
   private static final Hash32 REFUNDED = BridgeAbi.topic(TokenBridge.TRANSFERREFUNDED_EVENT);
   private static final List<Hash32> EVENTS = List.of(DELAYED, RELEASED, CANCELLED, REFUNDED);
-  private static final List<Object> TOPICS = List.of(EVENTS.stream().map(Hash32::toHex).toList());
 
   /**
    * Returns the log query for blocks {@code from..to}. It covers all streams, because the events
    * for the release or cancellation of a delayed payout do not name the source chain.
    */
   public RpcCall call(long from, long to) {
-    return RpcCall.logs(bridge, TOPICS, from, to);
+    return filter().in(from, to);
   }
 
   /** Returns the query for these events in one block. */
   public RpcCall call(BlockRef block) {
-    return RpcCall.logs(bridge, TOPICS, block);
+    return filter().in(block);
   }
 
   /**
@@ -47,11 +47,15 @@ public record PayoutEvents(BridgeAddress bridge) {
    * @param other the remote chain's id as a topic
    */
   public List<LogRecord> read(RpcResponse response, Hash32 other) throws EndpointFaultException {
-    return LogRecord.read(response, bridge, EVENTS).stream()
+    return filter().read(response).stream()
         .filter(log ->
             !(isDelay(log) || isPaidRefund(log))
                 || (log.topics().get(1).equals(other) && hasValidIndex(log)))
         .toList();
+  }
+
+  private LogFilter filter() {
+    return LogFilter.of(bridge, EVENTS).andAny();
   }
 
   public static boolean isPayoutEvent(LogRecord log) {

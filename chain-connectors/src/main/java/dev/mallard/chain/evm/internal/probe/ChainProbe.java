@@ -11,6 +11,7 @@ import dev.mallard.chain.evm.RpcLimits;
 import dev.mallard.chain.evm.internal.rpc.BlockReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.JsonRpcWire;
+import dev.mallard.chain.evm.internal.rpc.LogFilter;
 import dev.mallard.chain.evm.internal.rpc.LogReader;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
@@ -60,6 +61,8 @@ public final class ChainProbe {
   /** The default fee cap of geth, which refuses a transaction that may cost more. */
   private static final BigInteger USUAL_FEE_CAP_WEI = BigInteger.TEN.pow(18);
 
+  private static final LogFilter NO_LOGS = new LogFilter(List.of(BridgeAddress.ZERO), List.of());
+
   private static final long GOQUORUM_TRANSACTION_BYTES = 64 * 1024;
   private static final int SAMPLED_BLOCKS = 8;
   private static final long IDLE_SECONDS = 60;
@@ -89,7 +92,8 @@ public final class ChainProbe {
    * it.
    *
    * @param withRpcLimits whether to also measure the largest JSON-RPC batch and the widest log
-   *     query that the endpoint accepts, which a bridge node otherwise learns at run time
+   *     query that the endpoint accepts, which a bridge node otherwise learns at run time, and to
+   *     look for a rollup's fees
    */
   public ProbeReport run(Instant now, boolean withRpcLimits) throws EndpointFaultException {
     List<RpcResponse> prices = new ArrayList<>();
@@ -111,6 +115,7 @@ public final class ChainProbe {
     checkRequirements(head);
     if (withRpcLimits) {
       detectRpcLimits(head.ref().number());
+      warnings.addAll(Rollups.warnings(endpoint));
     }
     detectSizeLimit(client);
     return new ProbeReport(client, profile, evidence, price.total(), problems, warnings);
@@ -340,8 +345,7 @@ public final class ChainProbe {
               + " IBFT in place of Raft");
     }
     if (head.ref().number() > 0) {
-      require(
-          "logs by block hash (EIP-234)", RpcCall.logs(BridgeAddress.ZERO, List.of(), head.ref()));
+      require("logs by block hash (EIP-234)", NO_LOGS.in(head.ref()));
       require(
           "calls by block hash (EIP-1898)",
           RpcCall.call(BridgeAddress.ZERO, "0x", RpcCall.atBlockHash(head.ref().hash())));
@@ -368,13 +372,8 @@ public final class ChainProbe {
           ProfileKey.BATCH_CALLS_MAX,
           endpoint.batchCallsMax(),
           "the largest batch that was served");
-      LogReader.Query<RpcObject> query =
-          (from, to) ->
-              endpoint
-                  .send(RpcCall.logs(BridgeAddress.ZERO, List.of(), from, to))
-                  .object("logs")
-                  .elements();
-      LogReader.Page<RpcObject> page = endpoint.logs().newest(Math.min(1, latest), latest, query);
+      LogReader.Page page =
+          endpoint.logs().newest(Math.min(1, latest), latest, NO_LOGS.at(endpoint));
       boolean isWhole = page.from() <= 1;
       detect(
           ProfileKey.LOG_RANGE_BLOCKS_MAX,
@@ -411,7 +410,7 @@ public final class ChainProbe {
    */
   private Optional<JsonNode> trySend(RpcCall call) {
     try {
-      return Optional.of(endpoint.send(call).value());
+      return Optional.of(RpcRetry.sendOptional(endpoint, call).value());
     } catch (EndpointFaultException unavailable) {
       return Optional.empty();
     }

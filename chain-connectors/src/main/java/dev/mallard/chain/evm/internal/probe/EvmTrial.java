@@ -83,7 +83,8 @@ public final class EvmTrial {
     Map<String, String> creation =
         Map.of("data", "0x" + opcodes + RETURN_TOP, "gas", RpcCall.quantity(gas));
     RpcResponse response =
-        RpcRetry.run(() -> endpoint.send(new RpcCall("eth_call", List.of(creation, "latest"))));
+        RpcRetry.run(() ->
+            RpcRetry.sendOptional(endpoint, new RpcCall("eth_call", List.of(creation, "latest"))));
     if (response instanceof RpcResponse.Failure) {
       return Optional.empty();
     }

@@ -31,7 +31,9 @@ public final class FinalizedAnchor {
     /**
      * The block comes from the node's database, and has not been compared with any endpoint yet.
      */
-    STORED
+    STORED,
+    /** The block was known before the follower was rebuilt, and endpoints may have pruned it. */
+    OUTDATED
   }
 
   /**
@@ -62,6 +64,16 @@ public final class FinalizedAnchor {
   public synchronized void onStored(BlockRef stored) {
     if (block == null || block.ref().number() < stored.number()) {
       block = new Block(stored, Proof.STORED);
+    }
+  }
+
+  /**
+   * Allows endpoints to lack the known block, as after a start. It still bounds the finalized head,
+   * and a suspected reorg stays in force.
+   */
+  synchronized void onRebuilt() {
+    if (block != null && fork == null && block.proof() != Proof.STORED) {
+      block = new Block(block.ref(), Proof.OUTDATED, block.parent());
     }
   }
 

@@ -135,6 +135,13 @@ public final class HeadReader {
     return new HeadView.Known(anchor.block(), latest(), anchor.fork().isPresent());
   }
 
+  /** Makes the next poll check the heads as the first poll after a start does. */
+  public void forget() {
+    anchor.onRebuilt();
+    latestHead = Optional.empty();
+    pool.tip().forget();
+  }
+
   public FinalizedAnchor anchor() {
     return anchor;
   }

@@ -44,7 +44,7 @@ record HeadView(
    * @param anchor the newest known finalized block, which the endpoint's chain must contain
    * @param latest the newest block of the previous poll
    * @param isForkSuspected whether a reorg of a finalized block is suspected; if an endpoint then
-   *     fails to serve the header of {@code anchor}, pruning does not excuse it
+   *     fails to serve the header of {@code anchor}, only its child can confirm it
    */
   record Known(Optional<Block> anchor, Optional<BlockRef> latest, boolean isForkSuspected) {}
 
@@ -168,9 +168,13 @@ record HeadView(
     RpcResponse header = headers.get(numbers.indexOf(expected.number()));
     boolean mayBePruned =
         anchor.get().proof() == Proof.STORED
+            || anchor.get().proof() == Proof.OUTDATED
             || finalized.ref().number() - expected.number() > PRUNABLE_DEPTH;
     if (!OutboxHistory.isRetained(header) && mayBePruned && !known.isForkSuspected()) {
       return; // Outbox reads still detect a different chain by its accumulator ([CATCH-2]).
+    }
+    if (!OutboxHistory.isRetained(header) && isParentOfNext(endpoint, expected, finalized)) {
+      return;
     }
     BlockHead found = BlockReader.head(header, expected.number());
     BlockRef parent = new BlockRef(Math.max(0, expected.number() - 1), found.parentHash());
@@ -179,6 +183,21 @@ record HeadView(
           ? FinalityCheck.classifyMismatch(endpoint, anchor.get().parent().get(), parent)
           : FinalityCheck.classifyMismatch(endpoint, expected, found.ref());
     }
+  }
+
+  /**
+   * Returns whether the endpoint's next finalized block names a block as its parent. A chain that
+   * has restarted from its exported state has no earlier header.
+   */
+  private static boolean isParentOfNext(RpcEndpoint endpoint, BlockRef block, BlockHead finalized)
+      throws EndpointFaultException {
+    long next = block.number() + 1;
+    if (next > finalized.ref().number()) {
+      return false;
+    }
+    RpcResponse child = endpoint.send(RpcCall.block(next));
+    return OutboxHistory.isRetained(child)
+        && BlockReader.head(child, next).parentHash().equals(block.hash());
   }
 
   private static void requireSame(BlockHead byTag, RpcResponse byNumber)

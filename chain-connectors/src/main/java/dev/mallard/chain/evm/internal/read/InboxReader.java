@@ -17,6 +17,7 @@ import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.BlockReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.EndpointState;
+import dev.mallard.chain.evm.internal.rpc.LogFilter;
 import dev.mallard.chain.evm.internal.rpc.LogReader;
 import dev.mallard.chain.evm.internal.rpc.LogRecord;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
@@ -49,8 +50,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class InboxReader {
   private static final int STAKE_BITS = 96;
-  private static final List<String> EVENT_TOPICS =
-      InboxEventDecoder.EVENTS.stream().map(Hash32::toHex).toList();
   private static final Logger LOG = LoggerFactory.getLogger(InboxReader.class);
 
   private final RpcPool pool;
@@ -233,9 +232,10 @@ public final class InboxReader {
     return pool.read(
         "events of the Inbox in blocks " + from + ".." + to,
         endpoint -> {
-          LogReader.Query<LogRecord> query = (first, last) -> logs(endpoint, other, first, last);
-          List<InboxEvent> events =
-              events(endpoint, endpoint.logs().all(from, to, query), from, to);
+          LogReader.Query query = (first, last) -> logs(endpoint, other, first, last);
+          // The index reads a block once. An idle node's empty results are not worth a repeat.
+          LogReader.Query repeated = query.repeatedIf(logs -> !logs.isEmpty());
+          List<InboxEvent> events = events(endpoint, endpoint.logs().all(from, to, repeated));
           verifier.requireDeliveries(endpoint, incoming.source(), events, from, to);
           return events;
         });
@@ -243,17 +243,14 @@ public final class InboxReader {
 
   List<LogRecord> logs(RpcEndpoint endpoint, Hash32 other, long from, long to)
       throws EndpointFaultException {
-    List<Object> topics = List.of(EVENT_TOPICS, other.toHex());
-    List<RpcCall> calls = new ArrayList<>(List.of(RpcCall.logs(inbox, topics, from, to)));
+    List<RpcCall> calls = new ArrayList<>(List.of(filter(other).in(from, to)));
     payouts.ifPresent(events -> calls.add(events.call(from, to)));
     return logs(endpoint.sendCheckingHeight(to, calls), other);
   }
 
   /** Parses the responses to the Inbox's log query and, if there is one, the TokenBridge's. */
   List<LogRecord> logs(List<RpcResponse> responses, Hash32 other) throws EndpointFaultException {
-    List<LogRecord> logs =
-        new ArrayList<>(
-            LogRecord.read(responses.getFirst(), inbox, InboxEventDecoder.EVENTS, other));
+    List<LogRecord> logs = new ArrayList<>(filter(other).read(responses.getFirst()));
     if (payouts.isPresent()) {
       logs.addAll(payouts.get().read(responses.getLast(), other));
       logs.sort(LogRecord.ORDER);
@@ -263,19 +260,18 @@ public final class InboxReader {
 
   /** Returns the queries for one block's events about a remote chain. */
   List<RpcCall> logCalls(Hash32 other, BlockRef block) {
-    RpcCall own = RpcCall.logs(inbox, List.of(EVENT_TOPICS, other.toHex()), block);
+    RpcCall own = filter(other).in(block);
     return payouts.isEmpty() ? List.of(own) : List.of(own, payouts.get().call(block));
   }
 
-  static List<InboxEvent> events(RpcEndpoint endpoint, List<LogRecord> logs, long from, long to)
+  private LogFilter filter(Hash32 other) {
+    return LogFilter.of(inbox, InboxEventDecoder.EVENTS).and(other);
+  }
+
+  static List<InboxEvent> events(RpcEndpoint endpoint, List<LogRecord> logs)
       throws EndpointFaultException {
     Set<BlockRef> blocks = new LinkedHashSet<>();
-    for (LogRecord log : logs) {
-      if (log.block().number() < from || log.block().number() > to) {
-        throw new EndpointFaultException.Suspect("returned logs outside the requested block range");
-      }
-      blocks.add(log.block());
-    }
+    logs.forEach(log -> blocks.add(log.block()));
     return decode(logs, BlockReader.byHash(endpoint, blocks));
   }
 

@@ -8,6 +8,7 @@ import dev.mallard.chain.evm.internal.abi.BridgeAbi;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.BlockReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.LogFilter;
 import dev.mallard.chain.evm.internal.rpc.LogReader;
 import dev.mallard.chain.evm.internal.rpc.LogRecord;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
@@ -281,15 +282,12 @@ public final class InboxStateVerifier {
     long to = last;
     long window = FIRST_WINDOW_BLOCKS;
     for (int pages = 0; pages < PAGES_MAX && to >= oldest; pages++) {
-      LogReader.Page<LogRecord> page;
+      LogReader.Page page;
       try {
         page =
             endpoint
                 .logs()
-                .newest(
-                    Math.max(oldest, to - window + 1),
-                    to,
-                    (first, end) -> deliveries(endpoint, source, first, end));
+                .newest(Math.max(oldest, to - window + 1), to, deliveries(source).at(endpoint));
       } catch (EndpointFaultException fault) {
         if (pages == 0 || !OutboxHistory.isRefusal(fault)) {
           throw fault;
@@ -306,12 +304,8 @@ public final class InboxStateVerifier {
     return new Search(Optional.empty(), to + 1);
   }
 
-  private List<LogRecord> deliveries(RpcEndpoint endpoint, RsmId source, long from, long to)
-      throws EndpointFaultException {
-    Hash32 topic = BridgeAbi.topic(source);
-    List<Object> topics = List.of(BridgeAbi.DELIVERED.toHex(), topic.toHex());
-    RpcResponse response = endpoint.send(RpcCall.logs(inbox, topics, from, to));
-    return LogRecord.read(response, inbox, List.of(BridgeAbi.DELIVERED), topic);
+  private LogFilter deliveries(RsmId source) {
+    return LogFilter.of(inbox, List.of(BridgeAbi.DELIVERED)).and(BridgeAbi.topic(source));
   }
 
   /**

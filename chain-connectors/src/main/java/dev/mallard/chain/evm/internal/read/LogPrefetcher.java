@@ -12,12 +12,14 @@ import dev.mallard.chain.evm.internal.abi.SentLog;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.BlockReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.LogFilter;
 import dev.mallard.chain.evm.internal.rpc.LogRecord;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.internal.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -156,7 +158,7 @@ public final class LogPrefetcher {
     } catch (EndpointFaultException | RuntimeException e) {
       // A malformed event may cause an unchecked exception, which must not stop the poll.
       LOG.debug("could not prefetch the logs of block {}: {}", block.ref(), e.getMessage());
-      int seconds = pauseSeconds.getAndUpdate(last -> Math.min(PAUSE_SECONDS_MAX, 2 * last));
+      int seconds = pauseSeconds.getAndUpdate(last -> Backoff.next(last, PAUSE_SECONDS_MAX));
       pausedUntil = clock.instant().plusSeconds(seconds);
       recent.clear();
       if (!base.equals(parent)) {
@@ -245,10 +247,13 @@ public final class LogPrefetcher {
     List<RpcCall> calls =
         new ArrayList<>(step.hasDeliveries() ? inbox.logCalls(other, block) : List.of());
     if (step.hasEntries()) {
-      calls.add(
-          RpcCall.logs(options.outbox(), List.of(BridgeAbi.SENT.toHex(), other.toHex()), block));
+      calls.add(sent(other).in(block));
     }
     return calls;
+  }
+
+  private LogFilter sent(Hash32 other) {
+    return LogFilter.of(options.outbox(), List.of(BridgeAbi.SENT)).and(other);
   }
 
   private BlockLogs decode(Step step, Hash32 other, List<RpcResponse> responses)
@@ -256,10 +261,7 @@ public final class LogPrefetcher {
     int inboxCalls = responses.size() - (step.hasEntries() ? 1 : 0);
     List<LogRecord> events =
         step.hasDeliveries() ? inbox.logs(responses.subList(0, inboxCalls), other) : List.of();
-    List<LogRecord> sent =
-        step.hasEntries()
-            ? LogRecord.read(responses.getLast(), options.outbox(), List.of(BridgeAbi.SENT), other)
-            : List.of();
+    List<LogRecord> sent = step.hasEntries() ? sent(other).read(responses.getLast()) : List.of();
     long bytes = checkedSize(events, step.block().ref()) + checkedSize(sent, step.block().ref());
     return new BlockLogs(
         step.after().outbox(),
@@ -270,14 +272,12 @@ public final class LogPrefetcher {
         bytes);
   }
 
-  /** Returns the logs' size in memory, and fails unless they are distinct logs of the block. */
+  /** Returns the logs' size in memory, and fails unless they are logs of the block. */
   private static long checkedSize(List<LogRecord> logs, BlockRef block)
       throws EndpointFaultException {
     long bytes = 0;
-    long previous = -1;
     for (LogRecord log : logs) {
-      require(log.block().equals(block) && log.logIndex() > previous, "the requested block");
-      previous = log.logIndex();
+      require(log.block().equals(block), "the requested block");
       bytes += LOG_OVERHEAD_BYTES + 2L * log.data().size(); // Decoding copies the payload.
     }
     return bytes;

@@ -5,6 +5,7 @@ import dev.mallard.chain.evm.internal.abi.BridgeAbi;
 import dev.mallard.chain.evm.internal.abi.SentLog;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.LogFilter;
 import dev.mallard.chain.evm.internal.rpc.LogReader;
 import dev.mallard.chain.evm.internal.rpc.LogRecord;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
@@ -74,13 +75,12 @@ public record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId st
    */
   List<List<SentLog>> sentIn(List<BlockRef> blocks, IndexRange range)
       throws EndpointFaultException {
-    List<Object> topics = topics(range);
-    List<RpcResponse> responses =
-        endpoint.send(blocks.stream().map(b -> RpcCall.logs(outbox, topics, b)).toList());
+    LogFilter filter = filter(range);
+    List<RpcResponse> responses = endpoint.send(blocks.stream().map(filter::in).toList());
     List<List<SentLog>> sent = new ArrayList<>(blocks.size());
     for (int i = 0; i < blocks.size(); i++) {
       List<SentLog> inBlock = new ArrayList<>();
-      for (LogRecord log : read(responses.get(i))) {
+      for (LogRecord log : filter.read(responses.get(i))) {
         if (!log.block().equals(blocks.get(i))) {
           throw new EndpointFaultException.Suspect(
               "requested logs of block " + blocks.get(i) + ", got logs of block " + log.block());
@@ -111,7 +111,7 @@ public record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId st
     List<EntryBlock> found = new ArrayList<>();
     long next = from;
     while (next <= to && found.size() < blocksMax && !isComplete(found, range)) {
-      LogReader.Page<LogRecord> page = endpoint.logs().oldest(next, to, query(range));
+      LogReader.Page page = endpoint.logs().oldest(next, to, query(range));
       locateInto(found, page);
       next = page.to() + 1;
     }
@@ -123,7 +123,7 @@ public record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId st
    * one log query, so it searches fewer blocks if the endpoint limits a query's block range.
    */
   boolean isInNewest(long index, long to, int blocks) throws EndpointFaultException {
-    LogReader.Query<LogRecord> query = query(new IndexRange(index, index));
+    LogReader.Query query = query(new IndexRange(index, index));
     return !endpoint.logs().newest(Math.max(0, to - blocks + 1), to, query).logs().isEmpty();
   }
 
@@ -139,15 +139,10 @@ public record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId st
     int emptyAttempts = 0;
     while (!open.isEmpty()) {
       List<RpcResponse> responses =
-          endpoint.send(
-              open.stream()
-                  .map(it ->
-                      RpcCall.logs(
-                          outbox, topics(new IndexRange(it.index(), it.index())), it.block()))
-                  .toList());
+          endpoint.send(open.stream().map(it -> filter(it).in(it.block())).toList());
       List<Located> missing = new ArrayList<>();
       for (int i = 0; i < open.size(); i++) {
-        List<LogRecord> logs = read(responses.get(i));
+        List<LogRecord> logs = filter(open.get(i)).read(responses.get(i));
         if (logs.isEmpty()) {
           missing.add(open.get(i));
         } else if (!open.get(i).equals(located(logs.getFirst()))) {
@@ -178,23 +173,14 @@ public record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId st
   /** A block that holds requested entries, and the index of the last such entry in it. */
   record EntryBlock(long block, Hash32 hash, long lastIndex) {}
 
-  LogReader.Query<LogRecord> query(IndexRange range) {
-    return (from, to) -> read(endpoint.send(RpcCall.logs(outbox, topics(range), from, to)));
+  LogReader.Query query(IndexRange range) {
+    return filter(range).at(endpoint);
   }
 
-  private static void locateInto(List<EntryBlock> found, LogReader.Page<LogRecord> page)
+  private static void locateInto(List<EntryBlock> found, LogReader.Page page)
       throws EndpointFaultException {
     for (LogRecord log : page.logs()) {
       long block = log.block().number();
-      if (block < page.from() || block > page.to()) {
-        throw new EndpointFaultException.Suspect(
-            "requested logs of blocks "
-                + page.from()
-                + ".."
-                + page.to()
-                + ", got logs of block "
-                + block);
-      }
       if (!found.isEmpty() && found.getLast().block() == block) {
         found.removeLast();
       }
@@ -222,7 +208,7 @@ public record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId st
                 + stream
                 + " was not found in any block");
       }
-      LogReader.Page<LogRecord> page =
+      LogReader.Page page =
           endpoint.logs().newest(0, to, query(new IndexRange(range.first(), last)));
       for (LogRecord log : page.logs().reversed()) {
         SentLog sentLog = SentLog.read(log);
@@ -242,15 +228,16 @@ public record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId st
     return List.copyOf(sent);
   }
 
-  private List<LogRecord> read(RpcResponse response) throws EndpointFaultException {
-    return LogRecord.read(
-        response, outbox, List.of(BridgeAbi.SENT), BridgeAbi.topic(stream.destination()));
+  private LogFilter filter(Located entry) {
+    return filter(new IndexRange(entry.index(), entry.index()));
   }
 
-  private List<Object> topics(IndexRange range) {
-    return List.of(
-        BridgeAbi.SENT.toHex(),
-        BridgeAbi.topic(stream.destination()).toHex(),
-        LongStream.rangeClosed(range.first(), range.last()).mapToObj(BridgeAbi::word).toList());
+  private LogFilter filter(IndexRange range) {
+    return LogFilter.of(outbox, List.of(BridgeAbi.SENT))
+        .and(BridgeAbi.topic(stream.destination()))
+        .and(
+            LongStream.rangeClosed(range.first(), range.last())
+                .mapToObj(BridgeAbi::topic)
+                .toList());
   }
 }

@@ -7,6 +7,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.internal.abi.SentLog;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.LogReader;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
@@ -76,7 +77,21 @@ public final class OutboxStateVerifier implements EndpointCheck.Part {
       @Nullable BlockEntries block = lastBlocks.get(read.getKey());
       long depth = block == null ? -1 : latest.number() - block.block().ref().number();
       if (block != null && depth >= 0 && depth < RETAINED_BLOCKS) {
-        requireLog(logs, block);
+        requireLogUnlessPruned(logs, block);
+      }
+    }
+  }
+
+  /** A chain that has restarted from its exported state lacks even recent blocks. */
+  private static void requireLogUnlessPruned(OutboxLogs logs, BlockEntries block)
+      throws EndpointFaultException {
+    try {
+      requireLog(logs, block);
+    } catch (EndpointFaultException fault) {
+      RpcCall header = RpcCall.block(block.block().ref().number());
+      if (!OutboxHistory.isRefusal(fault)
+          || OutboxHistory.isRetained(logs.endpoint().send(header))) {
+        throw fault;
       }
     }
   }

@@ -50,9 +50,7 @@ public record PastLogs(
         endpoint -> {
           Page<LogRecord> page =
               newest(endpoint, from, to, (first, last) -> inbox.logs(endpoint, other, first, last));
-          return new Page<>(
-              page.first(),
-              InboxReader.events(endpoint, page.items(), page.first().ref().number(), to));
+          return new Page<>(page.first(), InboxReader.events(endpoint, page.items()));
         });
   }
 
@@ -63,8 +61,7 @@ public record PastLogs(
     return read(
         to,
         endpoint -> {
-          LogReader.Query<LogRecord> query =
-              new OutboxLogs(endpoint, outbox, outgoing).query(range);
+          LogReader.Query query = new OutboxLogs(endpoint, outbox, outgoing).query(range);
           Page<LogRecord> page = newest(endpoint, Math.min(firstBlock, to), to, query);
           Set<BlockRef> blocks = new LinkedHashSet<>();
           page.items().forEach(log -> blocks.add(log.block()));
@@ -80,10 +77,10 @@ public record PastLogs(
   }
 
   private static Page<LogRecord> newest(
-      RpcEndpoint endpoint, long from, long to, LogReader.Query<LogRecord> query)
+      RpcEndpoint endpoint, long from, long to, LogReader.Query query)
       throws EndpointFaultException {
     Map<Long, BlockHead> heads = new HashMap<>();
-    LogReader.Page<LogRecord> page =
+    LogReader.Page page =
         endpoint
             .logs()
             .newest(
@@ -95,9 +92,7 @@ public record PastLogs(
                   heads.put(first, BlockReader.head(endpoint.send(RpcCall.block(first)), first));
                   // Others occasionally return an empty result, and the index reads a block only
                   // once. A query may combine two contracts, so any result may lack a delay.
-                  List<LogRecord> logs = query.in(first, last);
-                  List<LogRecord> again = query.in(first, last);
-                  return again.size() > logs.size() ? again : logs;
+                  return query.repeated().in(first, last);
                 });
     return new Page<>(Objects.requireNonNull(heads.get(page.from())), page.logs());
   }

@@ -12,6 +12,7 @@ import dev.mallard.chain.evm.internal.abi.SentLog;
 import dev.mallard.chain.evm.internal.rpc.BlockReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.JsonRpcWire;
+import dev.mallard.chain.evm.internal.rpc.LogFilter;
 import dev.mallard.chain.evm.internal.rpc.LogRecord;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
@@ -70,13 +71,10 @@ public final class UnfinalReader {
    */
   public List<UnfinalEntries> read(long from, BlockHead latest) throws ChainUnavailableException {
     try {
-      List<Object> topics = List.of(BridgeAbi.SENT.toHex());
+      LogFilter sent = LogFilter.of(outbox, List.of(BridgeAbi.SENT)).andAny();
       BlockRef newest = latest.ref();
-      RpcCall call =
-          from == newest.number()
-              ? RpcCall.logs(outbox, topics, newest)
-              : RpcCall.logs(outbox, topics, from, newest.number());
-      return entries(LogRecord.read(endpoint.send(call), outbox, List.of(BridgeAbi.SENT)), latest);
+      RpcCall call = from == newest.number() ? sent.in(newest) : sent.in(from, newest.number());
+      return entries(sent.read(endpoint.send(call)), latest);
     } catch (EndpointFaultException fault) {
       long before = latest.ref().number() - from;
       if (fault instanceof EndpointFaultException.LimitExceeded && before > 0) {

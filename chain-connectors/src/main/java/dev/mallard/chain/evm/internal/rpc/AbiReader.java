@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes the ABI-encoded return data or event data of a contract, word by word. Every declared
@@ -161,5 +162,23 @@ public final class AbiReader {
   private EndpointFaultException malformed(String problem) {
     return new EndpointFaultException(
         "malformed response: ABI data of " + bytes.length + " bytes has " + problem);
+  }
+
+  /** Returns a copy of the data from word 0 on. */
+  byte[] toBytes() {
+    return Arrays.copyOfRange(bytes, start, bytes.length);
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof AbiReader reader
+        && start == reader.start
+        && Arrays.equals(bytes, reader.bytes);
+  }
+
+  /** Uses only the length, because a log's other fields tell it apart, and its data is long. */
+  @Override
+  public int hashCode() {
+    return bytes.length;
   }
 }

@@ -51,7 +51,7 @@ public final class BatchingWeb3jService extends EndpointWeb3jService {
   }
 
   @Override
-  RpcResponse dispatch(RpcCall call) throws IOException {
+  public RpcResponse dispatch(RpcCall call) throws IOException {
     QueuedCall queued = new QueuedCall(call, new CompletableFuture<>());
     if (!waiting.offer(queued)) {
       throw new IOException(node.name() + ": too many queued requests");

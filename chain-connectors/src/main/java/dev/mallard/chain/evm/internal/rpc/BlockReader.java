@@ -37,6 +37,11 @@ public final class BlockReader {
     return head;
   }
 
+  /** Parses the response to {@link RpcCall#blockNumber}. */
+  public static long number(RpcResponse response) throws EndpointFaultException {
+    return response.object("the newest block").asNumber();
+  }
+
   /** Returns the endpoint's newest finalized block. */
   public static BlockRef finalized(RpcEndpoint endpoint) throws EndpointFaultException {
     return head(endpoint.send(RpcCall.block("finalized")), "finalized").ref();

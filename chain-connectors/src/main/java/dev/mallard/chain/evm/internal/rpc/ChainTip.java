@@ -38,11 +38,16 @@ public final class ChainTip {
     if (height.get() == 0) {
       return endpoint.send(calls);
     }
-    List<RpcCall> all = new ArrayList<>(List.of(new RpcCall("eth_blockNumber", List.of())));
+    List<RpcCall> all = new ArrayList<>(List.of(RpcCall.blockNumber()));
     all.addAll(calls);
     List<RpcResponse> responses = endpoint.send(all);
-    requireNotBehind(responses.getFirst().object("the newest block").asNumber());
+    requireNotBehind(BlockReader.number(responses.getFirst()));
     return responses.subList(1, responses.size());
+  }
+
+  /** Forgets the highest block seen so far, as a restart does. */
+  public void forget() {
+    height.set(0);
   }
 
   public void raise(long block) {

@@ -17,7 +17,7 @@ import tools.jackson.databind.ObjectMapper;
  * A web3j service that sends its requests through an {@link RpcEndpoint}, like all other requests
  * of the connector.
  */
-abstract class EndpointWeb3jService extends Service {
+public abstract class EndpointWeb3jService extends Service {
   /** Each web3j service has its own mapper, which would analyse every response type again. */
   private static final ObjectMapper SHARED = ObjectMapperFactory.getObjectMapper();
 
@@ -28,7 +28,7 @@ abstract class EndpointWeb3jService extends Service {
   /**
    * Sends one call and returns its response. The message of a thrown exception names the endpoint.
    */
-  abstract RpcResponse dispatch(RpcCall call) throws IOException;
+  public abstract RpcResponse dispatch(RpcCall call) throws IOException;
 
   @Override
   @SuppressWarnings("rawtypes") // web3j's interface has raw types.

@@ -5,60 +5,34 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import org.web3j.protocol.core.methods.response.Log;
+import org.web3j.utils.Numeric;
 
-/** A log from an endpoint, checked to be well-formed and to come from the requested contract. */
+/**
+ * A well-formed log from an endpoint.
+ *
+ * @param transactionIndex orders the transactions of a block; some clients count hidden ones
+ * @param logIndex orders the logs of a transaction; some clients start each transaction at 0
+ */
 public record LogRecord(
-    BlockRef block, Hash32 transaction, long logIndex, List<Hash32> topics, AbiReader data) {
+    BlockRef block,
+    Hash32 transaction,
+    long transactionIndex,
+    long logIndex,
+    BridgeAddress address,
+    List<Hash32> topics,
+    AbiReader data) {
   /** The maximum number of topics in an EVM log. */
   private static final int TOPICS_MAX = 4;
 
-  /** Orders logs as the chain emitted them: by block number, then by log index. */
+  /** Orders logs as the chain emitted them. */
   public static final Comparator<LogRecord> ORDER =
       Comparator.comparingLong((LogRecord log) -> log.block.number())
+          .thenComparingLong(LogRecord::transactionIndex)
           .thenComparingLong(LogRecord::logIndex);
-
-  /**
-   * Parses an {@code eth_getLogs} response and returns its logs in chain order. An endpoint that
-   * ignores the filter or returns removed logs is at fault. An error response with no recognized
-   * cause is thrown as {@code LimitExceeded}, so that the caller tries a smaller block range.
-   *
-   * @param events the requested alternatives for the first topic
-   * @param secondTopic the requested second topic
-   */
-  public static List<LogRecord> read(
-      RpcResponse response, BridgeAddress contract, List<Hash32> events, Hash32 secondTopic)
-      throws EndpointFaultException {
-    List<LogRecord> logs = read(response, contract, events);
-    for (LogRecord log : logs) {
-      if (!log.topics.get(1).equals(secondTopic)) {
-        throw unrequestedLogs();
-      }
-    }
-    return logs;
-  }
-
-  /**
-   * Parses an {@code eth_getLogs} response and returns its logs in chain order. Each log must be
-   * one of the given events, and have a second topic of any value.
-   */
-  public static List<LogRecord> read(
-      RpcResponse response, BridgeAddress contract, List<Hash32> events)
-      throws EndpointFaultException {
-    if (response instanceof RpcResponse.Failure failure && failure.isUnexplained()) {
-      throw new EndpointFaultException.LimitExceeded(String.valueOf(failure.fault().getMessage()));
-    }
-    List<LogRecord> logs = new ArrayList<>();
-    for (RpcObject element : response.object("the result of eth_getLogs").elements()) {
-      LogRecord log = read(element, contract);
-      if (log.topics.size() < 2 || !events.contains(log.topics.getFirst())) {
-        throw unrequestedLogs();
-      }
-      logs.add(log);
-    }
-    logs.sort(ORDER);
-    return logs;
-  }
 
   /**
    * Returns a reader whose word 0 is the indexed argument at the given position, counted from 1.
@@ -78,17 +52,38 @@ public record LogRecord(
     return topic(2).number(0);
   }
 
-  private static EndpointFaultException unrequestedLogs() {
-    return new EndpointFaultException.Suspect("returned logs that do not match the filter");
+  /** Returns this log in the form that the contract wrappers decode, with lower-case hex. */
+  public Log toWeb3j() {
+    Log log = new Log();
+    log.setBlockNumber(RpcCall.quantity(block.number()));
+    log.setBlockHash(block.hash().toHex());
+    log.setTransactionHash(transaction.toHex());
+    log.setTransactionIndex(RpcCall.quantity(transactionIndex));
+    log.setLogIndex(RpcCall.quantity(logIndex));
+    log.setAddress(address.toHex());
+    log.setTopics(topics.stream().map(Hash32::toHex).toList());
+    log.setData(Numeric.toHexString(data.toBytes()));
+    return log;
   }
 
-  private static LogRecord read(RpcObject log, BridgeAddress contract)
-      throws EndpointFaultException {
-    boolean removed = log.has("removed") && log.field("removed").isTrue();
-    if (removed || !log.field("address").asAddress().equals(contract)) {
-      throw new EndpointFaultException.Suspect(
-          "returned removed logs, or logs of another contract");
+  /**
+   * Parses a list of logs, and keeps the first of equal ones. A log that is marked as removed is a
+   * fault, unless it is such a copy.
+   */
+  static List<LogRecord> readAll(RpcObject list) throws EndpointFaultException {
+    Set<LogRecord> logs = new LinkedHashSet<>();
+    List<LogRecord> removed = new ArrayList<>();
+    for (RpcObject log : list.elements()) {
+      boolean isRemoved = log.has("removed") && log.field("removed").isTrue();
+      (isRemoved ? removed : logs).add(read(log));
     }
+    if (!logs.containsAll(removed)) {
+      throw new EndpointFaultException.Suspect("returned removed logs");
+    }
+    return List.copyOf(logs);
+  }
+
+  private static LogRecord read(RpcObject log) throws EndpointFaultException {
     List<RpcObject> elements = log.field("topics").elements();
     if (elements.size() > TOPICS_MAX) {
       throw new EndpointFaultException("malformed response: " + elements.size() + " topics");
@@ -100,7 +95,9 @@ public record LogRecord(
     return new LogRecord(
         new BlockRef(log.number("blockNumber"), log.hash("blockHash")),
         log.hash("transactionHash"),
+        log.has("transactionIndex") ? log.number("transactionIndex") : 0,
         log.number("logIndex"),
+        log.field("address").asAddress(),
         List.copyOf(topics),
         new AbiReader(log.field("data").asData()));
   }

@@ -14,13 +14,13 @@ public final class RetryingWeb3jService extends EndpointWeb3jService {
   }
 
   @Override
-  RpcResponse dispatch(RpcCall call) throws IOException {
+  public RpcResponse dispatch(RpcCall call) throws IOException {
     try {
       return call.method().startsWith("eth_send")
           ? endpoint.send(call)
           : RpcRetry.send(endpoint, call);
     } catch (EndpointFaultException fault) {
-      throw new IOException(endpoint.name() + ": " + fault.getMessage(), fault);
+      throw endpoint.named(fault);
     }
   }
 

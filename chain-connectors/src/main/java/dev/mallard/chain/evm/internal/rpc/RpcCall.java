@@ -3,7 +3,6 @@ package dev.mallard.chain.evm.internal.rpc;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.web3j.protocol.core.RemoteFunctionCall;
@@ -16,6 +15,10 @@ import org.web3j.protocol.core.RemoteFunctionCall;
 public record RpcCall(String method, List<Object> params) {
   public static RpcCall chainId() {
     return new RpcCall("eth_chainId", List.of());
+  }
+
+  public static RpcCall blockNumber() {
+    return new RpcCall("eth_blockNumber", List.of());
   }
 
   /**
@@ -70,37 +73,6 @@ public record RpcCall(String method, List<Object> params) {
    */
   public static Object atBlockHash(Hash32 block) {
     return Map.of("blockHash", block.toHex(), "requireCanonical", true);
-  }
-
-  /**
-   * Returns a query for a contract's logs in one block, which is identified by its hash.
-   *
-   * @param topics the topic filter of {@code eth_getLogs}: hex strings, or lists of alternatives
-   */
-  public static RpcCall logs(BridgeAddress contract, List<Object> topics, BlockRef block) {
-    return logs(
-        Map.of("address", contract.toHex(), "topics", topics, "blockHash", block.hash().toHex()));
-  }
-
-  /** Returns a query for a contract's logs in blocks {@code from..to}, both included. */
-  public static RpcCall logs(BridgeAddress contract, List<Object> topics, long from, long to) {
-    Map<String, Object> filter = filter(topics, from, to);
-    filter.put("address", contract.toHex());
-    return logs(filter);
-  }
-
-  /** Returns a query for the logs of all contracts in blocks {@code from..to}, both included. */
-  public static RpcCall logs(List<Object> topics, long from, long to) {
-    return logs(filter(topics, from, to));
-  }
-
-  private static RpcCall logs(Map<String, Object> filter) {
-    return new RpcCall("eth_getLogs", List.of(filter));
-  }
-
-  private static Map<String, Object> filter(List<Object> topics, long from, long to) {
-    return new HashMap<>(
-        Map.of("topics", topics, "fromBlock", quantity(from), "toBlock", quantity(to)));
   }
 
   public static String quantity(long number) {

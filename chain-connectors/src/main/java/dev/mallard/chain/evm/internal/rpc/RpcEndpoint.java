@@ -125,6 +125,11 @@ public final class RpcEndpoint {
     return name;
   }
 
+  /** Returns a fault of this endpoint as an exception whose message names the endpoint. */
+  public IOException named(EndpointFaultException fault) {
+    return new IOException(name + ": " + fault.getMessage(), fault);
+  }
+
   /** Returns the reader that splits log queries to fit this endpoint's limits. */
   public LogReader logs() {
     return logs;
@@ -176,14 +181,13 @@ public final class RpcEndpoint {
    */
   public List<RpcResponse> sendCheckingHeight(long block, List<RpcCall> calls)
       throws EndpointFaultException {
-    RpcCall height = new RpcCall("eth_blockNumber", List.of());
-    List<RpcCall> batch = Stream.concat(Stream.of(height), calls.stream()).toList();
+    List<RpcCall> batch = Stream.concat(Stream.of(RpcCall.blockNumber()), calls.stream()).toList();
     List<RpcResponse> responses =
         batch.size() > batchCalls.value() ? List.of() : trySendBatch(batch).orElse(List.of());
     if (responses.isEmpty()) {
       return send(calls);
     }
-    long newest = responses.getFirst().object("the newest block").asNumber();
+    long newest = BlockReader.number(responses.getFirst());
     if (newest < block) {
       throw new EndpointFaultException.BlockUnknown(
           "it lacks the logs of block " + block + ": its newest block is " + newest);

@@ -4,7 +4,11 @@ import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.chain.evm.RpcEnvironment;
 import dev.mallard.stake.internal.Backoff;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Retries requests with back-off if the failure may be transient, such as a gateway error or an
@@ -25,9 +29,56 @@ public final class RpcRetry {
     T run() throws EndpointFaultException;
   }
 
-  /** Sends a call with retries and returns the last response, which may be an error. */
+  /**
+   * Sends a call with retries and returns the last response, which may be an error. An error or an
+   * empty result is {@linkplain #confirmed confirmed} first.
+   */
   public static RpcResponse send(RpcEndpoint endpoint, RpcCall call) throws EndpointFaultException {
-    return run(() -> endpoint.send(call), RpcRetry::isTransient);
+    return confirmed(
+        call, () -> run(() -> endpoint.send(call), RpcRetry::isTransient), RpcRetry::isTransient);
+  }
+
+  /** Like {@link #send}, but without pauses, for a call that many endpoints always refuse. */
+  public static RpcResponse sendOptional(RpcEndpoint endpoint, RpcCall call)
+      throws EndpointFaultException {
+    return confirmed(call, () -> endpoint.send(call), _ -> false);
+  }
+
+  /**
+   * Accepts an error, or a result that may mean "no data", only the second time. Clients respond so
+   * for a block or state that one of their backends lacks, and have even reported a revert for it.
+   *
+   * @param wasRetried tells the errors that {@code request} has already confirmed
+   */
+  private static RpcResponse confirmed(
+      RpcCall call, Requests<RpcResponse> request, Predicate<RpcResponse> wasRetried)
+      throws EndpointFaultException {
+    Set<String> seen = new HashSet<>();
+    while (true) {
+      RpcResponse response = request.run();
+      Optional<String> lack = lack(call, response);
+      if (lack.isEmpty() || wasRetried.test(response) || !seen.add(lack.get())) {
+        return response;
+      }
+    }
+  }
+
+  /** Returns which of a few kinds of "no data" a response is, or empty if it has data. */
+  private static Optional<String> lack(RpcCall call, RpcResponse response) {
+    return switch (response) {
+      case RpcResponse.Failure failure -> Optional.of(failure.isRevert() ? "revert" : "error");
+      case RpcResponse.Result(JsonNode value) when value.isNull() -> Optional.of("null");
+      case RpcResponse.Result(JsonNode value) ->
+          isEmpty(call, value) ? Optional.of("empty") : Optional.empty();
+    };
+  }
+
+  private static boolean isEmpty(RpcCall call, JsonNode value) {
+    if (value.isString()) {
+      return RpcResponse.STATE_METHODS.contains(call.method())
+          && Set.of("0x", "0x0").contains(value.stringValue());
+    }
+    return value.has("logs") && value.get("logs").isEmpty();
   }
 
   public static <T> T run(Requests<T> requests) throws EndpointFaultException {

@@ -8,6 +8,7 @@ import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.chain.evm.internal.rpc.SendVerdict;
+import dev.mallard.chain.evm.internal.rpc.TransactionReader;
 import dev.mallard.stake.Hash32;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -197,8 +198,7 @@ final class Broadcaster {
     try {
       return endpoint.send(new RpcCall("eth_sendRawTransaction", List.of(signed.raw())));
     } catch (EndpointFaultException.Refused gatewayError) {
-      RpcResponse known =
-          endpoint.send(new RpcCall("eth_getTransactionByHash", List.of(signed.hash().toHex())));
+      RpcResponse known = endpoint.send(TransactionReader.transactionCall(signed.hash()));
       if (known instanceof RpcResponse.Result result && result.value().isObject()) {
         return known;
       }

@@ -118,6 +118,13 @@ record DeliverySimulation(BridgeAddress from, BridgeAddress inbox, ChainTip tip)
     return verdict(estimate, gasMax, !stateOverrides.isEmpty());
   }
 
+  /** Estimates a delivery on the newest state with no gas limit; 0 if the endpoint refuses. */
+  long estimateWithoutCap(RpcEndpoint endpoint, String data) throws EndpointFaultException {
+    Map<String, String> call = Map.of("from", from.toHex(), "to", inbox.toHex(), "data", data);
+    RpcResponse estimate = endpoint.send(new RpcCall("eth_estimateGas", List.of(call, "latest")));
+    return estimate instanceof RpcResponse.Failure ? 0 : estimate.object("the gas").asNumber();
+  }
+
   private RpcCall call(String method, String data, long gas, Map<String, String> stateOverrides) {
     List<Object> params = new ArrayList<>();
     params.add(

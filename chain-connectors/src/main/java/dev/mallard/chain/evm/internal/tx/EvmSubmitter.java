@@ -130,6 +130,9 @@ public final class EvmSubmitter implements DeliverySubmitter {
         needed = worstCaseGas;
       }
       long wanted = gasLimitPolicy.limit(first, needed, worstCaseGas);
+      if (needed > gasCap && isOneBundle) {
+        return new Submission.TooLarge(Math.max(wanted, gasWithoutCap(delivery, data)), gasMax);
+      }
       if (needed > gasCap || (wanted > gasMax && !isOneBundle)) {
         return new Submission.TooLarge(wanted, gasMax);
       }
@@ -162,6 +165,20 @@ public final class EvmSubmitter implements DeliverySubmitter {
    */
   private boolean isSimulationCapped(long gas) throws ChainUnavailableException {
     return pool.read("the RPC's gas cap", endpoint -> EvmTrial.isGasCapped(endpoint, gas));
+  }
+
+  /**
+   * Returns the gas that a delivery needs if no limit of this node applies, or 0 if the endpoint
+   * does not tell. A rollup that charges data as gas exceeds the computed worst case.
+   */
+  private long gasWithoutCap(Delivery delivery, String data) {
+    try {
+      return pool.read(
+          "the gas of delivering entry " + delivery.firstIndex(),
+          endpoint -> simulation.estimateWithoutCap(endpoint, data));
+    } catch (ChainUnavailableException unknown) {
+      return 0;
+    }
   }
 
   @Override

@@ -2,19 +2,17 @@ package dev.mallard.chain.evm.internal.tx;
 
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.evm.TransactionClient.NonceUse;
-import dev.mallard.chain.evm.TransactionTemplate;
+import dev.mallard.chain.evm.internal.rpc.BlockReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
-import dev.mallard.chain.evm.internal.rpc.RpcObject;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.chain.evm.internal.rpc.TransactionReader;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.web3j.utils.Numeric;
 
 /**
  * Finds out which transaction used one nonce of an account. A missing receipt does not prove that a
@@ -88,7 +86,7 @@ public final class NonceCheck {
   }
 
   private static long number(RpcEndpoint endpoint, String tag) throws EndpointFaultException {
-    return endpoint.send(RpcCall.block(tag)).object("block " + tag).number("number");
+    return BlockReader.head(endpoint.send(RpcCall.block(tag)), tag).ref().number();
   }
 
   private Optional<NonceUse> searchAll(RpcEndpoint endpoint, long checkpoint)
@@ -164,21 +162,7 @@ public final class NonceCheck {
   }
 
   private Optional<NonceUse> find(RpcEndpoint endpoint, long block) throws EndpointFaultException {
-    RpcCall withTransactions =
-        new RpcCall("eth_getBlockByNumber", List.of(RpcCall.quantity(block), true));
-    for (RpcObject transaction :
-        endpoint.send(withTransactions).object("block " + block).field("transactions").elements()) {
-      if (transaction.field("from").asAddress().equals(account)
-          && transaction.number("nonce") == nonce) {
-        TransactionTemplate call =
-            new TransactionTemplate(
-                transaction.has("to") ? transaction.field("to").asAddress().toHex() : "",
-                transaction.field("value").asQuantity(),
-                Numeric.toHexString(transaction.field("input").asData()),
-                transaction.number("gas"));
-        return Optional.of(new NonceUse(transaction.hash("hash"), call));
-      }
-    }
-    return Optional.empty();
+    return TransactionReader.findIn(endpoint, block, account, nonce)
+        .map(found -> new NonceUse(found.hash(), found.call()));
   }
 }

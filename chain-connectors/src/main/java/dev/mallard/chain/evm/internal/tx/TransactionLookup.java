@@ -1,15 +1,13 @@
 package dev.mallard.chain.evm.internal.tx;
 
-import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
-import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
-import dev.mallard.chain.evm.internal.rpc.RpcObject;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.chain.evm.internal.rpc.TransactionReader;
 import dev.mallard.stake.Hash32;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,12 +45,10 @@ public record TransactionLookup(RpcPool pool) {
     RpcPool.Reading<Optional<SubmissionStatus.Mined>> reading =
         endpoint -> {
           RpcResponse receipt =
-              pool.tip()
-                  .send(endpoint, calls("eth_getTransactionReceipt", List.of(hash)))
-                  .getFirst();
-          return isUnknown(receipt)
+              pool.tip().send(endpoint, List.of(TransactionReader.receiptCall(hash))).getFirst();
+          return TransactionReader.isUnknown(receipt)
               ? Optional.empty()
-              : Optional.of(mined(receipt.object("a receipt"), hash));
+              : Optional.of(TransactionReader.outcome(receipt, hash));
         };
     return pool.tip().readFresh(() -> pool.read("the status of a transaction", reading));
   }
@@ -80,12 +76,13 @@ public record TransactionLookup(RpcPool pool) {
    * because some chain nodes take up to a minute to report that a receipt does not exist.
    */
   private Status find(RpcEndpoint endpoint, List<Hash32> hashes) throws EndpointFaultException {
-    List<RpcResponse> known = pool.tip().send(endpoint, calls("eth_getTransactionByHash", hashes));
+    List<RpcResponse> known =
+        pool.tip().send(endpoint, hashes.stream().map(TransactionReader::transactionCall).toList());
     List<Hash32> inBlocks = new ArrayList<>();
     boolean isPooled = false;
     for (int i = 0; i < hashes.size(); i++) {
-      if (!isUnknown(known.get(i))) {
-        boolean isMined = known.get(i).object("a transaction").has("blockNumber");
+      if (!TransactionReader.isUnknown(known.get(i))) {
+        boolean isMined = TransactionReader.isMined(known.get(i));
         isPooled |= !isMined;
         if (isMined) {
           inBlocks.add(hashes.get(i));
@@ -95,43 +92,18 @@ public record TransactionLookup(RpcPool pool) {
     return new Status(receipt(endpoint, inBlocks), isPooled);
   }
 
-  /**
-   * Returns whether the endpoint does not know the transaction. Until geth has indexed all old
-   * blocks, it reports an unknown hash as an error.
-   */
-  private static boolean isUnknown(RpcResponse response) throws EndpointFaultException {
-    return (response instanceof RpcResponse.Failure failure
-            && failure.message().contains("indexing"))
-        || response.value().isNull();
-  }
-
   private static Optional<SubmissionStatus.Mined> receipt(RpcEndpoint endpoint, List<Hash32> hashes)
       throws EndpointFaultException {
     if (hashes.isEmpty()) {
       return Optional.empty();
     }
-    List<RpcResponse> receipts = endpoint.send(calls("eth_getTransactionReceipt", hashes));
+    List<RpcResponse> receipts =
+        endpoint.send(hashes.stream().map(TransactionReader::receiptCall).toList());
     Optional<SubmissionStatus.Mined> mined = Optional.empty();
     for (int i = 0; i < hashes.size(); i++) {
-      SubmissionStatus.Mined found = mined(receipts.get(i).object("a receipt"), hashes.get(i));
+      SubmissionStatus.Mined found = TransactionReader.outcome(receipts.get(i), hashes.get(i));
       mined = mined.isEmpty() || found.success() ? Optional.of(found) : mined;
     }
     return mined;
-  }
-
-  private static List<RpcCall> calls(String method, List<Hash32> hashes) {
-    return hashes.stream().map(hash -> new RpcCall(method, List.of(hash.toHex()))).toList();
-  }
-
-  private static SubmissionStatus.Mined mined(RpcObject receipt, Hash32 hash)
-      throws EndpointFaultException {
-    if (!receipt.hash("transactionHash").equals(hash)) {
-      throw new EndpointFaultException.Suspect("returned the receipt of another transaction");
-    }
-    return new SubmissionStatus.Mined(
-        hash,
-        new BlockRef(receipt.number("blockNumber"), receipt.hash("blockHash")),
-        receipt.number("status") == 1,
-        receipt.number("gasUsed"));
   }
 }

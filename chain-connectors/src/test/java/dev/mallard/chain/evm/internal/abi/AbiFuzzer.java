@@ -11,6 +11,7 @@ import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.LogRecord;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -86,7 +87,13 @@ public final class AbiFuzzer {
 
   private static LogRecord log(Hash32 event, byte[] data) {
     return new LogRecord(
-        HEAD.ref(), Hash32.ZERO, 0, List.of(event, ONE, ONE, ONE), new AbiReader(data));
+        HEAD.ref(),
+        Hash32.ZERO,
+        0,
+        0,
+        BridgeAddress.ZERO,
+        List.of(event, ONE, ONE, ONE),
+        new AbiReader(data));
   }
 
   private static byte[] revert(String error, byte[] arguments) {

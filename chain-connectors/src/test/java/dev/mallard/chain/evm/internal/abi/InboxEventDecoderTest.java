@@ -10,6 +10,7 @@ import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.LogRecord;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +31,9 @@ final class InboxEventDecoderTest {
     return new LogRecord(
         BLOCK.ref(),
         Hash32.ZERO,
+        0,
         1,
+        BridgeAddress.ZERO,
         List.of(event, Hash32.ZERO),
         new AbiReader(data.toArrayUnsafe()));
   }

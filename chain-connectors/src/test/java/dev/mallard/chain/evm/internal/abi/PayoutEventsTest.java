@@ -9,6 +9,7 @@ import dev.mallard.chain.TransferDelay;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.LogRecord;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,9 @@ final class PayoutEventsTest {
     return new LogRecord(
         BLOCK.ref(),
         Hash32.ZERO,
+        0,
         logIndex,
+        BridgeAddress.ZERO,
         List.of(event, word(first), word(second)),
         new AbiReader(words.toArrayUnsafe()));
   }
@@ -90,7 +93,13 @@ final class PayoutEventsTest {
     LogRecord delayed = log(4, DELAYED, 2, 7, 3, 0);
     LogRecord otherTransaction =
         new LogRecord(
-            BLOCK.ref(), word(1), 5, List.of(BridgeAbi.DELIVERED, word(2)), delayed.data());
+            BLOCK.ref(),
+            word(1),
+            1,
+            5,
+            BridgeAddress.ZERO,
+            List.of(BridgeAbi.DELIVERED, word(2)),
+            delayed.data());
     InboxEvent refund =
         new InboxEvent.TransferDelayed(
             BLOCK, Hash32.ZERO, 7, true, new TransferDelay(3, TransferDelay.State.PAUSE, 0));

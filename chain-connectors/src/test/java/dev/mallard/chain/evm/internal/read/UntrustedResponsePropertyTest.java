@@ -13,8 +13,10 @@ import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.BlockReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.JsonRpcWire;
+import dev.mallard.chain.evm.internal.rpc.LogFilter;
 import dev.mallard.chain.evm.internal.rpc.LogRecord;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.chain.evm.internal.rpc.TransactionReader;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -74,7 +76,10 @@ final class UntrustedResponsePropertyTest {
     assertNoCrash(() -> wire.decode(("[" + body + "]").getBytes(StandardCharsets.UTF_8), 1));
     RpcResponse response = parseResponse(body);
     assertNoCrash(() -> BlockReader.head(response, "x"));
-    assertNoCrash(() -> LogRecord.read(response, CONTRACT, List.of(BridgeAbi.SENT), Hash32.ZERO));
+    assertNoCrash(
+        () -> LogFilter.of(CONTRACT, List.of(BridgeAbi.SENT)).and(Hash32.ZERO).read(response));
+    assertNoCrash(() -> TransactionReader.transaction(response, Hash32.ZERO));
+    assertNoCrash(() -> TransactionReader.receipt(response, Hash32.ZERO));
     assertNoCrash(() -> InboxSlots.read(new RsmId(1), response));
     assertNoCrash(() -> GasPrice.read(List.of(response, response, response)));
   }
@@ -172,7 +177,7 @@ final class UntrustedResponsePropertyTest {
     RpcResponse response = parseResponse(log);
     assertNoCrash(() -> {
       for (LogRecord record :
-          LogRecord.read(response, CONTRACT, List.of(BridgeAbi.SENT), Hash32.ZERO)) {
+          LogFilter.of(CONTRACT, List.of(BridgeAbi.SENT)).and(Hash32.ZERO).read(response)) {
         SentLog.read(record);
       }
     });

@@ -16,19 +16,21 @@ import org.web3j.protocol.core.methods.request.Transaction;
 final class RpcRetryTest {
   @ParameterizedTest
   @CsvSource({
-    "execution reverted, 1",
-    "EVM error InvalidFEOpcode, 1",
-    "invalid opcode: INVALID, 1",
-    "invalid jump destination, 1",
-    "internal error, 2"
+    "execution reverted, 2",
+    "EVM error InvalidFEOpcode, 2",
+    "invalid opcode: INVALID, 2",
+    "invalid jump destination, 2",
+    "internal error, 6"
   })
-  void retriesTheEndpointsFailuresButNotAContracts(String message, int expectedRequests)
+  void retriesTheEndpointsFailuresAndOnlyConfirmsAContracts(String message, int expectedRequests)
       throws IOException {
     AtomicInteger requests = new AtomicInteger();
     String error = "{\"id\":0,\"error\":{\"code\":-32000,\"message\":\"" + message + "\"}}";
     try (StubHttpServer node =
-        StubHttpServer.responding(
-            _ -> requests.incrementAndGet() == 1 ? error : "{\"id\":0,\"result\":\"0x\"}")) {
+        StubHttpServer.responding(_ -> {
+          requests.incrementAndGet();
+          return error;
+        })) {
       Web3j web3j = new EvmNode(URI.create(node.url())).web3j();
       String zero = BridgeAddress.ZERO.toHex();
       web3j.ethCall(Transaction.createEthCallTransaction(zero, zero, "0x"), () -> "latest").send();

@@ -1,24 +1,26 @@
 package dev.mallard.index;
 
+import dev.mallard.stake.internal.Backoff;
+
 /** A pause that doubles with each repetition. Not thread-safe. */
-final class Backoff {
+final class RetryPause {
   private final long firstMillis;
   private final long millisMax;
   private long pauseMillis;
   private long dueMillis = Long.MIN_VALUE;
 
-  private Backoff(long firstMillis, long millisMax) {
+  private RetryPause(long firstMillis, long millisMax) {
     this.firstMillis = firstMillis;
     this.millisMax = millisMax;
   }
 
-  static Backoff afterFailure() {
-    return new Backoff(1_000, 15_000);
+  static RetryPause afterFailure() {
+    return new RetryPause(1_000, 15_000);
   }
 
   /** Pruned history is requested again, because an archive node or a peer may come online. */
-  static Backoff afterPruned() {
-    return new Backoff(30_000, 3_600_000);
+  static RetryPause afterPruned() {
+    return new RetryPause(30_000, 3_600_000);
   }
 
   boolean isDue(long nowMillis) {
@@ -26,7 +28,7 @@ final class Backoff {
   }
 
   void pause(long nowMillis) {
-    pauseMillis = Math.clamp(2 * pauseMillis, firstMillis, millisMax);
+    pauseMillis = Backoff.next(pauseMillis, firstMillis, millisMax);
     dueMillis = nowMillis + pauseMillis;
   }
 

@@ -1,0 +1,65 @@
+package dev.mallard.chain.evm.internal.probe;
+
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
+import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
+import dev.mallard.chain.evm.internal.rpc.RpcRetry;
+import dev.mallard.stake.BridgeAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Detects the two ways in which rollups charge for a transaction's data. */
+final class Rollups {
+  /** The contracts that quote the data fee on OP Stack chains and on Scroll. */
+  private static final List<BridgeAddress> FEE_ORACLES =
+      List.of(
+          BridgeAddress.fromHex("0x420000000000000000000000000000000000000f"),
+          BridgeAddress.fromHex("0x5300000000000000000000000000000000000002"));
+
+  /** A plain transfer needs 21,000 gas, and some clients add a margin to their estimates. */
+  private static final long TRANSFER_GAS_USUAL_MAX = 26_250;
+
+  private static final String ACCOUNT = "0x" + "5a".repeat(20);
+
+  private Rollups() {}
+
+  /** Returns a warning for each way that the chain uses. A refused request gives none. */
+  static List<String> warnings(RpcEndpoint endpoint) {
+    List<String> warnings = new ArrayList<>();
+    if (FEE_ORACLES.stream().anyMatch(oracle -> hasCode(endpoint, oracle))) {
+      warnings.add(
+          "this rollup charges a data fee besides gas. `mallard price` counts it, but plans and"
+              + " the first message price do not: fund accounts with a margin, and run `mallard"
+              + " price` after the first deliveries");
+    }
+    long gas = transferGas(endpoint);
+    if (gas > TRANSFER_GAS_USUAL_MAX) {
+      warnings.add(
+          "a plain transfer needs "
+              + gas
+              + " gas, as on a rollup that charges data as gas. Plans and the first message price"
+              + " may be too low, and a large message may need a higher delivery.gas-max");
+    }
+    return warnings;
+  }
+
+  private static boolean hasCode(RpcEndpoint endpoint, BridgeAddress contract) {
+    try {
+      RpcCall call = RpcCall.code(contract, "latest");
+      return RpcRetry.sendOptional(endpoint, call).object("the code").asData().length > 0;
+    } catch (EndpointFaultException refused) {
+      return false;
+    }
+  }
+
+  private static long transferGas(RpcEndpoint endpoint) {
+    try {
+      RpcCall call =
+          new RpcCall("eth_estimateGas", List.of(Map.of("from", ACCOUNT, "to", ACCOUNT)));
+      return RpcRetry.sendOptional(endpoint, call).object("the gas estimate").asNumber();
+    } catch (EndpointFaultException refused) {
+      return 0;
+    }
+  }
+}

@@ -1,0 +1,196 @@
+package dev.mallard.testnet.responses;
+
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.FinalityProof;
+import dev.mallard.chain.InboxEvent;
+import dev.mallard.chain.InboxState;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.OutboxRead;
+import dev.mallard.chain.evm.CredentialsSigner;
+import dev.mallard.chain.evm.EvmConnector;
+import dev.mallard.chain.evm.EvmOptions;
+import dev.mallard.chain.evm.FeeOptions;
+import dev.mallard.chain.evm.RpcLimits;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.family.Access;
+import dev.mallard.family.Chains;
+import dev.mallard.follow.ChainFollower;
+import dev.mallard.follow.ChainListener;
+import dev.mallard.follow.LinkFollower;
+import dev.mallard.follow.LinkListener;
+import dev.mallard.follow.OutboxRecovery;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.stake.BelievedTable;
+import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.repeat.Interrupter;
+import dev.mallard.testnet.repeat.ObservedChain;
+import dev.mallard.watch.SteppedWatcher;
+import dev.mallard.watch.WatchedEndpoints;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Runs what reads a chain through the proxies, and returns what it has found as text. */
+record Readers(Interrupter proxies, Path folder) {
+  /** Marks a finding on which a person or a script acts. */
+  static final String VERDICT = "VERDICT";
+
+  /** Marks a run that has not succeeded. */
+  static final String FAILED = "RUN FAILED";
+
+  /** Enough for a follower to read all blocks, and to repeat a poll that has failed. */
+  private static final int POLLS = 5;
+
+  String command(String line) throws Exception {
+    Interrupter.Result result = proxies.run(line);
+    boolean isMismatch = line.startsWith("audit") && result.code() == 1;
+    return result.out()
+        + result.err()
+        + (result.code() == 0 ? "" : FAILED + " with " + result.code())
+        + (isMismatch ? " " + VERDICT : "");
+  }
+
+  /** Runs a watcher with the guardian's key until its clock margin and grace have passed. */
+  String watcher(List<Path> files) throws IOException {
+    List<WatchedEndpoints> sides = new ArrayList<>();
+    for (Path file : files) {
+      sides.add(
+          new WatchedEndpoints(
+              List.of(proxied(file)),
+              Optional.of(BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0)))));
+    }
+    Instant start;
+    try (Chains direct = new Chains(Access.COMMAND)) {
+      start = direct.open(ChainFile.read(files.getLast())).time();
+    }
+    Path data = Files.createTempDirectory(folder, "watcher");
+    try (Chains chains = new Chains(Access.COMMAND);
+        SteppedWatcher watcher = new SteppedWatcher(data, chains, sides, 1, Duration.ZERO, start)) {
+      for (int poll = 0; poll < 3; poll++) {
+        watcher.poll(start.plus(SteppedWatcher.MARGIN.multipliedBy(2L * poll)));
+      }
+      StringBuilder text = new StringBuilder(watcher.auditedAt().isPresent() ? "audited" : FAILED);
+      new TreeMap<>(watcher.alerts())
+          .forEach((kind, detail) -> {
+            boolean isVerdict = !kind.matches("endpoint|audit_failed|no_quorum|unaudited");
+            text.append("\n").append(isVerdict ? VERDICT : "").append(kind + ": " + detail);
+          });
+      return text.toString();
+    }
+  }
+
+  /** Runs a node's follower of the first file's chain from the deployment on. */
+  String follower(Path local, Path remote) throws IOException {
+    ChainFile file = proxied(local);
+    EvmOptions options =
+        new EvmOptions(
+            file.id(),
+            List.of(file.rpc()),
+            Optional.empty(),
+            file.outbox(),
+            file.inbox(),
+            file.registry(),
+            Optional.of(file.bridge()),
+            file.deploymentBlock(),
+            Duration.ofDays(1),
+            RpcLimits.DEFAULT,
+            FeeOptions.DEFAULT);
+    StreamId outgoing = new StreamId(file.id(), ChainFile.read(remote).id());
+    Findings findings = new Findings();
+    // A clock that stands still starts no health check, whose calls would race with the polls.
+    try (ChainConnector chain =
+        new EvmConnector(
+            options,
+            FinalityProof.NODE_IS_TRUSTED,
+            new KeccakAccumulator(),
+            new CredentialsSigner(Wallet.testCredentials(0)),
+            InstantSource.fixed(Instant.now()))) {
+      ChainFollower follower = new ChainFollower(chain, 1, findings);
+      follower.add(
+          new LinkFollower(
+              chain,
+              outgoing,
+              Optional.empty(),
+              file.deploymentBlock(),
+              findings,
+              OutboxRecovery.NONE));
+      for (int poll = 0; poll < POLLS; poll++) {
+        var _ = follower.poll(false);
+      }
+    }
+    return findings.toString();
+  }
+
+  private ChainFile proxied(Path path) throws IOException {
+    ChainFile file = ChainFile.read(path);
+    URI url =
+        proxies.chains().stream()
+            .filter((ObservedChain chain) -> chain.port() == file.rpc().getPort())
+            .map(proxies::url)
+            .findFirst()
+            .orElseThrow();
+    return file.withRpc(url);
+  }
+
+  private static final class Findings implements ChainListener, LinkListener {
+    private final List<String> entries = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
+    private String inbox = "";
+    private String problem = "";
+
+    @Override
+    public boolean isReadWanted() {
+      return true;
+    }
+
+    @Override
+    public void onOutbox(OutboxRead.Progress progress) {
+      progress.blocks().forEach(block -> entries.add(block.block() + " " + block.entries()));
+    }
+
+    @Override
+    public void onFinalityBroken(BlockRef expected, BlockRef found) {
+      entries.add(VERDICT + " " + expected + " was replaced");
+    }
+
+    @Override
+    public void onInbox(InboxState latest, InboxState finalized) {
+      inbox = finalized.toString();
+    }
+
+    @Override
+    public void onInboxEpoch(BelievedTable trustedSet) {}
+
+    @Override
+    public void onFinalEvents(long firstBlock, long lastBlock, List<InboxEvent> found) {
+      found.forEach(event -> events.add(event.toString()));
+    }
+
+    @Override
+    public void onUnavailable(String reason) {
+      problem = reason;
+    }
+
+    @Override
+    public void onPollSucceeded() {
+      problem = "";
+    }
+
+    @Override
+    public String toString() {
+      return String.join(
+          "\n", String.join("\n", entries), String.join("\n", events), inbox, problem);
+    }
+  }
+}

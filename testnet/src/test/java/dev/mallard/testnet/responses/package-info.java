@@ -1,0 +1,2 @@
+/** Tests everything that reads a chain against single wrong responses. */
+package dev.mallard.testnet.responses;
