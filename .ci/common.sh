@@ -1,6 +1,32 @@
 # shellcheck shell=bash
 # Functions shared by the scripts in this folder, which run from the repository root.
 
+# Ends the script with a message about its use.
+fail() { echo ".ci/${0##*/}: $1" >&2 && exit 2; }
+
+# Reads a script's arguments. It sets "all" and "seed", collects the rest in "arguments", and answers --help with the
+# script's opening comment.
+# shellcheck disable=SC2034
+read_arguments() {
+  all='' seed='' arguments=()
+  while [ $# -gt 0 ]; do
+    case $1 in
+      -h | --help) sed -n '2,/^[^#]/s/^# //p' ".ci/${0##*/}" && exit 0 ;;
+      --all) all=--all ;;
+      --seed) read_seed "${2-}" && shift ;;
+      --seed=* | -Dmallard.seed=*) read_seed "${1#*=}" ;;
+      *) arguments+=("$1") ;;
+    esac
+    shift
+  done
+}
+
+# shellcheck disable=SC2034
+read_seed() {
+  [[ $1 =~ ^[0-9]{1,18}$ ]] || fail 'the seed must be a number of at most 18 digits'
+  seed=$((10#$1))
+}
+
 # Installs the npm packages that the folder $1 pins, unless it has them.
 install_npm_packages() {
   local script=$PWD/.mvn/npm-ci.mjs
