@@ -17,4 +17,51 @@
     <!-- These tests never wait. -->
     <tests.forks>1</tests.forks>
   </properties>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-fixtures</id>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>../chain-connectors/src/testFixtures/java</source>
+              </sources>
+            </configuration>
+          </execution>
+          <execution>
+            <id>test-fixture-resources</id>
+            <goals>
+              <goal>add-test-resource</goal>
+            </goals>
+            <configuration>
+              <resources>
+                <resource>
+                  <directory>../chain-connectors/src/testFixtures/resources</directory>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <!-- Of the fixtures, only those that choose seeds and shares. Others need later modules. -->
+          <testIncludes>
+            <include>dev/mallard/stake/**/*.java</include>
+            <include>dev/mallard/fixture/*Seeds*.java</include>
+            <include>dev/mallard/fixture/DailyShare.java</include>
+          </testIncludes>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>
