@@ -9,11 +9,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 
 /** Turns the findings on which a quorum of audits agree into alerts. One thread polls it. */
@@ -31,9 +29,7 @@ final class AuditWatch {
   private final AuditPairs pairs;
   private final Poller<Integer, AuditPairs.Result> audits;
   private final ChangeWatch changes;
-
-  /** The error of each audit whose last run has ended with one. */
-  private final Map<Integer, String> errors = new ConcurrentSkipListMap<>();
+  private final AuditFailures failures;
 
   private Instant lastComplete;
   private Instant lastFinished;
@@ -44,6 +40,11 @@ final class AuditWatch {
     this.pairs = pairs;
     this.audits = new Poller<>(context, pairs.audits(), TIMEOUT);
     this.changes = new ChangeWatch(context);
+    WatchSettings settings = context.settings();
+    this.failures =
+        new AuditFailures(
+            Math.max(0, pairs.audits().size() - context.quorum()),
+            settings.auditInterval().multipliedBy(FAILED_INTERVALS_MAX).plus(settings.grace()));
     this.lastComplete = context.now();
     this.lastFinished = lastComplete;
   }
@@ -110,23 +111,18 @@ final class AuditWatch {
   private AuditPairs.Result run(int audit) throws IOException {
     try {
       AuditPairs.Result result = pairs.run(audit);
-      errors.remove(audit);
+      failures.onSuccess(audit);
       return result;
     } catch (IOException | RuntimeException failure) {
-      errors.put(audit, Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
+      String error = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+      failures.onFailure(audit, error, context.now());
       throw failure;
     }
   }
 
-  /** Audits that are still in their first scan of the logs may yet make a quorum. */
   private Optional<Alert> unaudited() {
-    WatchSettings settings = context.settings();
-    Duration limit =
-        settings.auditInterval().multipliedBy(FAILED_INTERVALS_MAX).plus(settings.grace());
-    return errors.values().stream()
-        .findFirst()
-        .filter(_ -> pairs.audits().size() - errors.size() < context.quorum())
-        .filter(_ -> context.hasPassed(limit, lastFinished))
+    return failures
+        .lastingError(lastFinished)
         .map(error ->
             Alert.general(
                 AlertKind.UNAUDITED,

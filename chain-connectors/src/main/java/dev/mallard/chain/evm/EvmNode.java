@@ -97,7 +97,8 @@ public final class EvmNode {
 
   /**
    * Returns a reader for many concurrent callers, which combines their calls into JSON-RPC batches.
-   * Shutting down its web3j client closes it.
+   * It accepts empty logs and state at once, so its callers must read again later. Shutting down
+   * its web3j client closes it.
    */
   public EvmReader readerForMany() {
     return new EvmReader(

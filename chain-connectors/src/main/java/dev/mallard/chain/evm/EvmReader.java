@@ -41,7 +41,10 @@ public final class EvmReader {
     this.repeatsLogQueries = true;
   }
 
-  /** Creates a reader that saves calls: it batches most, and confirms only a missing receipt. */
+  /**
+   * Creates a reader that saves calls. It batches most of them, and repeats neither a log query nor
+   * a call whose result is empty, except one for a receipt.
+   */
   EvmReader(RpcEndpoint endpoint, RpcEndpoint batched) {
     this.endpoint = endpoint;
     this.service = new BatchingWeb3jService(batched);

@@ -1,6 +1,7 @@
 package dev.mallard.chain.evm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +13,7 @@ import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -136,10 +138,7 @@ final class HostedRpcTest {
           JsonNode call = request.isArray() ? request.get(1) : request;
           long from = Long.decode(call.at("/params/0/fromBlock").stringValue());
           long to = Long.decode(call.at("/params/0/toBlock").stringValue());
-          var logs =
-              LongStream.rangeClosed(from, to)
-                  .mapToObj(block -> Map.of("blockNumber", RpcCall.quantity(block)))
-                  .toList();
+          var logs = LongStream.rangeClosed(from, to).mapToObj(HostedRpcTest::log).toList();
           var both = List.of(Map.of("id", 0, "result", "0x3e8"), Map.of("id", 1, "result", logs));
           return logs.size() > 300 ? refusal : new Response(200, json.writeValueAsString(both), "");
         };
@@ -147,7 +146,27 @@ final class HostedRpcTest {
     assertEquals(
         LongStream.rangeClosed(1, 1_000).boxed().toList(),
         logs.stream().map(log -> log.getBlockNumber().longValue()).toList());
-    assertEquals(9, requests.get(), "two refusals in a batch and alone, one block, four ranges");
+    assertEquals(
+        14, requests.get(), "two refusals in a batch and alone; twice one block and four ranges");
+  }
+
+  private static Map<String, Object> log(long block) {
+    String hash = Hash32.ZERO.toHex();
+    return Map.of(
+        "blockNumber",
+        RpcCall.quantity(block),
+        "blockHash",
+        hash,
+        "transactionHash",
+        hash,
+        "logIndex",
+        "0x0",
+        "address",
+        BridgeAddress.ZERO.toHex(),
+        "topics",
+        List.of(),
+        "data",
+        "0x");
   }
 
   @ParameterizedTest
@@ -174,8 +193,9 @@ final class HostedRpcTest {
   void maskingAWordOfTheUrlDoesNotChangeAnErrorsMeaning() {
     responder = request -> new Response(200, "{\"error\":{\"message\":\"pruned history\"}}", "");
     EvmNode node = new EvmNode(url.resolve("/v3/secretkey/pruned"));
-    IOException failure = assertThrows(EndpointFaultException.Pruned.class, node::blockNumber);
-    assertEquals("error 0: … history", failure.getMessage());
+    IOException failure = assertThrows(IOException.class, node::blockNumber);
+    assertInstanceOf(EndpointFaultException.Pruned.class, failure.getCause());
+    assertEquals(node.name() + ": error 0: … history", failure.getMessage());
   }
 
   @Test

@@ -230,7 +230,7 @@ final class ContractCodeTest {
             proxy(call ->
                 call.is("eth_getCode")
                         && call.params().getString(0).equals(token)
-                        && reads.incrementAndGet() == 1
+                        && reads.incrementAndGet() <= 2
                     ? JsonObject.of("result", "0x")
                     : call.forward());
         EvmDeployment deployment = EvmDeployment.open(chain.file(), Access.COMMAND)) {
@@ -241,7 +241,7 @@ final class ContractCodeTest {
         assertEquals(expected, series.next().summary().code().get(4).status());
       }
     }
-    assertEquals(2, reads.get());
+    assertEquals(3, reads.get(), "an empty response, its confirmation, and the code");
   }
 
   @Test

@@ -132,7 +132,7 @@ final class ReaderTrials {
       return false;
     }
     if (newLines(text).anyMatch(line -> line.contains(endpoint))) {
-      return text.contains(Readers.FAILED)
+      return newLines(text).anyMatch(line -> line.contains(Readers.FAILED))
           || added.stream().allMatch(line -> line.contains(endpoint));
     }
     return trial.change() == Loss.STALE

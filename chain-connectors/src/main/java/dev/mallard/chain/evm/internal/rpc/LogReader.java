@@ -55,7 +55,13 @@ public final class LogReader {
         if (!isSuspect.test(first)) {
           return first;
         }
-        List<LogRecord> second = in(from, to);
+        List<LogRecord> second;
+        try {
+          second = in(from, to);
+        } catch (EndpointFaultException.BlockUnknown lagging) {
+          // Behind a round-robin balancer, every second request could reach a lagging backend.
+          return first;
+        }
         List<LogRecord> longer = second.size() >= first.size() ? second : first;
         if (contents(longer).containsAll(contents(first))
             && contents(longer).containsAll(contents(second))) {

@@ -63,9 +63,10 @@ public final class RpcRetry {
     }
   }
 
-  /** Returns which of a few kinds of "no data" a response is, or empty if it has data. */
+  /** Returns which of a few kinds of "no data" a response is, or empty if it is certain. */
   private static Optional<String> lack(RpcCall call, RpcResponse response) {
     return switch (response) {
+      case RpcResponse.Failure failure when failure.isMethodMissing() -> Optional.empty();
       case RpcResponse.Failure failure -> Optional.of(failure.isRevert() ? "revert" : "error");
       case RpcResponse.Result(JsonNode value) when value.isNull() -> Optional.of("null");
       case RpcResponse.Result(JsonNode value) ->

@@ -38,4 +38,20 @@ final class RpcRetryTest {
     }
     assertEquals(expectedRequests, requests.get());
   }
+
+  @ParameterizedTest
+  @CsvSource({"-32000, header not found, 7", "3, execution reverted, 7", "-32601, no method, "})
+  void onlyAMissingMethodIsBelievedAtOnce(int code, String message, Long expected) {
+    AtomicInteger requests = new AtomicInteger();
+    String error = "{\"id\":0,\"error\":{\"code\":" + code + ",\"message\":\"" + message + "\"}}";
+    Long number;
+    try (StubHttpServer node =
+        StubHttpServer.responding(
+            _ -> requests.incrementAndGet() == 1 ? error : "{\"id\":0,\"result\":\"0x7\"}")) {
+      number = new EvmNode(URI.create(node.url())).blockNumber();
+    } catch (IOException refused) {
+      number = null;
+    }
+    assertEquals(expected, number);
+  }
 }
