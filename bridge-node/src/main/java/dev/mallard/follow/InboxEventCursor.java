@@ -6,6 +6,7 @@ import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.stake.StreamId;
 import java.util.List;
+import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,6 +55,10 @@ final class InboxEventCursor {
   private long lastReadBlock;
   private long count = -1;
   private int failures;
+  private boolean confirmsEmptyPages;
+
+  /** The first block of the last page, if its query has returned no events. */
+  private OptionalLong emptyFrom = OptionalLong.empty();
 
   InboxEventCursor(ChainConnector chain, StreamId incoming, long from, boolean hasRangeQueries) {
     this.pageBlocksMax = hasRangeQueries ? PAGE_BLOCKS_MAX : PAGE_BLOCKS_MIN;
@@ -92,6 +97,14 @@ final class InboxEventCursor {
     return count != inbox.count() || inbox.at().number() - lastReadBlock >= SWEEP_BLOCKS;
   }
 
+  /**
+   * Has each query also cover the page before it, if that seemed empty. No state shows that a
+   * response lacks a retry or a release, and a wider query costs less than a second one.
+   */
+  void confirmEmptyPages() {
+    confirmsEmptyPages = true;
+  }
+
   void moveTo(InboxEventCursor other) {
     lastReadBlock = other.lastReadBlock;
     count = other.count;
@@ -117,8 +130,7 @@ final class InboxEventCursor {
     if (mayHaveEvents && from <= to) {
       long end = Math.min(to, from + pageBlocks - 1);
       try {
-        List<InboxEvent> events = chain.inboxEvents(incoming, from, end);
-        sink.accept(from, end, events);
+        List<InboxEvent> events = readPage(from, end, sink);
         failures = 0;
         pageBlocks =
             end < to && events.size() < FEW_EVENTS
@@ -144,10 +156,24 @@ final class InboxEventCursor {
       }
     } else if (from <= to) {
       sink.accept(lastReadBlock + 1, to, List.of());
+      emptyFrom = OptionalLong.empty();
     }
     lastReadBlock = Math.max(lastReadBlock, to);
     count = inbox.count();
     return true;
+  }
+
+  private List<InboxEvent> readPage(long from, long end, Sink sink)
+      throws ChainUnavailableException {
+    long first = from == lastReadBlock + 1 ? emptyFrom.orElse(from) : from;
+    // The earlier page may be pruned by now, so a query that fails is repeated without it.
+    emptyFrom = OptionalLong.empty();
+    List<InboxEvent> events = chain.inboxEvents(incoming, first, end);
+    sink.accept(events.isEmpty() ? from : first, end, events);
+    if (confirmsEmptyPages && events.isEmpty()) {
+      emptyFrom = OptionalLong.of(from);
+    }
+    return events;
   }
 
   /**

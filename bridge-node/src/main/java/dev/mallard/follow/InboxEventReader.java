@@ -175,6 +175,9 @@ final class InboxEventReader {
     }
     InboxState finalized = to.finalized().get();
     boolean isSweeping = listener.isSweepWanted();
+    if (isSweeping && listener.hasRangeQueries()) {
+      finalizedEvents.confirmEmptyPages();
+    }
     boolean isFinalRead = true;
     if (isAnyAwaited
         || !isSweeping

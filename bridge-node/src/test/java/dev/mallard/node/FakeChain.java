@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class FakeChain implements ChainConnector {
   private final RsmId rsm;
   public volatile long finalized = 100;
+  public final Queue<InboxEvent> events = new ConcurrentLinkedQueue<>();
   public final Queue<Long> eventsFrom = new ConcurrentLinkedQueue<>();
   public volatile Optional<Funds> funds = Optional.empty();
   volatile Continuity continuity = new Continuity.Untracked();
@@ -181,7 +182,10 @@ public final class FakeChain implements ChainConnector {
       throw new IllegalArgumentException("malformed, as the test wants it");
     }
     eventsFrom.add(fromBlock);
-    return List.of();
+    return events.stream()
+        .filter(
+            it -> fromBlock <= it.block().ref().number() && it.block().ref().number() <= toBlock)
+        .toList();
   }
 
   @Override

@@ -233,7 +233,7 @@ public final class InboxReader {
         "events of the Inbox in blocks " + from + ".." + to,
         endpoint -> {
           LogReader.Query query = (first, last) -> logs(endpoint, other, first, last);
-          // The index reads a block once. An idle node's empty results are not worth a repeat.
+          // The follower confirms an empty result with its next query, which costs no call.
           LogReader.Query repeated = query.repeatedIf(logs -> !logs.isEmpty());
           List<InboxEvent> events = events(endpoint, endpoint.logs().all(from, to, repeated));
           verifier.requireDeliveries(endpoint, incoming.source(), events, from, to);
