@@ -58,7 +58,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -100,7 +99,7 @@ public final class Mallard extends CommandGroup {
       System.exit(commandLineFor(args).execute(args));
     } catch (RuntimeException | Error bug) {
       // The JVM would exit with 1, which reports a failed check.
-      System.exit(onBug(bug, new PrintWriter(System.err, true, Charset.defaultCharset())));
+      System.exit(onBug(bug, new CommandLine(CommandSpec.create()).getErr()));
     }
   }
 
