@@ -51,6 +51,9 @@ public interface ObservedChain {
     throw new UnsupportedOperationException("this chain has no replacements");
   }
 
+  /** Returns the number of the newest block. */
+  long head() throws IOException;
+
   /** Describes the transactions since the last call, without what depends on time or chance. */
   List<String> newTransactions() throws IOException;
 
@@ -86,6 +89,11 @@ public interface ObservedChain {
 
     public ChainClient client() {
       return client;
+    }
+
+    @Override
+    public long head() throws IOException {
+      return client.latestBlock();
     }
 
     @Override
@@ -250,6 +258,11 @@ public interface ObservedChain {
     /** Rejects the next group, which stays pending as if another node had accepted it. */
     public void rejectNext() {
       rejectsNext = true;
+    }
+
+    @Override
+    public long head() throws IOException {
+      return algod.client().status().lastRound();
     }
 
     @Override

@@ -9,19 +9,19 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 
-/** Serves EVM chains that stand still, with changed responses. It refuses every transaction. */
+/** Serves chains that stand still, with changed responses. It refuses every transaction. */
 final class CachingResponder implements Interrupter.Responder, RpcCall.Upstream {
   private final Interrupter proxies;
   private final Map<List<Object>, Buffer> known = new HashMap<>();
   private final Map<RpcCall, Integer> counts = new HashMap<>();
-  private final List<RpcCall> calls = new ArrayList<>();
+  private final Map<RpcCall, JsonObject> responses = new LinkedHashMap<>();
   private Change change = Change.NONE;
 
   /** Maps a call and its true response to the response that is served. */
@@ -34,8 +34,8 @@ final class CachingResponder implements Interrupter.Responder, RpcCall.Upstream 
     }
   }
 
-  /** What a reader has shown, and the calls that it has made. */
-  record Run(String text, List<RpcCall> calls) {}
+  /** What a reader has shown, and the true response to each of its calls. */
+  record Run(String text, Map<RpcCall, JsonObject> responses) {}
 
   CachingResponder(Interrupter proxies) {
     this.proxies = proxies;
@@ -45,13 +45,13 @@ final class CachingResponder implements Interrupter.Responder, RpcCall.Upstream 
     synchronized (this) {
       change = changed;
       counts.clear();
-      calls.clear();
+      responses.clear();
     }
     proxies.respondWith(this);
     try {
       String text = reader.call();
       synchronized (this) {
-        return new Run(text, List.copyOf(calls));
+        return new Run(text, new LinkedHashMap<>(responses));
       }
     } finally {
       proxies.respondWith(null);
@@ -67,7 +67,9 @@ final class CachingResponder implements Interrupter.Responder, RpcCall.Upstream 
               JsonObject request =
                   JsonObject.of("jsonrpc", "2.0", "id", 1, "method", method, "params", params);
               try {
-                return Buffer.buffer(chain.request("/", request.toBuffer().getBytes()));
+                return chain instanceof ObservedChain.Algorand
+                    ? AlgodResponses.request(chain, method, new byte[0]).toBuffer()
+                    : Buffer.buffer(chain.request("/", request.toBuffer().getBytes()));
               } catch (IOException failure) {
                 throw new UncheckedIOException(failure);
               }
@@ -79,7 +81,11 @@ final class CachingResponder implements Interrupter.Responder, RpcCall.Upstream 
 
   /** Serves a batch in reverse order, as Erigon has shuffled it (erigontech/erigon#2540). */
   @Override
-  public synchronized byte[] respond(ObservedChain chain, String path, byte[] body) {
+  public synchronized byte[] respond(ObservedChain chain, String path, byte[] body)
+      throws IOException {
+    if (chain instanceof ObservedChain.Algorand) {
+      return AlgodResponses.serve(respondAsAlgod(count(chain, path, new JsonArray()), body));
+    }
     Object request = Json.decodeValue(Buffer.buffer(body));
     if (request instanceof JsonArray batch) {
       List<JsonObject> responses =
@@ -92,13 +98,35 @@ final class CachingResponder implements Interrupter.Responder, RpcCall.Upstream 
   private JsonObject respond(ObservedChain chain, JsonObject request) {
     String method = request.getString("method");
     JsonArray params = request.getJsonArray("params");
-    int repeat = counts.merge(new RpcCall(chain, method, params, 0), 1, Integer::sum) - 1;
-    RpcCall call = new RpcCall(chain, method, params, repeat);
-    calls.add(call);
+    RpcCall call = count(chain, method, params);
     JsonObject response =
-        call.is("eth_send.*")
-            ? DialectProxy.error(-32000, "insufficient funds")
-            : change.apply(call, ask(chain, method, params));
+        changed(
+            call,
+            call.sends()
+                ? DialectProxy.error(-32000, "insufficient funds")
+                : ask(chain, method, params));
     return response.put("jsonrpc", "2.0").put("id", request.getValue("id"));
+  }
+
+  /** A simulation is not cached, because its request may hold a random lease. */
+  private JsonObject respondAsAlgod(RpcCall call, byte[] body) throws IOException {
+    if (call.sends()) {
+      return changed(call, AlgodResponses.error(400, "overspend"));
+    }
+    return changed(
+        call,
+        body.length == 0
+            ? ask(call.chain(), call.method(), call.params())
+            : AlgodResponses.request(call.chain(), call.method(), body));
+  }
+
+  private RpcCall count(ObservedChain chain, String method, JsonArray params) {
+    int repeat = counts.merge(new RpcCall(chain, method, params, 0), 1, Integer::sum) - 1;
+    return new RpcCall(chain, method, params, repeat);
+  }
+
+  private JsonObject changed(RpcCall call, JsonObject response) {
+    responses.put(call, response.copy());
+    return call.sends() ? response : change.apply(call, response);
   }
 }

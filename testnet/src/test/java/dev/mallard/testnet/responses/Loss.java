@@ -9,7 +9,7 @@ import io.vertx.core.json.JsonObject;
  * The changes of a response that lose information. Each names a client that has responded so, and
  * the issue or source file that shows it.
  */
-enum Loss {
+enum Loss implements ResponseChange {
   /** Besu (besu-eth/besu#3921), and Reth (paradigmxyz/reth#27002). */
   NO_LOGS("eth_getLogs"),
   /** Nethermind (NethermindEth/nethermind#1980), and Bor (0xPolygon/bor#432). */
@@ -47,8 +47,13 @@ enum Loss {
     this.methods = methods;
   }
 
-  /** Returns the changed response, which equals the true one if this loss does not concern it. */
-  JsonObject apply(RpcCall call, JsonObject response, LaggingBackend lagging) {
+  @Override
+  public boolean keepsMeaning() {
+    return false;
+  }
+
+  @Override
+  public JsonObject apply(RpcCall call, JsonObject response, long earlier, RpcCall.Upstream chain) {
     if (!call.is(methods)) {
       return response;
     }
@@ -78,7 +83,7 @@ enum Loss {
       case PRUNED_HISTORY -> error(4444, "pruned history unavailable");
       case PRUNED_STATE -> error(-32603, "state at block #7 is pruned");
       case TOO_MANY_LOGS -> error(-32602, "Query returned more than 10000 results.");
-      case STALE -> lagging.respond(call);
+      case STALE -> new LaggingBackend(earlier, chain).respond(call);
     };
   }
 }

@@ -4,13 +4,13 @@ import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.ObservedChain;
 import dev.mallard.testnet.responses.CachingResponder.Change;
 import dev.mallard.testnet.responses.CachingResponder.Run;
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -33,7 +33,7 @@ final class ReaderTrials {
   private final Map<ObservedChain, String> earlierOutputs = new HashMap<>();
 
   /** One change of the response to one call. */
-  record Trial(RpcCall call, Enum<?> change) {}
+  record Trial(RpcCall call, ResponseChange change) {}
 
   /**
    * Runs the reader without a change.
@@ -59,20 +59,20 @@ final class ReaderTrials {
     return clean;
   }
 
-  /**
-   * Returns the problems of the trials that a selection picks, and of a run in which every response
-   * has every variation.
-   */
-  List<String> problems(UnaryOperator<List<Trial>> selection) throws Exception {
+  /** Returns the problems of some trials, and of a run in which all variations occur at once. */
+  List<String> problems(List<Trial> chosen) throws Exception {
     List<String> problems = new ArrayList<>();
     Change all =
         (call, response) -> {
-          Stream.of(Variation.values()).forEach(one -> of(one).apply(call, response));
-          return response;
+          JsonObject varied = response;
+          for (ResponseChange one : ResponseChange.of(call.chain())) {
+            varied = one.keepsMeaning() ? of(one).apply(call, varied) : varied;
+          }
+          return varied;
         };
     difference(chains.run(reader, all).text())
         .ifPresent(lines -> problems.add("all variations at once:\n" + lines));
-    for (Trial trial : selection.apply(trials())) {
+    for (Trial trial : chosen) {
       Run run = chains.run(reader, of(trial.change()).onlyFor(trial.call()));
       problem(trial, run)
           .ifPresent(lines -> problems.add(trial.change() + " of " + trial.call() + ":\n" + lines));
@@ -81,28 +81,19 @@ final class ReaderTrials {
   }
 
   /** Returns each change of each response of the clean run that makes a difference to it. */
-  private List<Trial> trials() {
-    List<Enum<?>> changes = new ArrayList<>(List.of(Variation.values()));
-    changes.addAll(List.of(Loss.values()));
+  List<Trial> all() {
     List<Trial> trials = new ArrayList<>();
-    for (RpcCall call : clean.calls()) {
-      var original = chains.ask(call.chain(), call.method(), call.params());
-      changes.stream()
-          .filter(change -> !of(change).apply(call, original.copy()).equals(original))
-          .forEach(change -> trials.add(new Trial(call, change)));
-    }
+    clean
+        .responses()
+        .forEach((call, original) ->
+            ResponseChange.of(call.chain()).stream()
+                .filter(change -> !of(change).apply(call, original.copy()).equals(original))
+                .forEach(change -> trials.add(new Trial(call, change))));
     return trials;
   }
 
-  private Change of(Enum<?> change) {
-    return (call, response) -> {
-      if (change instanceof Loss loss) {
-        return loss.apply(
-            call, response, new LaggingBackend(earlierHeads.get(call.chain()), chains));
-      }
-      ((Variation) change).apply(new Variation.Response(call, response, chains));
-      return response;
-    };
+  private Change of(ResponseChange change) {
+    return (call, response) -> change.apply(call, response, earlierHeads.get(call.chain()), chains);
   }
 
   private Optional<String> problem(Trial trial, Run run) throws Exception {
@@ -110,7 +101,7 @@ final class ReaderTrials {
       return Optional.of("it has sent a transaction\n" + run.text());
     }
     Optional<String> difference = difference(run.text());
-    if (difference.isEmpty() || trial.change() instanceof Variation) {
+    if (difference.isEmpty() || trial.change().keepsMeaning()) {
       return difference;
     }
     boolean isAcceptable =
@@ -125,7 +116,7 @@ final class ReaderTrials {
    */
   private boolean isExcused(Trial trial, String text) throws Exception {
     ObservedChain chain = trial.call().chain();
-    String earlier = trial.change() == Loss.STALE ? earlierOutput(chain) : clean.text();
+    String earlier = trial.change().isStale() ? earlierOutput(chain, trial.change()) : clean.text();
     String endpoint = proxies.url(chain).getAuthority();
     List<String> added = missing(text, clean.text() + "\n" + earlier).toList();
     if (newLines(text).anyMatch(line -> line.contains(Readers.VERDICT))) {
@@ -135,17 +126,17 @@ final class ReaderTrials {
       return newLines(text).anyMatch(line -> line.contains(Readers.FAILED))
           || added.stream().allMatch(line -> line.contains(endpoint));
     }
-    return trial.change() == Loss.STALE
+    return trial.change().isStale()
         && added.isEmpty()
         && missing(clean.text(), text).noneMatch(earlier.lines().toList()::contains)
         && (newLines(text).findAny().isPresent() || text.equals(earlier));
   }
 
-  private String earlierOutput(ObservedChain chain) throws Exception {
+  private String earlierOutput(ObservedChain chain, ResponseChange stale) throws Exception {
     if (!earlierOutputs.containsKey(chain)) {
       Change lagging =
           (call, response) ->
-              call.chain().equals(chain) ? of(Loss.STALE).apply(call, response) : response;
+              call.chain().equals(chain) ? of(stale).apply(call, response) : response;
       earlierOutputs.put(chain, chains.run(reader, lagging).text());
     }
     return earlierOutputs.get(chain);
@@ -172,6 +163,6 @@ final class ReaderTrials {
   }
 
   private static long transactions(Run run) {
-    return run.calls().stream().filter(call -> call.is("eth_send.*")).count();
+    return run.responses().keySet().stream().filter(RpcCall::sends).count();
   }
 }

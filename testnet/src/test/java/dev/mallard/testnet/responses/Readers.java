@@ -1,5 +1,6 @@
 package dev.mallard.testnet.responses;
 
+import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.FinalityProof;
@@ -7,6 +8,8 @@ import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxRead;
+import dev.mallard.chain.algorand.AlgorandConnector;
+import dev.mallard.chain.algorand.AlgorandOptions;
 import dev.mallard.chain.evm.CredentialsSigner;
 import dev.mallard.chain.evm.EvmConnector;
 import dev.mallard.chain.evm.EvmOptions;
@@ -16,6 +19,8 @@ import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.family.Access;
 import dev.mallard.family.Chains;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.follow.ChainFollower;
 import dev.mallard.follow.ChainListener;
 import dev.mallard.follow.LinkFollower;
@@ -30,7 +35,6 @@ import dev.mallard.testnet.repeat.ObservedChain;
 import dev.mallard.watch.SteppedWatcher;
 import dev.mallard.watch.WatchedEndpoints;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -72,7 +76,7 @@ record Readers(Interrupter proxies, Path folder) {
     }
     Instant start;
     try (Chains direct = new Chains(Access.COMMAND)) {
-      start = direct.open(ChainFile.read(files.getLast())).time();
+      start = direct.open(Families.read(files.getLast())).time();
     }
     Path data = Files.createTempDirectory(folder, "watcher");
     try (Chains chains = new Chains(Access.COMMAND);
@@ -92,7 +96,34 @@ record Readers(Interrupter proxies, Path folder) {
 
   /** Runs a node's follower of the first file's chain from the deployment on. */
   String follower(Path local, Path remote) throws IOException {
-    ChainFile file = proxied(local);
+    ChainDescriptor file = proxied(local);
+    StreamId outgoing = new StreamId(file.id(), Families.read(remote).id());
+    Findings findings = new Findings();
+    // A clock that stands still starts no health check, whose calls would race with the polls.
+    InstantSource clock = InstantSource.fixed(Instant.now());
+    try (ChainConnector chain =
+        file instanceof AlgorandChainFile algorand
+            ? connector(algorand, clock)
+            : connector((ChainFile) file, clock)) {
+      ChainFollower follower = new ChainFollower(chain, 1, findings);
+      follower.add(
+          new LinkFollower(
+              chain,
+              outgoing,
+              Optional.empty(),
+              file instanceof AlgorandChainFile algorand
+                  ? algorand.deploymentBlock()
+                  : ((ChainFile) file).deploymentBlock(),
+              findings,
+              OutboxRecovery.NONE));
+      for (int poll = 0; poll < POLLS; poll++) {
+        var _ = follower.poll(false);
+      }
+    }
+    return findings.toString();
+  }
+
+  private static ChainConnector connector(ChainFile file, InstantSource clock) {
     EvmOptions options =
         new EvmOptions(
             file.id(),
@@ -106,41 +137,42 @@ record Readers(Interrupter proxies, Path folder) {
             Duration.ofDays(1),
             RpcLimits.DEFAULT,
             FeeOptions.DEFAULT);
-    StreamId outgoing = new StreamId(file.id(), ChainFile.read(remote).id());
-    Findings findings = new Findings();
-    // A clock that stands still starts no health check, whose calls would race with the polls.
-    try (ChainConnector chain =
-        new EvmConnector(
-            options,
-            FinalityProof.NODE_IS_TRUSTED,
-            new KeccakAccumulator(),
-            new CredentialsSigner(Wallet.testCredentials(0)),
-            InstantSource.fixed(Instant.now()))) {
-      ChainFollower follower = new ChainFollower(chain, 1, findings);
-      follower.add(
-          new LinkFollower(
-              chain,
-              outgoing,
-              Optional.empty(),
-              file.deploymentBlock(),
-              findings,
-              OutboxRecovery.NONE));
-      for (int poll = 0; poll < POLLS; poll++) {
-        var _ = follower.poll(false);
-      }
-    }
-    return findings.toString();
+    return new EvmConnector(
+        options,
+        FinalityProof.NODE_IS_TRUSTED,
+        new KeccakAccumulator(),
+        new CredentialsSigner(Wallet.testCredentials(0)),
+        clock);
   }
 
-  private ChainFile proxied(Path path) throws IOException {
-    ChainFile file = ChainFile.read(path);
-    URI url =
-        proxies.chains().stream()
-            .filter((ObservedChain chain) -> chain.port() == file.rpc().getPort())
-            .map(proxies::url)
-            .findFirst()
-            .orElseThrow();
-    return file.withRpc(url);
+  private static ChainConnector connector(AlgorandChainFile file, InstantSource clock) {
+    AlgorandOptions options =
+        new AlgorandOptions(
+            List.of(file.rpc()),
+            "",
+            file.genesisHash(),
+            file.apps().outbox().id(),
+            file.apps().inbox().id(),
+            file.apps().registry().id(),
+            file.deploymentBlock());
+    BridgeKey key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0));
+    return new AlgorandConnector(
+        file.id(),
+        options,
+        key.address(),
+        text -> key.sign(text).compact(),
+        Duration.ofSeconds(1),
+        clock);
+  }
+
+  /** Reads a chain file, and points it at its chain's proxy if there is one. */
+  private ChainDescriptor proxied(Path path) throws IOException {
+    ChainDescriptor file = Families.read(path);
+    return proxies.chains().stream()
+        .filter((ObservedChain chain) -> chain.port() == file.rpc().getPort())
+        .map(chain -> file.withRpc(proxies.url(chain)))
+        .findFirst()
+        .orElse(file);
   }
 
   private static final class Findings implements ChainListener, LinkListener {

@@ -5,7 +5,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 
 /**
- * One JSON-RPC call of a run.
+ * One call of a run. For algod, the method is the request's path, and there are no parameters.
  *
  * @param repeat how many equal calls the run has made before
  */
@@ -18,6 +18,10 @@ record RpcCall(ObservedChain chain, String method, JsonArray params, int repeat)
 
   boolean is(String methodPattern) {
     return method.matches(methodPattern);
+  }
+
+  boolean sends() {
+    return is("eth_send.*|/v2/transactions");
   }
 
   @Override

@@ -11,7 +11,7 @@ import org.web3j.crypto.Keys;
  * The changes of a response that keep its meaning. Each names a client that has responded so, and
  * the issue or source file that shows it.
  */
-enum Variation {
+enum Variation implements ResponseChange {
   /** Nethermind with AuRa (NethermindEth/nethermind#4545), and Besu (besu-eth/besu#1091). */
   HEADER_WITHOUT_PROOF_OF_WORK {
     @Override
@@ -166,6 +166,17 @@ enum Variation {
 
   /** Changes a response, or leaves it as it is if this variation does not concern it. */
   abstract void apply(Response response);
+
+  @Override
+  public JsonObject apply(RpcCall call, JsonObject response, long earlier, RpcCall.Upstream chain) {
+    apply(new Response(call, response, chain));
+    return response;
+  }
+
+  @Override
+  public boolean keepsMeaning() {
+    return true;
+  }
 
   private static JsonObject system(String type) {
     return JsonObject.of("type", type, "hash", "0x" + type.substring(2).repeat(32))

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.app.Mallard;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.fixture.Seeds;
-import dev.mallard.testnet.app.EvmStory;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.ObservedChain;
 import dev.mallard.testnet.responses.ReaderTrials.Trial;
@@ -32,10 +31,10 @@ import org.web3j.abi.EventEncoder;
 import picocli.CommandLine;
 
 /**
- * Changes single responses of EVM chains under every command that reads one, the watcher and a
- * node's follower. Each sending command of {@link EvmStory} is examined as a dry run, in the state
- * in which it has work to do. {@code -Dmallard.readers=PATTERN} examines only some readers, and
- * {@code -Dmallard.losses} sets the size of the sample for each.
+ * Changes single responses of a chain under every command that reads one, the watcher and a node's
+ * follower. Each sending command of a family's story is examined as a dry run, in the state in
+ * which it has work to do. {@code -Dmallard.readers=PATTERN} examines only some readers, and {@code
+ * -Dmallard.losses} sets the size of the sample for each.
  */
 final class WrongResponsesTest {
   private static final Pattern READERS = Pattern.compile(System.getProperty("mallard.readers", ""));
@@ -43,51 +42,12 @@ final class WrongResponsesTest {
   private static final int SAMPLED_LOSSES = Integer.getInteger("mallard.losses", 2);
   private static final String REGISTERED = EventEncoder.encode(TokenBridge.BRIDGEDREGISTERED_EVENT);
 
-  /**
-   * The commands that only read, by the story's command before which they run. FILES stands for
-   * that command's chain files, FIRST for the first of them, and ID for its first argument. A
-   * command after "!" must fail without any change.
-   */
-  private static final Map<String, List<String>> READING =
-      Map.of(
-          "release 2",
-          List.of("release --list FILES"),
-          "claim",
-          List.of(
-              "audit FILES",
-              "price --coin-value 1 FILES",
-              "message ID FILES",
-              "token list FILES",
-              "role show FILES",
-              "gateway status FILES",
-              "key show ./user.json FILES",
-              "sources FIRST --out ./sources",
-              "probe --rpc RPC",
-              "watch",
-              "run"),
-          "council approve",
-          List.of(
-              "council show FILES",
-              "validator status --config ./a/node.toml",
-              "! check --live --config ./a/node.toml"),
-          "recover run",
-          List.of("! audit FILES", "! recover status FILES"));
-
-  /** The commands that are not examined, with the reason for each. */
-  private static final Map<String, String> NOT_READING =
-      Map.of(
-          "help|completion|fingerprint|key (new|import)|index rebuild|recover dismiss",
-              "uses only files",
-          "status|doctor", "asks bridge nodes",
-          "(ledger|mirror|reconcile) .*|token (slots|opt-in)", "has no EVM chain",
-          "init", "is the first part of validator setup",
-          "validator authorize", "needs a Sonic or QBFT chain");
-
   private final Set<String> unexamined = new TreeSet<>();
   private final Map<ObservedChain, Long> heads = new HashMap<>();
   private final Map<ObservedChain, Long> earlierHeads = new HashMap<>();
   private final List<String> problems = new ArrayList<>();
   private BiFunction<String, List<Trial>, List<Trial>> selection;
+  private ReadingPlan plan;
   private Interrupter proxies;
 
   @TempDir private Path folder;
@@ -96,40 +56,52 @@ final class WrongResponsesTest {
   @Tag("system")
   void aSampleOfLossesAndAllVariations() throws Exception {
     Random random = new Random(Seeds.one(1));
-    runStory((name, trials) -> {
-      List<Trial> losses =
-          new ArrayList<>(trials.stream().filter(one -> one.change() instanceof Loss).toList());
-      Collections.shuffle(losses, random);
-      // An audit finds tokens only by their logs.
-      Stream<Trial> always =
-          losses.stream()
-              .filter(one -> name.equals("audit") && one.change() == Loss.NO_LOGS)
-              .filter(one ->
-                  one.call().repeat() == 0 && one.call().params().encode().contains(REGISTERED));
-      return Stream.concat(losses.stream().limit(SAMPLED_LOSSES), always).toList();
-    });
+    runStory(
+        ReadingPlan.EVM,
+        (name, trials) -> {
+          List<Trial> losses =
+              new ArrayList<>(trials.stream().filter(one -> !one.change().keepsMeaning()).toList());
+          Collections.shuffle(losses, random);
+          // An audit finds tokens only by their logs.
+          Stream<Trial> always =
+              losses.stream()
+                  .filter(one -> name.equals("audit") && one.change() == Loss.NO_LOGS)
+                  .filter(one ->
+                      one.call().repeat() == 0
+                          && one.call().params().encode().contains(REGISTERED));
+          return Stream.concat(losses.stream().limit(SAMPLED_LOSSES), always).toList();
+        });
   }
 
   @Test
   @Tag("long")
   void everyChangeOfEveryResponse() throws Exception {
-    runStory((_, trials) -> trials);
+    runStory(ReadingPlan.EVM, (_, trials) -> trials);
   }
 
-  private void runStory(BiFunction<String, List<Trial>, List<Trial>> chosen) throws Exception {
+  @Test
+  @Tag("clients")
+  void everyChangeOfEveryResponseOfAlgod() throws Exception {
+    runStory(ReadingPlan.ALGORAND, (_, trials) -> trials);
+  }
+
+  private void runStory(ReadingPlan family, BiFunction<String, List<Trial>, List<Trial>> chosen)
+      throws Exception {
+    plan = family;
     selection = chosen;
     collect(Mallard.commandLine());
     try (Interrupter interrupter = new Interrupter(folder)) {
       proxies = interrupter;
-      EvmStory.tell(
-          folder,
-          interrupter,
-          line -> {
-            examineBefore(line);
-            interrupter.run(line).expect(0);
-          });
+      plan.story()
+          .tell(
+              folder,
+              interrupter,
+              line -> {
+                examineBefore(line);
+                interrupter.run(line).expect(0);
+              });
     }
-    assertEquals(Set.of(), unexamined, "add these commands to READING, the story or NOT_READING");
+    assertEquals(Set.of(), unexamined, "add these commands to the story or to its ReadingPlan");
     assertTrue(
         problems.isEmpty(), () -> problems.size() + " problems:\n" + String.join("\n", problems));
   }
@@ -137,7 +109,7 @@ final class WrongResponsesTest {
   private void collect(CommandLine command) {
     String name = command.getCommandSpec().qualifiedName().replaceFirst("^mallard ", "");
     if (command.getSubcommands().isEmpty()
-        && NOT_READING.keySet().stream().noneMatch(name::matches)) {
+        && plan.exempt().keySet().stream().noneMatch(name::matches)) {
       unexamined.add(name);
     }
     command.getSubcommands().values().forEach(this::collect);
@@ -146,17 +118,21 @@ final class WrongResponsesTest {
   private void examineBefore(String line) throws Exception {
     readHeads();
     List<Path> files =
-        CHAIN_FILE.matcher(line).results().map(one -> Path.of(one.group(1))).toList();
+        CHAIN_FILE
+            .matcher(line)
+            .results()
+            .map(one -> folder.resolve(one.group(1)).normalize())
+            .toList();
     Readers readers = new Readers(proxies, folder);
-    for (String trigger : READING.keySet()) {
+    for (String trigger : plan.reading().keySet()) {
       for (String reading :
-          line.startsWith(trigger + " ") ? READING.get(trigger) : List.<String>of()) {
+          line.startsWith(trigger + " ") ? plan.reading().get(trigger) : List.<String>of()) {
         switch (reading) {
           case "watch" -> examine(reading, false, () -> readers.watcher(files));
-          case "run" -> {
-            examine(reading, false, () -> readers.follower(files.getFirst(), files.getLast()));
-            examine(reading, false, () -> readers.follower(files.getLast(), files.getFirst()));
-          }
+          case "run FIRST" ->
+              examine("run", false, () -> readers.follower(files.getFirst(), files.getLast()));
+          case "run LAST" ->
+              examine("run", false, () -> readers.follower(files.getLast(), files.getFirst()));
           default -> {
             String filled =
                 reading
@@ -176,10 +152,11 @@ final class WrongResponsesTest {
   /** A stale backend lacks what the story's last command on its chain has done. */
   private void readHeads() throws IOException {
     for (ObservedChain chain : proxies.chains()) {
-      long head = ((ObservedChain.Evm) chain).client().latestBlock();
+      long head = chain.head();
       Long before = heads.put(chain, head);
       if (before == null || before != head) {
-        earlierHeads.put(chain, before == null ? head - 1 : before);
+        long oldest = chain instanceof ObservedChain.Algorand ? head - LaggingAlgod.LAG_MAX : 0;
+        earlierHeads.put(chain, Math.max(oldest, before == null ? head - 1 : before));
       }
     }
   }
@@ -191,11 +168,15 @@ final class WrongResponsesTest {
     }
     ReaderTrials trials = new ReaderTrials(proxies, earlierHeads, reader, line.equals("run"));
     String clean = line + "\n" + trials.clean().text();
-    assertFalse(trials.clean().calls().isEmpty(), clean);
+    assertFalse(trials.clean().responses().isEmpty(), clean);
     assertEquals(isFailing, clean.contains(Readers.FAILED), clean);
     String name = line.split(" ", -1)[0];
-    trials
-        .problems(all -> selection.apply(name, all))
-        .forEach(problem -> problems.add(line.replace(folder.toString(), ".") + "\n" + problem));
+    List<Trial> chosen = selection.apply(name, trials.all());
+    String shown = line.replace(folder.toString(), ".");
+    List<String> found = trials.problems(chosen);
+    // A run of every change takes long, so each reader's result is shown at once.
+    IO.println(chosen.size() + " changes, " + found.size() + " problems: " + shown);
+    found.forEach(IO::println);
+    found.forEach(problem -> problems.add(shown + "\n" + problem));
   }
 }

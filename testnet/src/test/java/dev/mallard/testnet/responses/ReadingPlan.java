@@ -1,0 +1,93 @@
+package dev.mallard.testnet.responses;
+
+import dev.mallard.testnet.app.EvmStory;
+import dev.mallard.testnet.clients.AlgorandStory;
+import dev.mallard.testnet.repeat.Story;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Says where in a family's story each command is examined that only reads.
+ *
+ * @param reading those commands, by the story's command before which they run. FILES stands for
+ *     that command's chain files, FIRST and LAST for one of them, ID for its first argument, and
+ *     RPC for the first chain's endpoint. A command after "!" must fail without any change
+ * @param exempt the commands that are not examined, with the reason for each
+ */
+record ReadingPlan(Story story, Map<String, List<String>> reading, Map<String, String> exempt) {
+  private static final String OFFLINE =
+      "help|completion|fingerprint|key (new|import)|index rebuild|recover dismiss";
+
+  static final ReadingPlan EVM =
+      new ReadingPlan(
+          EvmStory::tell,
+          Map.of(
+              "release 2",
+              List.of("release --list FILES"),
+              "claim",
+              List.of(
+                  "audit FILES",
+                  "price --coin-value 1 FILES",
+                  "message ID FILES",
+                  "token list FILES",
+                  "role show FILES",
+                  "gateway status FILES",
+                  "key show ./user.json FILES",
+                  "sources FIRST --out ./sources",
+                  "probe --rpc RPC",
+                  "watch",
+                  "run FIRST",
+                  "run LAST"),
+              "council approve",
+              List.of(
+                  "council show FILES",
+                  "validator status --config ./a/node.toml",
+                  "! check --live --config ./a/node.toml"),
+              "recover run",
+              List.of("! audit FILES", "! recover status FILES")),
+          Map.of(
+              OFFLINE,
+              "uses only files",
+              "status|doctor",
+              "asks bridge nodes",
+              "(ledger|mirror|reconcile) .*|token (slots|opt-in)",
+              "has no EVM chain",
+              "init",
+              "is the first part of validator setup",
+              "validator authorize",
+              "needs a Sonic or QBFT chain"));
+
+  static final ReadingPlan ALGORAND =
+      new ReadingPlan(
+          AlgorandStory::tell,
+          Map.of(
+              "release",
+              List.of("release --list FILES"),
+              "claim",
+              List.of(
+                  "audit FILES",
+                  "price --coin-value 1 FILES",
+                  "message ID FILES",
+                  "token list FILES",
+                  "role show FILES",
+                  "! council show FILES",
+                  "recover status FILES",
+                  "key show ./1.json FILES",
+                  "probe --rpc RPC",
+                  "watch",
+                  "run FIRST"),
+              "validator leave",
+              List.of(
+                  "validator status --config ./new/a/node.toml",
+                  "! check --live --config ./new/a/node.toml")),
+          Map.of(
+              OFFLINE,
+              "uses only files",
+              "status|doctor",
+              "asks bridge nodes",
+              "(ledger|mirror|reconcile|gateway) .*|council (propose|approve)|migrate|sources"
+                  + "|validator (authorize|rotate-key)|recover (report|run|unwind)",
+              "does not serve Algorand",
+              "init",
+              "is the first part of validator setup"));
+}
