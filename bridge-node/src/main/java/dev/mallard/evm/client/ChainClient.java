@@ -423,7 +423,7 @@ public final class ChainClient implements AutoCloseable {
     }
     if (!found.get().isStatusOK()) {
       String reason =
-          replayFailure(hash).map(call -> Reverts.reason(call, currency)).orElse("unknown");
+          Replay.failure(this, hash).map(call -> Reverts.reason(call, currency)).orElse("unknown");
       throw new IOException(chainLabel(chainId) + ": transaction " + hash + " reverted: " + reason);
     }
     return found.get();
@@ -434,31 +434,7 @@ public final class ChainClient implements AutoCloseable {
    * node's message if there is no revert data, and "unknown" if the failure cannot be reproduced.
    */
   public String revertError(String hash) throws IOException {
-    return replayFailure(hash).map(Reverts::errorName).orElse("unknown");
-  }
-
-  /**
-   * Replays a transaction as a call on the state after its block, and returns the error response;
-   * empty if the call succeeds or the transaction is unknown.
-   */
-  private Optional<EthCall> replayFailure(String hash) throws IOException {
-    Optional<EvmTransaction> mined = transaction(hash).filter(sent -> sent.block().isPresent());
-    if (mined.isEmpty()) {
-      return Optional.empty();
-    }
-    TransactionTemplate call = mined.get().call();
-    Transaction again =
-        new Transaction(
-            mined.get().from().toHex(),
-            null,
-            null,
-            BigInteger.valueOf(call.gas()),
-            call.to().isEmpty() ? null : call.to(),
-            call.value(),
-            call.data());
-    BigInteger block = BigInteger.valueOf(mined.get().block().orElseThrow());
-    EthCall response = web3j.ethCall(again, DefaultBlockParameter.valueOf(block)).send();
-    return Optional.of(response).filter(EthCall::hasError);
+    return Replay.failure(this, hash).map(Reverts::errorName).orElse("unknown");
   }
 
   /** Calls a view function at the newest block, and returns the result in hex. */
