@@ -51,16 +51,16 @@ public final class Algod {
    * takes precedence.
    */
   public Algod(URI url, String token) {
-    this(url, token, TIMEOUT, Throttle.COMMAND_WAIT_MAX);
+    this(new AlgodHttp(url, token, TIMEOUT), url, token, TIMEOUT, Throttle.COMMAND_WAIT_MAX);
   }
 
   /** Creates a client whose timeout also bounds the wait for a rate limit to pass. */
   public Algod(URI url, String token, Duration timeout) {
-    this(url, token, timeout, timeout);
+    this(new AlgodHttp(url, token, timeout, timeout), url, token, timeout, timeout);
   }
 
-  private Algod(URI url, String token, Duration timeout, Duration throttledMax) {
-    this.http = new AlgodHttp(url, token, timeout, throttledMax);
+  private Algod(AlgodHttp http, URI url, String token, Duration timeout, Duration throttledMax) {
+    this.http = http;
     // It has its own rate limit, because a gateway may refuse only this route.
     this.longPoll = new AlgodHttp(url, token, timeout.plus(BLOCK_WAIT), throttledMax);
     this.pinned = OptionalLong.empty();
@@ -323,7 +323,7 @@ public final class Algod {
    * @throws AlgodException.Rejected if the group is invalid as a whole; other failures are returned
    */
   public Simulation simulate(Group group, Simulation.Mode mode) throws AlgodException {
-    return http.post(
+    return http.query(
         "/v2/transactions/simulate?format=msgpack",
         "application/msgpack",
         Simulation.request(group, mode),
@@ -420,6 +420,8 @@ public final class Algod {
   }
 
   private <T> T json(String path, Function<Json, T> decode) throws AlgodException {
-    return http.get(path, body -> decode.apply(Json.parse(body)));
+    return path.contains("&round=")
+        ? http.get(path, body -> decode.apply(Json.parse(body)))
+        : http.getCurrent(path, decode);
   }
 }

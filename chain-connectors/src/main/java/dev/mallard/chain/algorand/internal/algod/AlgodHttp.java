@@ -10,8 +10,11 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /** Sends requests to algod, and turns every failure into an {@link AlgodException}. */
@@ -25,18 +28,32 @@ final class AlgodHttp {
   private static final Set<Integer> QUOTA_STATUSES = Set.of(402, 403, 429);
 
   private final HttpEndpoint endpoint;
+  private final boolean isConfirming;
+
+  /** The round below which a response counts as stale. */
+  private final AtomicLong newestRound = new AtomicLong();
 
   private interface Request {
     byte[] send() throws IOException;
   }
 
-  /** Creates a client for a command. */
+  /**
+   * Creates a client for a command, which has no other algod and no later poll. It repeats a read
+   * once after an error that algod reports, a malformed response, or a JSON response from an
+   * earlier round than it has seen.
+   */
   AlgodHttp(URI url, String defaultToken, Duration timeout) {
-    this(url, defaultToken, timeout, Throttle.COMMAND_WAIT_MAX);
+    this(url, defaultToken, timeout, Throttle.COMMAND_WAIT_MAX, /* isConfirming= */ true);
   }
 
   /** Creates a client whose requests wait at most {@code throttledMax} for a rate limit to pass. */
   AlgodHttp(URI url, String defaultToken, Duration timeout, Duration throttledMax) {
+    this(url, defaultToken, timeout, throttledMax, /* isConfirming= */ false);
+  }
+
+  private AlgodHttp(
+      URI url, String defaultToken, Duration timeout, Duration throttledMax, boolean isConfirming) {
+    this.isConfirming = isConfirming;
     String token = TokenUrl.token(url).orElse(defaultToken);
     if (!token.matches("[!-~]*")) {
       throw new IllegalArgumentException("the API token must be printable ASCII without spaces");
@@ -50,7 +67,21 @@ final class AlgodHttp {
   }
 
   <T> T get(String path, Function<byte[], T> decode) throws AlgodException {
-    return exchange(() -> endpoint.getOrThrow(path), decode);
+    return read(() -> endpoint.getOrThrow(path), decode, decode);
+  }
+
+  /** Like {@link #get}, for a JSON object that describes the state after the last round. */
+  <T> T getCurrent(String path, Function<Json, T> decode) throws AlgodException {
+    return read(
+        () -> endpoint.getOrThrow(path),
+        body -> decode.apply(requireCurrent(Json.parse(body))),
+        body -> decode.apply(takeAsCurrent(Json.parse(body))));
+  }
+
+  /** Sends a POST request that changes nothing, and so may be repeated. */
+  <T> T query(String path, String contentType, Bytes body, Function<byte[], T> decode)
+      throws AlgodException {
+    return read(() -> endpoint.post(path, contentType, body.toArray()), decode, decode);
   }
 
   <T> T post(String path, String contentType, Bytes body, Function<byte[], T> decode)
@@ -68,6 +99,48 @@ final class AlgodHttp {
     return safe.length() <= MESSAGE_CHARS_MAX
         ? safe
         : Printable.cut(safe, half) + safe.substring(safe.length() - half);
+  }
+
+  private <T> T read(Request request, Function<byte[], T> ifCurrent, Function<byte[], T> ofAnyRound)
+      throws AlgodException {
+    if (isConfirming) {
+      try {
+        return exchange(request, ifCurrent);
+      } catch (AlgodException.NotFound | AlgodException.Rejected absence) {
+        // Another backend of a load balancer may have the data, but it may also lag or fail.
+        try {
+          return exchange(request, ifCurrent);
+        } catch (AlgodException.Unreachable | AlgodException.Malformed _) {
+          throw absence;
+        }
+      } catch (AlgodException.Unreachable failure) {
+        // Without a reason, the request has timed out or has not reached algod.
+        if (failure.reason().isEmpty() || failure.mayBeOverQuota()) {
+          throw failure;
+        }
+      } catch (AlgodException.Malformed _) {
+        // The response was cut off or stale, so the second one counts.
+      }
+    }
+    return exchange(request, ofAnyRound);
+  }
+
+  private Json requireCurrent(Json response) {
+    Optional<Long> round = roundOf(response);
+    if (round.isPresent() && newestRound.accumulateAndGet(round.get(), Math::max) > round.get()) {
+      throw new IllegalArgumentException("the response is of an earlier round");
+    }
+    return response;
+  }
+
+  /** Takes a response's round as the newest, so that one false round causes only one repeat. */
+  private Json takeAsCurrent(Json response) {
+    roundOf(response).ifPresent(newestRound::set);
+    return response;
+  }
+
+  private static Optional<Long> roundOf(Json response) {
+    return Stream.of("round", "last-round").filter(response::has).findFirst().map(response::uint63);
   }
 
   private <T> T exchange(Request request, Function<byte[], T> decode) throws AlgodException {

@@ -1,5 +1,6 @@
 package dev.mallard.chain.algorand.internal.algod;
 
+import dev.mallard.chain.http.Throttle;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -19,7 +20,8 @@ public final class BoxScan {
 
   /** Creates a client without connecting. The URL carries the API token, if one is needed. */
   public BoxScan(URI url) {
-    this.http = new AlgodHttp(url, "", TIMEOUT);
+    // The caller repeats a scan whose round algod lacks.
+    this.http = new AlgodHttp(url, "", TIMEOUT, Throttle.COMMAND_WAIT_MAX);
   }
 
   /**
