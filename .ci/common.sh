@@ -23,7 +23,7 @@ read_arguments() {
 
 # shellcheck disable=SC2034
 read_seed() {
-  [[ $1 =~ ^[0-9]{1,18}$ ]] || fail 'the seed must be a number of at most 18 digits'
+  [[ $1 =~ ^[0-9]{1,9}$ ]] || fail 'the seed must be a number of at most 9 digits'
   seed=$((10#$1))
 }
 
