@@ -105,6 +105,11 @@ final class InboxEventCursor {
     confirmsEmptyPages = true;
   }
 
+  /** Returns whether the last page seemed empty, on a chain where no further block need follow. */
+  boolean needsSecondQuery() {
+    return emptyFrom.isPresent() && !chain.hasEmptyBlocks();
+  }
+
   void moveTo(InboxEventCursor other) {
     lastReadBlock = other.lastReadBlock;
     count = other.count;
@@ -157,6 +162,8 @@ final class InboxEventCursor {
     } else if (from <= to) {
       sink.accept(lastReadBlock + 1, to, List.of());
       emptyFrom = OptionalLong.empty();
+    } else if (needsSecondQuery()) {
+      readLastPageAgain(sink);
     }
     lastReadBlock = Math.max(lastReadBlock, to);
     count = inbox.count();
@@ -174,6 +181,12 @@ final class InboxEventCursor {
       emptyFrom = OptionalLong.of(from);
     }
     return events;
+  }
+
+  private void readLastPageAgain(Sink sink) throws ChainUnavailableException {
+    long first = emptyFrom.orElseThrow();
+    emptyFrom = OptionalLong.empty();
+    sink.accept(first, lastReadBlock, chain.inboxEvents(incoming, first, lastReadBlock));
   }
 
   /**

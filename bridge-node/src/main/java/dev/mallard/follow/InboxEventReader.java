@@ -185,7 +185,9 @@ final class InboxEventReader {
         || finalizedEvents.isSweepDue(finalized)) {
       isFinalRead = readFinalized(finalized, head, isAnyAwaited || isSweeping);
     }
-    hasUnswept = finalizedEvents.nextBlock() <= finalized.at().number();
+    hasUnswept =
+        finalizedEvents.nextBlock() <= finalized.at().number()
+            || finalizedEvents.needsSecondQuery();
     if (!isFinalRead && finalizedEvents.isAt(latestEvents)) {
       return false; // The next page also serves both cursors.
     }

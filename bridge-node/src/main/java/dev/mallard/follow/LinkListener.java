@@ -142,8 +142,9 @@ public interface LinkListener {
 
   /**
    * Called with all events of an inclusive range of finalized blocks. Blocks that are pruned, or
-   * too far back, are left out of the ranges. {@link #onInboxEvents} also reports the events, but
-   * can miss some because of a reorg or an RPC that lags.
+   * too far back, are left out of the ranges. A range without events may be reported again, with
+   * events that the RPC had left out. {@link #onInboxEvents} also reports the events, but can miss
+   * some because of a reorg or an RPC that lags.
    */
   default void onFinalEvents(long firstBlock, long lastBlock, List<InboxEvent> events) {}
 }

@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests sweeps for events that no state can confirm, such as a retry. */
 final class EmptyResponseTest implements ChainListener, LinkListener {
@@ -26,6 +28,29 @@ final class EmptyResponseTest implements ChainListener, LinkListener {
 
   @Test
   void theNextSweepFindsWhatAnEmptyResponseLeftOut() {
+    InboxEvent retry = loseRetry();
+
+    sweep();
+    sweep();
+    assertEquals(List.of(retry), reported);
+    assertEquals(List.of(FROM + 11, FROM + 31), List.copyOf(chain.eventsFrom));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void onlyAChainWithoutEmptyBlocksNeedsASecondQuery(boolean hasEmptyBlocks) {
+    chain.hasEmptyBlocks = hasEmptyBlocks;
+    InboxEvent retry = loseRetry();
+
+    for (int poll = 0; poll < 5; poll++) {
+      follower.poll(false);
+    }
+    assertEquals(hasEmptyBlocks ? List.of() : List.of(retry), reported);
+    assertEquals(hasEmptyBlocks ? List.of() : List.of(FROM + 11), List.copyOf(chain.eventsFrom));
+  }
+
+  /** Returns an event that the response to the last sweep has left out. */
+  private InboxEvent loseRetry() {
     chain.finalized = FROM;
     follower.add(
         new LinkFollower(chain, Blocks.STREAM, Optional.empty(), FROM, this, OutboxRecovery.NONE));
@@ -37,12 +62,8 @@ final class EmptyResponseTest implements ChainListener, LinkListener {
             1);
     sweep();
     chain.events.add(retry);
-
     chain.eventsFrom.clear();
-    sweep();
-    sweep();
-    assertEquals(List.of(retry), reported);
-    assertEquals(List.of(FROM + 11, FROM + 31), List.copyOf(chain.eventsFrom));
+    return retry;
   }
 
   private void sweep() {

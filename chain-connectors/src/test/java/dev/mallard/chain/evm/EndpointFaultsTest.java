@@ -279,6 +279,28 @@ final class EndpointFaultsTest {
   }
 
   @Test
+  void eventsSurviveOneEmptyPartOfASplitRange() throws Exception {
+    try (ChainConnector chain = bridge.connector(proxy.url())) {
+      Submissions submissions = new Submissions(chain.submitter(bridge.incoming()));
+      submissions.mined(bridge.delivery(1, 1));
+      submissions.mined(bridge.delivery(2, 2));
+      AtomicBoolean isFirst = new AtomicBoolean(true);
+      proxy.inject((method, params, response) -> {
+        if (!method.equals("eth_getLogs")) {
+          return;
+        }
+        if (!params.get(0).get("fromBlock").equals(params.get(0).get("toBlock"))) {
+          response.remove("result");
+          response.putObject("error").put("code", -32005).put("message", "range too wide");
+        } else if (!response.get("result").isEmpty() && isFirst.getAndSet(false)) {
+          response.putArray("result");
+        }
+      });
+      assertEquals(4, chain.inboxEvents(bridge.incoming(), 1, anvil.blockNumber()).size());
+    }
+  }
+
+  @Test
   void aDeliveryLogFromAnAbandonedForkBlocksNoEvents() throws Exception {
     try (ChainConnector chain = bridge.connector(proxy.url())) {
       anvil.mine(1);

@@ -232,10 +232,11 @@ public final class InboxReader {
     return pool.read(
         "events of the Inbox in blocks " + from + ".." + to,
         endpoint -> {
-          LogReader.Query query = (first, last) -> logs(endpoint, other, first, last);
-          // The follower confirms an empty result with its next query, which costs no call.
-          LogReader.Query repeated = query.repeatedIf(logs -> !logs.isEmpty());
-          List<InboxEvent> events = events(endpoint, endpoint.logs().all(from, to, repeated));
+          LogReader.Query part = (first, last) -> logs(endpoint, other, first, last);
+          LogReader.Query whole = (first, last) -> endpoint.logs().all(first, last, part);
+          // The follower confirms an empty result with its next query.
+          List<InboxEvent> events =
+              events(endpoint, whole.repeatedIf(logs -> !logs.isEmpty()).in(from, to));
           verifier.requireDeliveries(endpoint, incoming.source(), events, from, to);
           return events;
         });
