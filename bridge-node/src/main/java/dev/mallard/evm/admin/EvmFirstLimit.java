@@ -58,7 +58,8 @@ public record EvmFirstLimit(DeployedChain to, TokenId id, BigInteger from) {
     BigInteger block =
         registrations
             .newest()
-            .orElseThrow(() -> new IOException("the RPC lacks the log of the token's registration"))
+            .orElseThrow(
+                () -> new IOException(to.rpcLabel() + " lacks the log of the token's registration"))
             .getBlockNumber();
     return calls(token).since(block.longValueExact()).newest().isPresent();
   }
@@ -85,7 +86,7 @@ public record EvmFirstLimit(DeployedChain to, TokenId id, BigInteger from) {
     } catch (RefusedException refused) {
       throw registration.refusal(String.valueOf(refused.getMessage()));
     } catch (IllegalArgumentException malformed) {
-      throw new IOException("the RPC of " + to.file().label() + " returned no address", malformed);
+      throw new IOException(to.rpcLabel() + " returned no address", malformed);
     }
   }
 

@@ -146,8 +146,7 @@ final class BridgeHistory {
   static void requireOldestLogs(PinnedChain pinned) throws IOException {
     if (pinned.events(pinned.outbox(), Outbox.WRITERSSET_EVENT).oldest().isEmpty()) {
       throw new IOException(
-          "the RPC of "
-              + pinned.file().label()
+          pinned.rpcLabel()
               + " did not return the logs of the deployment: use one that keeps all logs, and check"
               + " deployment-block");
     }

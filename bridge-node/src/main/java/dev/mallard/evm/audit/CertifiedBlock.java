@@ -116,6 +116,6 @@ record CertifiedBlock(PinnedChain source, BigInteger destination) {
   }
 
   static IOException missing(PinnedChain chain, String description) {
-    return new IOException("the RPC of " + chain.file().label() + " did not return " + description);
+    return new IOException(chain.rpcLabel() + " did not return " + description);
   }
 }

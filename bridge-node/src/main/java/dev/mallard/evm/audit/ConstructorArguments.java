@@ -100,6 +100,7 @@ public final class ConstructorArguments {
       }
     }
     throw new IOException(
-        "found no transaction that created it from the release's code: use an RPC that keeps all blocks and logs, and check deployment-block");
+        chain.rpcLabel()
+            + " has no transaction that created it from the release's code: use an RPC that keeps all blocks and logs, and check deployment-block");
   }
 }

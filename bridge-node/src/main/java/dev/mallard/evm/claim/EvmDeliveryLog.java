@@ -72,6 +72,6 @@ public record EvmDeliveryLog(DeployedChain destination, RsmId source) implements
   IOException lacks(String what) {
     return new ChainUnavailableException(
         FailureKind.HISTORY_LOST,
-        "the RPC of " + destination.file().label() + " lacks " + what + ": use an archive RPC");
+        destination.rpcLabel() + " lacks " + what + ": use an archive RPC");
   }
 }

@@ -96,7 +96,7 @@ public record KeptEntries(WritableChain deployment) {
     MessageId id = responses.id();
     if (responses.message().isEmpty()) {
       throw new IOException(
-          ("the RPC of " + deployment.file().label() + " lacks the log of " + id)
+          (deployment.rpcLabel() + " lacks the log of " + id)
               + ", which shows whether its refund is forged: use an archive RPC");
     }
     Retry retry = retry("the refund of a forged copy of " + id, kept, _ -> {});

@@ -79,7 +79,9 @@ public record MessageClaims(WritableChain source) {
                       + subject.toHex()
                       + " is not in the logs of "
                       + source.file().label())
-                  + ": the RPC lacks its log, or the cancellation was forged."));
+                  + ": "
+                  + source.rpcLabel()
+                  + " lacks its log, or the cancellation was forged."));
     }
     return found;
   }

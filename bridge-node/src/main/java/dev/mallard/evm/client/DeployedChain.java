@@ -77,6 +77,11 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
     return file;
   }
 
+  /** Names the chain's endpoint, for a message about data that it lacks. */
+  public String rpcLabel() {
+    return "the RPC of " + file.label() + " at " + chain.node().name();
+  }
+
   public ChainClient chain() {
     return chain;
   }

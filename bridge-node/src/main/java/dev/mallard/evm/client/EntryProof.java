@@ -108,7 +108,8 @@ public final class EntryProof {
             .toList();
     if (entries.size() != last - first + 1) {
       throw new IOException(
-          "the chain's node lacks logs of entries "
+          deployment.rpcLabel()
+              + " lacks logs of entries "
               + first
               + " to "
               + last

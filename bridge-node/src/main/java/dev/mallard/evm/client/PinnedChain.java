@@ -34,7 +34,7 @@ public final class PinnedChain extends DeployedChain {
 
   /** Returns the deployment pinned at the newest block that the chain's profile counts as final. */
   public static PinnedChain finalized(DeployedChain deployed) throws IOException {
-    String rpc = "the RPC of " + deployed.file().label();
+    String rpc = deployed.rpcLabel();
     BlockRef head =
         deployed
             .finalizedHead()

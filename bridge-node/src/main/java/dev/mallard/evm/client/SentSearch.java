@@ -88,11 +88,7 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
   /** Finds an entry that is known to have been sent. */
   public Sent require(long index) throws IOException {
     String missing =
-        "the RPC of "
-            + source.file().label()
-            + " lacks the log of entry "
-            + index
-            + ": use an archive RPC";
+        source.rpcLabel() + " lacks the log of entry " + index + ": use an archive RPC";
     return at(index).orElseThrow(() -> new IOException(missing));
   }
 

@@ -229,8 +229,7 @@ public final class GatewayMessages {
               .newest()
               .orElseThrow(() ->
                   new IOException(
-                      "the RPC of "
-                          + chainLabel(deployment.id())
+                      deployment.rpcLabel()
                           + " lacks the log of "
                           + id.toHex()
                           + ": use one that keeps all logs")));

@@ -58,8 +58,7 @@ public record MessageLogs(DeployedChain deployment) {
 
   private <T> Lookup<T> missingLog() {
     return new Lookup.Unavailable<>(
-        "the RPC of "
-            + deployment.file().label()
+        deployment.rpcLabel()
             + " lacks the log: use one that keeps all logs, and check deployment-block");
   }
 

@@ -90,9 +90,7 @@ record EvmInbox(DeployedChain chain) implements InboxPort {
       return false;
     }
     String missing =
-        "the RPC of "
-            + chain.file().label()
-            + " lacks the log of a validator set's arrival: use one that keeps logs";
+        chain.rpcLabel() + " lacks the log of a validator set's arrival: use one that keeps logs";
     Log arrival =
         chain
             .events(chain.inbox(), Inbox.TABLETAKENUP_EVENT, number(source))

@@ -69,9 +69,8 @@ public final class AcceptedHistory {
     }
     if (next <= history.state.count()) {
       throw new IOException(
-          "the logs of "
-              + file.label()
-              + " lack the delivery of entry "
+          destination.rpcLabel()
+              + " lacks the log of the delivery of entry "
               + next
               + ": use an RPC that has all logs since block "
               + file.deploymentBlock());
@@ -181,11 +180,7 @@ public final class AcceptedHistory {
     var found = destination.chain().transaction(hash);
     if (found.isEmpty()) {
       throw new IOException(
-          "the RPC of "
-              + chainLabel(stream.destination())
-              + " lacks transaction "
-              + hash
-              + ": use another");
+          destination.rpcLabel() + " lacks transaction " + hash + ": use another");
     }
     return new DeliveryCalldata(Numeric.hexStringToByteArray(found.get().call().data()));
   }

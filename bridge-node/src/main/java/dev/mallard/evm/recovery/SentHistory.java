@@ -1,7 +1,5 @@
 package dev.mallard.evm.recovery;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
-
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
@@ -60,9 +58,9 @@ public final class SentHistory {
     cut();
     if (!hasAccumulator(state.count().longValueExact(), state.acc())) {
       throw new IOException(
-          "the logs of "
-              + chainLabel(stream.source())
-              + " do not match its Outbox's accumulator: use an RPC that has all logs since"
+          "the logs from "
+              + source.rpcLabel()
+              + " do not match the Outbox's accumulator: use an RPC that has all logs since"
               + " block "
               + source.file().deploymentBlock());
     }

@@ -177,7 +177,8 @@ public record FactsReader(
     Optional<Log> begun = sender.events(sender.registry(), StakeRegistry.ACTIVATED_EVENT).newest();
     if (begun.isEmpty()) {
       throw new IOException(
-          "the logs of " + to.label() + " lack its newest epoch: repeat this, or use another RPC");
+          sender.rpcLabel()
+              + " lacks the log of the newest epoch: repeat this, or use another RPC");
     }
     long block = begun.get().getBlockNumber().longValueExact();
     return sender

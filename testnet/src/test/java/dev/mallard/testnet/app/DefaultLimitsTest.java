@@ -203,7 +203,7 @@ final class DefaultLimitsTest {
           assertSendsNothing(
               "connect", file.toString(), b.path.toString(), "--key", a.key, "--yes"),
           "None is proposed",
-          "the RPC lacks the log");
+          " lacks the log of the token's registration");
     }
   }
 
