@@ -34,7 +34,7 @@ public final class EvmReader {
     T parse(RpcResponse response) throws EndpointFaultException;
   }
 
-  /** Creates a reader that repeats a request whose response is an error, or empty. */
+  /** Creates a reader that repeats a request whose response is an error, empty or stale. */
   EvmReader(RpcEndpoint endpoint) {
     this.endpoint = endpoint;
     this.service = new RetryingWeb3jService(endpoint);

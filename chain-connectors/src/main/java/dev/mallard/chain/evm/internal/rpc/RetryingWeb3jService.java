@@ -8,9 +8,11 @@ import java.io.IOException;
  */
 public final class RetryingWeb3jService extends EndpointWeb3jService {
   private final RpcEndpoint endpoint;
+  private final NewestState newest;
 
   public RetryingWeb3jService(RpcEndpoint endpoint) {
     this.endpoint = endpoint;
+    this.newest = new NewestState(endpoint);
   }
 
   @Override
@@ -18,7 +20,7 @@ public final class RetryingWeb3jService extends EndpointWeb3jService {
     try {
       return call.method().startsWith("eth_send")
           ? endpoint.send(call)
-          : RpcRetry.send(endpoint, call);
+          : RpcRetry.send(call, () -> newest.send(call));
     } catch (EndpointFaultException fault) {
       throw endpoint.named(fault);
     }

@@ -181,9 +181,7 @@ public final class RpcEndpoint {
    */
   public List<RpcResponse> sendCheckingHeight(long block, List<RpcCall> calls)
       throws EndpointFaultException {
-    List<RpcCall> batch = Stream.concat(Stream.of(RpcCall.blockNumber()), calls.stream()).toList();
-    List<RpcResponse> responses =
-        batch.size() > batchCalls.value() ? List.of() : trySendBatch(batch).orElse(List.of());
+    List<RpcResponse> responses = trySendAfterHeight(calls);
     if (responses.isEmpty()) {
       return send(calls);
     }
@@ -193,6 +191,15 @@ public final class RpcEndpoint {
           "it lacks the logs of block " + block + ": its newest block is " + newest);
     }
     return responses.subList(1, responses.size());
+  }
+
+  /**
+   * Sends {@code eth_blockNumber} and the calls in one batch, so that one backend serves them all.
+   * Returns no responses if the endpoint does not take that batch.
+   */
+  List<RpcResponse> trySendAfterHeight(List<RpcCall> calls) throws EndpointFaultException {
+    List<RpcCall> batch = Stream.concat(Stream.of(RpcCall.blockNumber()), calls.stream()).toList();
+    return batch.size() > batchCalls.value() ? List.of() : trySendBatch(batch).orElse(List.of());
   }
 
   static void requireChainId(RpcResponse response, RsmId expected) throws EndpointFaultException {

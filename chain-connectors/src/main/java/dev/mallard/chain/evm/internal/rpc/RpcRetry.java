@@ -4,7 +4,8 @@ import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.chain.evm.RpcEnvironment;
 import dev.mallard.stake.internal.Backoff;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -34,8 +35,12 @@ public final class RpcRetry {
    * empty result is {@linkplain #confirmed confirmed} first.
    */
   public static RpcResponse send(RpcEndpoint endpoint, RpcCall call) throws EndpointFaultException {
-    return confirmed(
-        call, () -> run(() -> endpoint.send(call), RpcRetry::isTransient), RpcRetry::isTransient);
+    return send(call, () -> endpoint.send(call));
+  }
+
+  static RpcResponse send(RpcCall call, Requests<RpcResponse> request)
+      throws EndpointFaultException {
+    return confirmed(call, () -> run(request, RpcRetry::isTransient), RpcRetry::isTransient);
   }
 
   /** Like {@link #send}, but without pauses, for a call that many endpoints always refuse. */
@@ -53,14 +58,23 @@ public final class RpcRetry {
   private static RpcResponse confirmed(
       RpcCall call, Requests<RpcResponse> request, Predicate<RpcResponse> wasRetried)
       throws EndpointFaultException {
-    Set<String> seen = new HashSet<>();
+    Map<String, RpcResponse> seen = new HashMap<>();
     while (true) {
       RpcResponse response = request.run();
       Optional<String> lack = lack(call, response);
-      if (lack.isEmpty() || wasRetried.test(response) || !seen.add(lack.get())) {
+      if (lack.isEmpty() || wasRetried.test(response)) {
         return response;
       }
+      RpcResponse earlier = seen.put(lack.get(), response);
+      if (earlier != null) {
+        return hasRevertData(earlier) && !hasRevertData(response) ? earlier : response;
+      }
     }
+  }
+
+  private static boolean hasRevertData(RpcResponse response) {
+    return response instanceof RpcResponse.Failure failure
+        && failure.data().length() > "0x".length();
   }
 
   /** Returns which of a few kinds of "no data" a response is, or empty if it is certain. */
@@ -79,7 +93,7 @@ public final class RpcRetry {
       return RpcResponse.STATE_METHODS.contains(call.method())
           && Set.of("0x", "0x0").contains(value.stringValue());
     }
-    return value.has("logs") && value.get("logs").isEmpty();
+    return value.has("logs") && (value.get("logs").isEmpty() || !value.has("gasUsed"));
   }
 
   public static <T> T run(Requests<T> requests) throws EndpointFaultException {

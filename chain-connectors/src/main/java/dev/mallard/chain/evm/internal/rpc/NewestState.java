@@ -1,0 +1,65 @@
+package dev.mallard.chain.evm.internal.rpc;
+
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Keeps a command's reads of the newest block and its state from going back in time. A response
+ * from a lower block than the one before comes from a backend that lags, and is requested again.
+ * Thread-safe.
+ */
+final class NewestState {
+  /** After this many lower responses in a row, the chain counts as having become shorter. */
+  private static final int ATTEMPTS_MAX = 3;
+
+  private final RpcEndpoint endpoint;
+  private final AtomicLong newestBlock = new AtomicLong();
+
+  /** A response, and the height of the backend that has served it, if that is known. */
+  private record Served(RpcResponse response, OptionalLong height) {}
+
+  NewestState(RpcEndpoint endpoint) {
+    this.endpoint = endpoint;
+  }
+
+  /** Sends any call that may be repeated. */
+  RpcResponse send(RpcCall call) throws EndpointFaultException {
+    for (int attempt = 1; ; attempt++) {
+      long known = newestBlock.get();
+      Served served = serve(call);
+      if (served.height().orElse(known) >= known || attempt == ATTEMPTS_MAX) {
+        served.height().ifPresent(newestBlock::set);
+        return served.response();
+      }
+    }
+  }
+
+  private Served serve(RpcCall call) throws EndpointFaultException {
+    boolean isLatest = call.params().contains("latest");
+    if (isLatest && RpcResponse.STATE_METHODS.contains(call.method())) {
+      List<RpcResponse> both = endpoint.trySendAfterHeight(List.of(call));
+      if (!both.isEmpty()) {
+        return new Served(both.getLast().withMissingStateAsError(call), number(both.getFirst()));
+      }
+    }
+    RpcResponse response = endpoint.send(call);
+    boolean isHead =
+        call.method().equals("eth_blockNumber")
+            || (isLatest && call.method().equals("eth_getBlockByNumber"));
+    return new Served(response, isHead ? number(response) : OptionalLong.empty());
+  }
+
+  /** Returns the number in a response that is a block's number or header. */
+  private static OptionalLong number(RpcResponse response) {
+    try {
+      return OptionalLong.of(
+          response.value().isObject()
+              ? BlockReader.head(response, "latest").ref().number()
+              : BlockReader.number(response));
+    } catch (EndpointFaultException _) {
+      // The caller reports a failure of its own call, and does not need that of the other.
+      return OptionalLong.empty();
+    }
+  }
+}
