@@ -372,8 +372,10 @@ public final class ChainProbe {
           ProfileKey.BATCH_CALLS_MAX,
           endpoint.batchCallsMax(),
           "the largest batch that was served");
-      LogReader.Page page =
-          endpoint.logs().newest(Math.min(1, latest), latest, NO_LOGS.at(endpoint));
+      // The range goes into the chain's profile, so one error must not lower it.
+      LogReader.Query confirmed =
+          (from, to) -> NO_LOGS.read(RpcRetry.sendOptional(endpoint, NO_LOGS.in(from, to)));
+      LogReader.Page page = endpoint.logs().newest(Math.min(1, latest), latest, confirmed);
       boolean isWhole = page.from() <= 1;
       detect(
           ProfileKey.LOG_RANGE_BLOCKS_MAX,

@@ -41,8 +41,14 @@ public record GasPrice(
         new RpcCall("eth_gasPrice", List.of()));
   }
 
+  /** Reads the prices. It asks twice before it does without one that the endpoint should have. */
   public static GasPrice read(RpcEndpoint endpoint) throws EndpointFaultException {
-    return read(endpoint.send(calls()));
+    List<RpcResponse> responses = endpoint.send(calls());
+    boolean hasFailed =
+        responses.stream()
+            .anyMatch(
+                one -> one instanceof RpcResponse.Failure failure && !failure.isMethodMissing());
+    return read(hasFailed ? endpoint.send(calls()) : responses);
   }
 
   /** Parses responses that begin with those to {@link #calls}. */

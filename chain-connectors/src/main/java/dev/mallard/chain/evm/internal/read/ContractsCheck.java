@@ -29,8 +29,9 @@ public record ContractsCheck(RpcPool pool, EvmOptions options) {
    * Returns the configuration errors that the contracts reveal, or an empty list if there are none.
    */
   public List<Mistake> findErrors(StreamId outgoing) throws ChainUnavailableException {
-    return pool.confirmed(
+    return pool.confirmedChange(
         "the addresses that the Outbox and the Inbox store for each other",
+        List.of(),
         rpc -> findErrors(rpc, outgoing));
   }
 

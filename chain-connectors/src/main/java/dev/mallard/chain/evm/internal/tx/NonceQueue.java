@@ -190,6 +190,10 @@ public final class NonceQueue {
         "the balance of " + payer,
         endpoint -> {
           List<RpcResponse> responses = endpoint.send(calls);
+          if (responses.getLast().object("the balance").asQuantity().signum() == 0) {
+            // Some clients report zero for a state that they lack.
+            responses = endpoint.send(calls);
+          }
           GasPrice price = GasPrice.read(responses);
           onPrice(price);
           return new Funds(
