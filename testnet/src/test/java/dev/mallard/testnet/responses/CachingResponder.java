@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /** Serves chains that stand still, with changed responses. It refuses every transaction. */
 final class CachingResponder implements Interrupter.Responder, RpcCall.Upstream {
@@ -22,7 +23,12 @@ final class CachingResponder implements Interrupter.Responder, RpcCall.Upstream 
   private final Map<List<Object>, Buffer> known = new HashMap<>();
   private final Map<RpcCall, Integer> counts = new HashMap<>();
   private final Map<RpcCall, JsonObject> responses = new LinkedHashMap<>();
+  private final Map<ObservedChain, Long> earlierHeads;
   private Change change = Change.NONE;
+  private Predicate<RpcCall> stale = _ -> false;
+
+  /** Whether the current request has read the newest state of a backend that lags. */
+  private boolean isStateStale;
 
   /** Maps a call and its true response to the response that is served. */
   @FunctionalInterface
@@ -37,12 +43,19 @@ final class CachingResponder implements Interrupter.Responder, RpcCall.Upstream 
   /** What a reader has shown, and the true response to each of its calls. */
   record Run(String text, Map<RpcCall, JsonObject> responses) {}
 
-  CachingResponder(Interrupter proxies) {
+  CachingResponder(Interrupter proxies, Map<ObservedChain, Long> earlierHeads) {
+    this.earlierHeads = earlierHeads;
     this.proxies = proxies;
   }
 
   Run run(Callable<String> reader, Change changed) throws Exception {
+    return run(reader, changed, _ -> false);
+  }
+
+  /** Runs a reader, with a change that takes some calls to a backend that lags. */
+  Run run(Callable<String> reader, Change changed, Predicate<RpcCall> lagging) throws Exception {
     synchronized (this) {
+      stale = lagging;
       change = changed;
       counts.clear();
       responses.clear();
@@ -87,9 +100,14 @@ final class CachingResponder implements Interrupter.Responder, RpcCall.Upstream 
       return AlgodResponses.serve(respondAsAlgod(count(chain, path, new JsonArray()), body));
     }
     Object request = Json.decodeValue(Buffer.buffer(body));
+    isStateStale = false;
     if (request instanceof JsonArray batch) {
       List<JsonObject> responses =
           batch.stream().map(one -> respond(chain, (JsonObject) one)).toList();
+      if (batch.size() == 2 && isStateStale && isHeight(batch.getJsonObject(0))) {
+        // One backend serves a batch, so a stale state comes with that backend's height.
+        responses.getFirst().put("result", "0x" + Long.toHexString(earlierHeads.get(chain)));
+      }
       return new JsonArray(responses.reversed()).toBuffer().getBytes();
     }
     return respond(chain, (JsonObject) request).toBuffer().getBytes();
@@ -127,6 +145,11 @@ final class CachingResponder implements Interrupter.Responder, RpcCall.Upstream 
 
   private JsonObject changed(RpcCall call, JsonObject response) {
     responses.put(call, response.copy());
+    isStateStale |= stale.test(call) && call.params().contains("latest");
     return call.sends() ? response : change.apply(call, response);
+  }
+
+  private static boolean isHeight(JsonObject request) {
+    return request.getString("method").equals("eth_blockNumber");
   }
 }

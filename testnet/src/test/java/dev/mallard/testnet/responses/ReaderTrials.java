@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -21,6 +22,17 @@ final class ReaderTrials {
   /** Times and ages, some of which follow the wall clock. */
   private static final Pattern TIME =
       Pattern.compile("[-\\d]{10}[T ][:\\d]+Z?|\\b\\d+ (ms|s|min|h|days?)\\b( \\d+ (s|min|h)\\b)?");
+
+  /** The lines that follow an error: advice, and that the command has failed. */
+  private static final Pattern AFTER_ERROR =
+      Pattern.compile(
+          " +-> .*|Nothing was sent\\..*|\\d+ of \\d+ checks failed\\.|" + Readers.FAILED + ".*");
+
+  /**
+   * Figures that come from a call of their own, and so may be older than the rest of their line.
+   */
+  private static final Pattern OWN_FIGURE =
+      Pattern.compile("(?<=about |it has )[.\\d]+|, before TIME|\\d+ blocks behind");
 
   private static final int SHOWN_LINES_MAX = 6;
 
@@ -39,7 +51,8 @@ final class ReaderTrials {
    * Runs the reader without a change.
    *
    * @param earlierHeads the block of each chain at which a stale backend stands
-   * @param isExact whether the reader retries, and so must always reach the same result
+   * @param isExact whether the reader retries, and so must reach the same result unless a response
+   *     is stale
    */
   ReaderTrials(
       Interrupter proxies,
@@ -49,7 +62,7 @@ final class ReaderTrials {
       throws Exception {
     this.proxies = proxies;
     this.isExact = isExact;
-    this.chains = new CachingResponder(proxies);
+    this.chains = new CachingResponder(proxies, earlierHeads);
     this.earlierHeads = earlierHeads;
     this.reader = () -> TIME.matcher(reader.call()).replaceAll("TIME");
     this.clean = chains.run(this.reader, Change.NONE);
@@ -73,7 +86,11 @@ final class ReaderTrials {
     difference(chains.run(reader, all).text())
         .ifPresent(lines -> problems.add("all variations at once:\n" + lines));
     for (Trial trial : chosen) {
-      Run run = chains.run(reader, of(trial.change()).onlyFor(trial.call()));
+      Run run =
+          chains.run(
+              reader,
+              of(trial.change()).onlyFor(trial.call()),
+              call -> trial.change().isStale() && call.equals(trial.call()));
       problem(trial, run)
           .ifPresent(lines -> problems.add(trial.change() + " of " + trial.call() + ":\n" + lines));
     }
@@ -105,8 +122,18 @@ final class ReaderTrials {
       return difference;
     }
     boolean isAcceptable =
-        !isExact && !STACK_TRACE.matcher(run.text()).find() && isExcused(trial, run.text());
-    return isAcceptable ? Optional.empty() : difference;
+        (!isExact || trial.change().isStale())
+            && !STACK_TRACE.matcher(run.text()).find()
+            && isExcused(trial, run.text());
+    if (isAcceptable) {
+      return Optional.empty();
+    }
+    if (!trial.change().isStale()) {
+      return difference;
+    }
+    String earlier = earlierOutput(trial.call().chain(), trial.change());
+    return difference.map(
+        lines -> lines + "\nat the earlier block:\n" + difference(earlier).orElse("the same"));
   }
 
   /**
@@ -116,19 +143,24 @@ final class ReaderTrials {
    */
   private boolean isExcused(Trial trial, String text) throws Exception {
     ObservedChain chain = trial.call().chain();
-    String earlier = trial.change().isStale() ? earlierOutput(chain, trial.change()) : clean.text();
+    boolean isStale = trial.change().isStale();
+    UnaryOperator<String> comparable =
+        lines -> isStale ? OWN_FIGURE.matcher(lines).replaceAll("") : lines;
+    String shown = comparable.apply(text);
+    String now = comparable.apply(clean.text());
+    String earlier = isStale ? comparable.apply(earlierOutput(chain, trial.change())) : now;
     String endpoint = proxies.url(chain).getAuthority();
-    List<String> added = missing(text, clean.text() + "\n" + earlier).toList();
+    List<String> added = missing(shown, now + "\n" + earlier).toList();
     if (newLines(text).anyMatch(line -> line.contains(Readers.VERDICT))) {
       return false;
     }
     if (newLines(text).anyMatch(line -> line.contains(endpoint))) {
-      return newLines(text).anyMatch(line -> line.contains(Readers.FAILED))
-          || added.stream().allMatch(line -> line.contains(endpoint));
+      return added.stream()
+          .allMatch(line -> line.contains(endpoint) || AFTER_ERROR.matcher(line).matches());
     }
-    return trial.change().isStale()
+    return isStale
         && added.isEmpty()
-        && missing(clean.text(), text).noneMatch(earlier.lines().toList()::contains)
+        && missing(now, shown).noneMatch(earlier.lines().toList()::contains)
         && (newLines(text).findAny().isPresent() || text.equals(earlier));
   }
 

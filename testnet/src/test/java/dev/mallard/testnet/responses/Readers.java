@@ -10,10 +10,12 @@ import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.chain.algorand.AlgorandConnector;
 import dev.mallard.chain.algorand.AlgorandOptions;
+import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.CredentialsSigner;
 import dev.mallard.chain.evm.EvmConnector;
 import dev.mallard.chain.evm.EvmOptions;
 import dev.mallard.chain.evm.FeeOptions;
+import dev.mallard.chain.evm.ProfileKey;
 import dev.mallard.chain.evm.RpcLimits;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.Wallet;
@@ -26,6 +28,7 @@ import dev.mallard.follow.ChainListener;
 import dev.mallard.follow.LinkFollower;
 import dev.mallard.follow.LinkListener;
 import dev.mallard.follow.OutboxRecovery;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.BelievedTable;
@@ -43,6 +46,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /** Runs what reads a chain through the proxies, and returns what it has found as text. */
@@ -65,14 +69,15 @@ record Readers(Interrupter proxies, Path folder) {
         + (isMismatch ? " " + VERDICT : "");
   }
 
-  /** Runs a watcher with the guardian's key until its clock margin and grace have passed. */
-  String watcher(List<Path> files) throws IOException {
+  /** Runs a watcher until its clock margin and grace have passed. */
+  String watcher(List<Path> files, boolean isGuardian) throws IOException {
     List<WatchedEndpoints> sides = new ArrayList<>();
     for (Path file : files) {
       sides.add(
           new WatchedEndpoints(
               List.of(proxied(file)),
-              Optional.of(BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0)))));
+              Optional.<AccountKey>of(BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0)))
+                  .filter(_ -> isGuardian)));
     }
     Instant start;
     try (Chains direct = new Chains(Access.COMMAND)) {
@@ -94,11 +99,16 @@ record Readers(Interrupter proxies, Path folder) {
     }
   }
 
-  /** Runs a node's follower of the first file's chain from the deployment on. */
-  String follower(Path local, Path remote) throws IOException {
+  /**
+   * Runs a node's follower of the first file's chain.
+   *
+   * @param eventsFrom the block from which to read only the Inbox's events, or empty to read
+   *     everything since the deployment
+   */
+  String follower(Path local, Path remote, OptionalLong eventsFrom) throws IOException {
     ChainDescriptor file = proxied(local);
     StreamId outgoing = new StreamId(file.id(), Families.read(remote).id());
-    Findings findings = new Findings();
+    Findings findings = new Findings(eventsFrom.isEmpty(), file instanceof ChainFile);
     // A clock that stands still starts no health check, whose calls would race with the polls.
     InstantSource clock = InstantSource.fixed(Instant.now());
     try (ChainConnector chain =
@@ -111,9 +121,10 @@ record Readers(Interrupter proxies, Path folder) {
               chain,
               outgoing,
               Optional.empty(),
-              file instanceof AlgorandChainFile algorand
-                  ? algorand.deploymentBlock()
-                  : ((ChainFile) file).deploymentBlock(),
+              eventsFrom.orElse(
+                  file instanceof AlgorandChainFile algorand
+                      ? algorand.deploymentBlock()
+                      : ((ChainFile) file).deploymentBlock()),
               findings,
               OutboxRecovery.NONE));
       for (int poll = 0; poll < POLLS; poll++) {
@@ -139,6 +150,7 @@ record Readers(Interrupter proxies, Path folder) {
             FeeOptions.DEFAULT);
     return new EvmConnector(
         options,
+        ChainProfile.NONE.with(ProfileKey.EMPTY_BLOCKS, "false"),
         FinalityProof.NODE_IS_TRUSTED,
         new KeccakAccumulator(),
         new CredentialsSigner(Wallet.testCredentials(0)),
@@ -178,17 +190,41 @@ record Readers(Interrupter proxies, Path folder) {
   private static final class Findings implements ChainListener, LinkListener {
     private final List<String> entries = new ArrayList<>();
     private final List<String> events = new ArrayList<>();
+    private final boolean isReadWanted;
+    private final boolean hasRangeQueries;
     private String inbox = "";
     private String problem = "";
 
+    Findings(boolean isReadWanted, boolean hasRangeQueries) {
+      this.isReadWanted = isReadWanted;
+      this.hasRangeQueries = hasRangeQueries;
+    }
+
     @Override
     public boolean isReadWanted() {
+      return isReadWanted;
+    }
+
+    @Override
+    public boolean hasRangeQueries() {
+      return hasRangeQueries;
+    }
+
+    @Override
+    public boolean isSweepWanted() {
+      return true;
+    }
+
+    @Override
+    public boolean isSweepDue() {
       return true;
     }
 
     @Override
     public void onOutbox(OutboxRead.Progress progress) {
-      progress.blocks().forEach(block -> entries.add(block.block() + " " + block.entries()));
+      for (var block : progress.blocks()) {
+        block.entries().forEach(entry -> entries.add(block.block() + " " + entry));
+      }
     }
 
     @Override

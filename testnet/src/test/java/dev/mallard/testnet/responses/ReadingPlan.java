@@ -37,14 +37,15 @@ record ReadingPlan(Story story, Map<String, List<String>> reading, Map<String, S
                   "probe --rpc RPC",
                   "watch",
                   "run FIRST",
-                  "run LAST"),
+                  "run LAST",
+                  "run LAST since its last command"),
               "council approve",
               List.of(
                   "council show FILES",
                   "validator status --config ./a/node.toml",
                   "! check --live --config ./a/node.toml"),
               "recover run",
-              List.of("! audit FILES", "! recover status FILES")),
+              List.of("! audit FILES", "! recover status FILES", "watch without a key")),
           Map.of(
               OFFLINE,
               "uses only files",
@@ -70,8 +71,6 @@ record ReadingPlan(Story story, Map<String, List<String>> reading, Map<String, S
                   "message ID FILES",
                   "token list FILES",
                   "role show FILES",
-                  "! council show FILES",
-                  "recover status FILES",
                   "key show ./1.json FILES",
                   "probe --rpc RPC",
                   "watch",
@@ -85,8 +84,8 @@ record ReadingPlan(Story story, Map<String, List<String>> reading, Map<String, S
               "uses only files",
               "status|doctor",
               "asks bridge nodes",
-              "(ledger|mirror|reconcile|gateway) .*|council (propose|approve)|migrate|sources"
-                  + "|validator (authorize|rotate-key)|recover (report|run|unwind)",
+              "(ledger|mirror|reconcile|gateway) .*|council (propose|approve|show)|migrate|sources"
+                  + "|validator (authorize|rotate-key)|recover (report|run|status|unwind)",
               "does not serve Algorand",
               "init",
               "is the first part of validator setup"));

@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.abi.EventEncoder;
+import org.web3j.crypto.Hash;
 import picocli.CommandLine;
 
 /**
@@ -40,7 +42,27 @@ final class WrongResponsesTest {
   private static final Pattern READERS = Pattern.compile(System.getProperty("mallard.readers", ""));
   private static final Pattern CHAIN_FILE = Pattern.compile("--chain (\\S+)");
   private static final int SAMPLED_LOSSES = Integer.getInteger("mallard.losses", 2);
-  private static final String REGISTERED = EventEncoder.encode(TokenBridge.BRIDGEDREGISTERED_EVENT);
+
+  /** The losses that every sample includes, because they need special care in the reader. */
+  private static final List<FixedLoss> ALWAYS =
+      List.of(
+          new FixedLoss(
+              "audit", Loss.NO_LOGS, EventEncoder.encode(TokenBridge.BRIDGEDREGISTERED_EVENT)),
+          new FixedLoss("check", Loss.NO_RETURN_DATA, Hash.sha3String("inbox()").substring(0, 10)),
+          new FixedLoss("check", Loss.ZERO_BALANCE, ""),
+          new FixedLoss("probe", Loss.CRASHED_HANDLER, "eth_getLogs"),
+          new FixedLoss("message", Loss.RECEIPT_WITHOUT_GAS, ""),
+          new FixedLoss("council", Loss.STALE, "[\"latest\",false]"),
+          new FixedLoss(
+              "watch",
+              Loss.FALSE_REVERT,
+              Hash.sha3String("setPaused(uint64,bool)").substring(0, 10)),
+          new FixedLoss(
+              "migrate", Loss.STALE, Hash.sha3String("balanceOf(address)").substring(0, 10)),
+          new FixedLoss("deploy", Loss.CRASHED_HANDLER, "eth_maxPriorityFeePerGas"),
+          new FixedLoss("recover", Loss.STALE, "eth_blockNumber"),
+          new FixedLoss(
+              "run", Loss.NO_LOGS, EventEncoder.encode(TokenBridge.DELAYEDRELEASED_EVENT)));
 
   private final Set<String> unexamined = new TreeSet<>();
   private final Map<ObservedChain, Long> heads = new HashMap<>();
@@ -52,6 +74,17 @@ final class WrongResponsesTest {
 
   @TempDir private Path folder;
 
+  /** A loss in a reader's first two calls whose method or parameters contain some text. */
+  private record FixedLoss(String reader, Loss loss, String text) {
+    boolean matches(String name, Trial trial) {
+      RpcCall call = trial.call();
+      return reader.equals(name)
+          && trial.change() == loss
+          && call.repeat() <= 1
+          && (call.method() + call.params().encode()).contains(text);
+    }
+  }
+
   @Test
   @Tag("system")
   void aSampleOfLossesAndAllVariations() throws Exception {
@@ -62,13 +95,8 @@ final class WrongResponsesTest {
           List<Trial> losses =
               new ArrayList<>(trials.stream().filter(one -> !one.change().keepsMeaning()).toList());
           Collections.shuffle(losses, random);
-          // An audit finds tokens only by their logs.
           Stream<Trial> always =
-              losses.stream()
-                  .filter(one -> name.equals("audit") && one.change() == Loss.NO_LOGS)
-                  .filter(one ->
-                      one.call().repeat() == 0
-                          && one.call().params().encode().contains(REGISTERED));
+              losses.stream().filter(one -> ALWAYS.stream().anyMatch(it -> it.matches(name, one)));
           return Stream.concat(losses.stream().limit(SAMPLED_LOSSES), always).toList();
         });
   }
@@ -128,11 +156,23 @@ final class WrongResponsesTest {
       for (String reading :
           line.startsWith(trigger + " ") ? plan.reading().get(trigger) : List.<String>of()) {
         switch (reading) {
-          case "watch" -> examine(reading, false, () -> readers.watcher(files));
+          case "watch" -> examine(reading, false, () -> readers.watcher(files, true));
+          case "watch without a key" ->
+              examine(reading, false, () -> readers.watcher(files, false));
           case "run FIRST" ->
-              examine("run", false, () -> readers.follower(files.getFirst(), files.getLast()));
+              examine(
+                  "run",
+                  false,
+                  () -> readers.follower(files.getFirst(), files.getLast(), OptionalLong.empty()));
           case "run LAST" ->
-              examine("run", false, () -> readers.follower(files.getLast(), files.getFirst()));
+              examine(
+                  "run",
+                  false,
+                  () -> readers.follower(files.getLast(), files.getFirst(), OptionalLong.empty()));
+          case "run LAST since its last command" -> {
+            OptionalLong from = OptionalLong.of(earlierHeads.get(proxies.chains().getLast()) + 1);
+            examine("run", false, () -> readers.follower(files.getLast(), files.getFirst(), from));
+          }
           default -> {
             String filled =
                 reading
