@@ -43,6 +43,7 @@ final class RoundBoxesTest {
     IOException failure = assertThrows(IOException.class, () -> read(TOO_OLD));
 
     assertTrue(failure.toString().contains("raise its MaxAcctLookback"), failure::toString);
+    assertTrue(failure.toString().contains("algod at http://127.0.0.1:"), failure::toString);
     assertEquals(5, queries.size());
   }
 

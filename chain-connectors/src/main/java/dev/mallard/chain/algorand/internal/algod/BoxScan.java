@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.apache.tuweni.bytes.Bytes;
 
 /** Reads many boxes as they were after one round. Algod keeps that state for only a few rounds. */
@@ -47,7 +48,7 @@ public final class BoxScan {
                   + Algod.parameter(prefix))
               + (after.isEmpty() ? "" : "&next=" + Algod.parameter(after));
       BoxNames page =
-          http.get(
+          get(
               path,
               body -> {
                 Json json = Json.parse(body);
@@ -65,6 +66,16 @@ public final class BoxScan {
     }
     throw new IOException(
         "application " + application + " has more than " + BOXES_MAX + " boxes to read");
+  }
+
+  /** Adds algod's name to a refusal, which otherwise has only algod's words. */
+  private BoxNames get(String path, Function<byte[], BoxNames> decode) throws AlgodException {
+    try {
+      return http.get(path, decode);
+    } catch (AlgodException.Rejected refused) {
+      throw new AlgodException.Rejected(
+          "algod at " + http.name() + ": " + refused.getMessage(), refused.reason());
+    }
   }
 
   static Bytes valueOf(Json box) {
