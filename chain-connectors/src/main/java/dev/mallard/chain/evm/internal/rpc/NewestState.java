@@ -2,6 +2,7 @@ package dev.mallard.chain.evm.internal.rpc;
 
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -11,10 +12,14 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class NewestState {
   /** After this many lower responses in a row, the chain counts as having become shorter. */
-  private static final int ATTEMPTS_MAX = 3;
+  private static final int ATTEMPTS_MAX = 5;
+
+  /** After this many refused batches in a row, the state is read without the backend's height. */
+  private static final int REFUSALS_MAX = 2;
 
   private final RpcEndpoint endpoint;
   private final AtomicLong newestBlock = new AtomicLong();
+  private final AtomicInteger refusals = new AtomicInteger();
 
   /** A response, and the height of the backend that has served it, if that is known. */
   private record Served(RpcResponse response, OptionalLong height) {}
@@ -25,29 +30,47 @@ final class NewestState {
 
   /** Sends any call that may be repeated. */
   RpcResponse send(RpcCall call) throws EndpointFaultException {
+    if (needsHeight(call) && newestBlock.get() == 0) {
+      // The first response needs a height to be compared with.
+      number(endpoint.send(RpcCall.blockNumber())).ifPresent(newestBlock::set);
+    }
     for (int attempt = 1; ; attempt++) {
       long known = newestBlock.get();
       Served served = serve(call);
-      if (served.height().orElse(known) >= known || attempt == ATTEMPTS_MAX) {
-        served.height().ifPresent(newestBlock::set);
+      long height = served.height().orElse(known);
+      if (height >= known) {
+        newestBlock.accumulateAndGet(height, Math::max);
+        return served.response();
+      }
+      if (attempt == ATTEMPTS_MAX) {
+        newestBlock.set(height);
         return served.response();
       }
     }
   }
 
   private Served serve(RpcCall call) throws EndpointFaultException {
-    boolean isLatest = call.params().contains("latest");
-    if (isLatest && RpcResponse.STATE_METHODS.contains(call.method())) {
+    if (needsHeight(call)) {
       List<RpcResponse> both = endpoint.trySendAfterHeight(List.of(call));
-      if (!both.isEmpty()) {
-        return new Served(both.getLast().withMissingStateAsError(call), number(both.getFirst()));
+      if (both.isEmpty()) {
+        RpcResponse alone = endpoint.send(call);
+        refusals.incrementAndGet();
+        return new Served(alone, OptionalLong.empty());
       }
+      refusals.set(0);
+      return new Served(both.getLast().withMissingStateAsError(call), number(both.getFirst()));
     }
     RpcResponse response = endpoint.send(call);
     boolean isHead =
         call.method().equals("eth_blockNumber")
-            || (isLatest && call.method().equals("eth_getBlockByNumber"));
+            || (call.method().equals("eth_getBlockByNumber") && call.params().contains("latest"));
     return new Served(response, isHead ? number(response) : OptionalLong.empty());
+  }
+
+  private boolean needsHeight(RpcCall call) {
+    return refusals.get() < REFUSALS_MAX
+        && RpcResponse.STATE_METHODS.contains(call.method())
+        && call.params().contains("latest");
   }
 
   /** Returns the number in a response that is a block's number or header. */

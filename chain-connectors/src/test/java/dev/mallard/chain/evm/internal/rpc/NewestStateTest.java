@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.Collectors;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.web3j.protocol.Web3j;
 import tools.jackson.databind.JsonNode;
@@ -22,16 +22,27 @@ final class NewestStateTest {
   /** The heights of the backends that get the next requests. */
   private final Queue<Integer> heights = new ConcurrentLinkedQueue<>();
 
+  private final AtomicInteger refusedBatches = new AtomicInteger();
+  private volatile boolean takesBatches = true;
+
   @Test
   void aBackendThatLagsDoesNotShowAnOlderState() throws IOException {
-    heights.addAll(List.of(7, 6, 7, 6, 5, 8));
+    heights.addAll(List.of(7, 6, 7, 7, 6, 5, 8));
     assertEquals(List.of(7, 7, 8), readBalances(3));
   }
 
   @Test
   void aChainThatHasBecomeShorterIsAccepted() throws IOException {
-    heights.addAll(List.of(7, 5, 5, 5, 6));
+    heights.addAll(List.of(7, 7, 5, 5, 5, 5, 5, 6));
     assertEquals(List.of(7, 5, 6), readBalances(3));
+  }
+
+  @Test
+  void anEndpointWithoutBatchesSoonGetsNone() throws IOException {
+    takesBatches = false;
+    heights.addAll(List.of(7, 7, 8, 9, 10));
+    assertEquals(List.of(7, 8, 9, 10), readBalances(4));
+    assertEquals(2, refusedBatches.get());
   }
 
   private List<Integer> readBalances(int count) throws IOException {
@@ -48,12 +59,19 @@ final class NewestStateTest {
     return balances;
   }
 
-  private String respond(String request) {
-    JsonNode batch = JsonMapper.shared().readTree(request);
+  private String respond(String body) {
+    JsonNode request = JsonMapper.shared().readTree(body);
+    if (request.isArray() && !takesBatches) {
+      refusedBatches.incrementAndGet();
+      return "{\"id\":null,\"error\":{\"code\":-32600,\"message\":\"batches are disabled\"}}";
+    }
     int height = heights.remove();
-    return batch
-        .valueStream()
-        .map(call -> "{\"id\":%s,\"result\":\"0x%x\"}".formatted(call.get("id"), height))
-        .collect(Collectors.joining(",", "[", "]"));
+    return request.isArray()
+        ? request.valueStream().map(call -> result(call, height)).toList().toString()
+        : result(request, height);
+  }
+
+  private static String result(JsonNode call, int value) {
+    return "{\"id\":%s,\"result\":\"0x%x\"}".formatted(call.get("id"), value);
   }
 }
