@@ -374,7 +374,13 @@ public final class ChainProbe {
           "the largest batch that was served");
       // The range goes into the chain's profile, so one error must not lower it.
       LogReader.Query confirmed =
-          (from, to) -> NO_LOGS.read(RpcRetry.sendOptional(endpoint, NO_LOGS.in(from, to)));
+          (from, to) -> {
+            try {
+              return NO_LOGS.at(endpoint).in(from, to);
+            } catch (EndpointFaultException _) {
+              return NO_LOGS.at(endpoint).in(from, to);
+            }
+          };
       LogReader.Page page = endpoint.logs().newest(Math.min(1, latest), latest, confirmed);
       boolean isWhole = page.from() <= 1;
       detect(

@@ -232,11 +232,10 @@ public final class InboxReader {
     return pool.read(
         "events of the Inbox in blocks " + from + ".." + to,
         endpoint -> {
-          LogReader.Query part = (first, last) -> logs(endpoint, other, first, last);
-          LogReader.Query whole = (first, last) -> endpoint.logs().all(first, last, part);
+          LogReader.Query query = (first, last) -> logs(endpoint, other, first, last);
           // The follower confirms an empty result with its next query.
           List<InboxEvent> events =
-              events(endpoint, whole.repeatedIf(logs -> !logs.isEmpty()).in(from, to));
+              events(endpoint, endpoint.logs().allRepeatedUnlessEmpty(from, to, query));
           verifier.requireDeliveries(endpoint, incoming.source(), events, from, to);
           return events;
         });

@@ -3,7 +3,6 @@ package dev.mallard.chain.evm.internal.rpc;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -45,31 +44,27 @@ public final class LogReader {
      * lacks, as after a reorg, it fails.
      */
     default Query repeated() {
-      return repeatedIf(_ -> true);
+      return (from, to) -> confirm(new Page(from, to, in(from, to)));
     }
 
-    /** Like {@link #repeated}, but accepts a first response that is not suspect. */
-    default Query repeatedIf(Predicate<List<LogRecord>> isSuspect) {
-      return (from, to) -> {
-        List<LogRecord> first = in(from, to);
-        if (!isSuspect.test(first)) {
-          return first;
-        }
-        List<LogRecord> second;
-        try {
-          second = in(from, to);
-        } catch (EndpointFaultException.BlockUnknown lagging) {
-          // Behind a round-robin balancer, every second request could reach a lagging backend.
-          return first;
-        }
-        List<LogRecord> longer = second.size() >= first.size() ? second : first;
-        if (contents(longer).containsAll(contents(first))
-            && contents(longer).containsAll(contents(second))) {
-          return longer;
-        }
-        throw new EndpointFaultException.Suspect(
-            "gave inconsistent logs for blocks " + from + ".." + to);
-      };
+    /** Makes the second request of {@link #repeated}. */
+    private List<LogRecord> confirm(Page page) throws EndpointFaultException {
+      List<LogRecord> first = page.logs();
+      List<LogRecord> second;
+      try {
+        second = in(page.from(), page.to());
+      } catch (EndpointFaultException.BlockUnknown lagging) {
+        // Behind a round-robin balancer, every second request could reach a lagging backend.
+        return first;
+      }
+      requireInRange(new Page(page.from(), page.to(), second));
+      List<LogRecord> longer = second.size() >= first.size() ? second : first;
+      if (contents(longer).containsAll(contents(first))
+          && contents(longer).containsAll(contents(second))) {
+        return longer;
+      }
+      throw new EndpointFaultException.Suspect(
+          "gave inconsistent logs for blocks " + page.from() + ".." + page.to());
     }
 
     /** Leaves out the logs' indexes, which the backends of one endpoint may count differently. */
@@ -104,14 +99,33 @@ public final class LogReader {
 
   /** Returns all logs of blocks {@code from..to} in order, with as many requests as necessary. */
   public List<LogRecord> all(long from, long to, Query query) throws EndpointFaultException {
+    return pages(from, to, query).stream()
+        .flatMap(page -> page.logs().stream())
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  /**
+   * Like {@link #all} with a {@link Query#repeated} query, but makes no second request if there are
+   * no logs at all.
+   */
+  public List<LogRecord> allRepeatedUnlessEmpty(long from, long to, Query query)
+      throws EndpointFaultException {
+    List<Page> pages = pages(from, to, query);
     List<LogRecord> logs = new ArrayList<>();
-    long next = from;
-    while (next <= to) {
-      Page page = oldest(next, to, query);
-      logs.addAll(page.logs());
-      next = page.to() + 1;
+    if (pages.stream().anyMatch(page -> !page.logs().isEmpty())) {
+      for (Page page : pages) {
+        logs.addAll(query.confirm(page));
+      }
     }
     return logs;
+  }
+
+  private List<Page> pages(long from, long to, Query query) throws EndpointFaultException {
+    List<Page> pages = new ArrayList<>();
+    for (long next = from; next <= to; next = pages.getLast().to() + 1) {
+      pages.add(oldest(next, to, query));
+    }
+    return pages;
   }
 
   @FunctionalInterface

@@ -83,6 +83,9 @@ public final class RpcRetry {
       case RpcResponse.Failure failure when failure.isMethodMissing() -> Optional.empty();
       case RpcResponse.Failure failure -> Optional.of(failure.isRevert() ? "revert" : "error");
       case RpcResponse.Result(JsonNode value) when value.isNull() -> Optional.of("null");
+      case RpcResponse.Result(JsonNode value)
+          when value.has("logs") && !value.hasNonNull("gasUsed") ->
+          Optional.of("no gas");
       case RpcResponse.Result(JsonNode value) ->
           isEmpty(call, value) ? Optional.of("empty") : Optional.empty();
     };
@@ -93,7 +96,7 @@ public final class RpcRetry {
       return RpcResponse.STATE_METHODS.contains(call.method())
           && Set.of("0x", "0x0").contains(value.stringValue());
     }
-    return value.has("logs") && (value.get("logs").isEmpty() || !value.has("gasUsed"));
+    return value.has("logs") && value.get("logs").isEmpty();
   }
 
   public static <T> T run(Requests<T> requests) throws EndpointFaultException {

@@ -25,7 +25,9 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +65,9 @@ public final class NonceQueue {
   static final Duration STALLED_AFTER = Duration.ofMinutes(2);
 
   private static final Logger LOG = LoggerFactory.getLogger(NonceQueue.class);
+
+  /** The node's own accounts whose last balance was zero, which needs no second request. */
+  private final Set<BridgeAddress> emptyAccounts = ConcurrentHashMap.newKeySet();
 
   private final RpcPool pool;
   private final SenderAccount account;
@@ -190,16 +195,20 @@ public final class NonceQueue {
         "the balance of " + payer,
         endpoint -> {
           List<RpcResponse> responses = endpoint.send(calls);
-          if (responses.getLast().object("the balance").asQuantity().signum() == 0) {
+          BigInteger balance = responses.getLast().object("the balance").asQuantity();
+          if (balance.signum() == 0 && emptyAccounts.add(payer)) {
             // Some clients report zero for a state that they lack.
-            responses = endpoint.send(calls);
+            balance = endpoint.send(calls.getLast()).object("the balance").asQuantity();
+          }
+          if (balance.signum() != 0) {
+            emptyAccounts.remove(payer);
           }
           GasPrice price = GasPrice.read(responses);
           onPrice(price);
           return new Funds(
               payer,
               chains,
-              responses.getLast().object("the balance").asQuantity(),
+              balance,
               largestDelivery(isMinimumNeeded ? price.withMinimum() : price));
         });
   }
