@@ -23,16 +23,18 @@ final class ReaderTrials {
   private static final Pattern TIME =
       Pattern.compile("[-\\d]{10}[T ][:\\d]+Z?|\\b\\d+ (ms|s|min|h|days?)\\b( \\d+ (s|min|h)\\b)?");
 
-  /** The lines that follow an error: advice, and that the command has failed. */
+  /** The lines that follow an error: advice, and that the command or a quorum has failed. */
   private static final Pattern AFTER_ERROR =
       Pattern.compile(
-          " +-> .*|Nothing was sent\\..*|\\d+ of \\d+ checks failed\\.|" + Readers.FAILED + ".*");
+          " +-> .*|Nothing was sent\\..*|\\d+ of \\d+ checks failed\\.|no_quorum: .*|"
+              + Readers.FAILED
+              + ".*");
 
   /**
    * Figures that come from a call of their own, and so may be older than the rest of their line.
    */
   private static final Pattern OWN_FIGURE =
-      Pattern.compile("(?<=about |it has )[.\\d]+|, before TIME|\\d+ blocks behind");
+      Pattern.compile("(?<=about |it has |entries from )[.\\d]+|, before TIME|\\d+ blocks behind");
 
   private static final int SHOWN_LINES_MAX = 6;
 
@@ -51,8 +53,8 @@ final class ReaderTrials {
    * Runs the reader without a change.
    *
    * @param earlierHeads the block of each chain at which a stale backend stands
-   * @param isExact whether the reader retries, and so must reach the same result unless a response
-   *     is stale
+   * @param isExact whether the reader retries, and so must reach the same result unless its
+   *     finalized block is stale
    */
   ReaderTrials(
       Interrupter proxies,
@@ -121,8 +123,11 @@ final class ReaderTrials {
     if (difference.isEmpty() || trial.change().keepsMeaning()) {
       return difference;
     }
+    // An idle follower reads the finalized block again only when a new block arrives.
+    boolean hasStaleFinality =
+        trial.change().isStale() && trial.call().params().contains("finalized");
     boolean isAcceptable =
-        (!isExact || trial.change().isStale())
+        (!isExact || hasStaleFinality)
             && !STACK_TRACE.matcher(run.text()).find()
             && isExcused(trial, run.text());
     if (isAcceptable) {
@@ -151,7 +156,7 @@ final class ReaderTrials {
     String earlier = isStale ? comparable.apply(earlierOutput(chain, trial.change())) : now;
     String endpoint = proxies.url(chain).getAuthority();
     List<String> added = missing(shown, now + "\n" + earlier).toList();
-    if (newLines(text).anyMatch(line -> line.contains(Readers.VERDICT))) {
+    if (missing(shown, now).anyMatch(line -> line.contains(Readers.VERDICT))) {
       return false;
     }
     if (newLines(text).anyMatch(line -> line.contains(endpoint))) {

@@ -130,6 +130,10 @@ record Readers(Interrupter proxies, Path folder) {
       for (int poll = 0; poll < POLLS; poll++) {
         var _ = follower.poll(false);
       }
+      if (!findings.problem.isEmpty()) {
+        // The changed response may have been in the last poll.
+        var _ = follower.poll(false);
+      }
     }
     return findings.toString();
   }

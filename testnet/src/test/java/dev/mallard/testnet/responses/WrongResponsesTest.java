@@ -89,16 +89,21 @@ final class WrongResponsesTest {
   @Tag("system")
   void aSampleOfLossesAndAllVariations() throws Exception {
     Random random = new Random(Seeds.one(1));
+    List<FixedLoss> unmatched = new ArrayList<>(ALWAYS);
     runStory(
         ReadingPlan.EVM,
         (name, trials) -> {
           List<Trial> losses =
               new ArrayList<>(trials.stream().filter(one -> !one.change().keepsMeaning()).toList());
           Collections.shuffle(losses, random);
+          unmatched.removeIf(fixed -> losses.stream().anyMatch(one -> fixed.matches(name, one)));
           Stream<Trial> always =
               losses.stream().filter(one -> ALWAYS.stream().anyMatch(it -> it.matches(name, one)));
           return Stream.concat(losses.stream().limit(SAMPLED_LOSSES), always).toList();
         });
+    if (READERS.pattern().isEmpty()) {
+      assertEquals(List.of(), unmatched, "no reader makes these calls");
+    }
   }
 
   @Test
