@@ -33,9 +33,16 @@ final class RoundBoxesTest {
 
   @Test
   void aScanBeginsAgainIfItsRoundIsDropped() throws IOException {
-    assertEquals(List.of("0x01=0x02", "0x03=0x"), read(FIRST_PAGE, TOO_OLD, FIRST_PAGE, LAST_PAGE));
+    assertEquals(
+        List.of("0x01=0x02", "0x03=0x"), read(FIRST_PAGE, TOO_OLD, TOO_OLD, FIRST_PAGE, LAST_PAGE));
     assertTrue(
         queries.getLast().endsWith("&round=7&prefix=b64:aw==&next=b64:awE="), queries::toString);
+  }
+
+  @Test
+  void aPageThatFailsHalfwayIsRequestedAgainAndCountsOnce() throws IOException {
+    String both = "{'round': 7, 'boxes': [{'name': 'awE='}, {'name': 'awM=', 'value': 'Ag=='}]}";
+    assertEquals(List.of("0x01=0x", "0x03=0x02"), read(both.replace("Ag==", "!"), both));
   }
 
   @Test
@@ -44,7 +51,7 @@ final class RoundBoxesTest {
 
     assertTrue(failure.toString().contains("raise its MaxAcctLookback"), failure::toString);
     assertTrue(failure.toString().contains("algod at http://127.0.0.1:"), failure::toString);
-    assertEquals(5, queries.size());
+    assertEquals(5 * 2, queries.size(), "each attempt confirms its refusal");
   }
 
   @Test

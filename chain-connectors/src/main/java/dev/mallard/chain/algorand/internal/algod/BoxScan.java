@@ -1,6 +1,5 @@
 package dev.mallard.chain.algorand.internal.algod;
 
-import dev.mallard.chain.http.Throttle;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -21,8 +20,7 @@ public final class BoxScan {
 
   /** Creates a client without connecting. The URL carries the API token, if one is needed. */
   public BoxScan(URI url) {
-    // The caller repeats a scan whose round algod lacks.
-    this.http = new AlgodHttp(url, "", TIMEOUT, Throttle.COMMAND_WAIT_MAX);
+    this.http = new AlgodHttp(url, "", TIMEOUT);
   }
 
   /**
@@ -54,9 +52,12 @@ public final class BoxScan {
                 Json json = Json.parse(body);
                 BoxNames names =
                     BoxNames.of(json, prefix, after, BoxNames.LIMIT_MAX).requireRound(round);
+                // A page that fails halfway is requested again, so it must add nothing.
+                List<T> decoded = new ArrayList<>();
                 for (Json box : json.objects("boxes")) {
-                  boxes.add(decode.apply(box.bytes("name").slice(prefix.size()), valueOf(box)));
+                  decoded.add(decode.apply(box.bytes("name").slice(prefix.size()), valueOf(box)));
                 }
+                boxes.addAll(decoded);
                 return names;
               });
       if (!page.hasMore()) {
