@@ -179,19 +179,27 @@ final class WrongResponsesTest {
             examine("run", false, () -> readers.follower(files.getLast(), files.getFirst(), from));
           }
           default -> {
-            String filled =
-                reading
-                    .replace("! ", "")
-                    .replace("FILES", "--chain " + files.getFirst() + " --chain " + files.getLast())
-                    .replace("FIRST", files.getFirst().toString())
-                    .replace("RPC", "http://127.0.0.1:" + proxies.chains().getFirst().port())
-                    .replace("ID", line.split(" ", -1)[1]);
+            String filled = fill(reading, line, files);
             examine(filled, reading.startsWith("! "), () -> readers.command(filled));
           }
         }
       }
     }
     examine(line, false, () -> readers.command(line + " --dry-run"));
+  }
+
+  /** Replaces the placeholders that {@link ReadingPlan} describes. */
+  private String fill(String reading, String line, List<Path> files) {
+    String filled =
+        reading
+            .replace("! ", "")
+            .replace("RPC", "http://127.0.0.1:" + proxies.chains().getFirst().port())
+            .replace("ID", line.split(" ", -1)[1]);
+    return files.isEmpty()
+        ? filled
+        : filled
+            .replace("FILES", "--chain " + files.getFirst() + " --chain " + files.getLast())
+            .replace("FIRST", files.getFirst().toString());
   }
 
   /** A stale backend lacks what the story's last command on its chain has done. */
