@@ -25,9 +25,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -66,10 +64,8 @@ public final class NonceQueue {
 
   private static final Logger LOG = LoggerFactory.getLogger(NonceQueue.class);
 
-  /** The node's own accounts whose last balance was zero, which needs no second request. */
-  private final Set<BridgeAddress> emptyAccounts = ConcurrentHashMap.newKeySet();
-
   private final RpcPool pool;
+  private final Balances balances = new Balances();
   private final SenderAccount account;
   private final FeeOptions options;
   private final TransactionSender sender;
@@ -190,25 +186,17 @@ public final class NonceQueue {
    */
   public Funds funds(BridgeAddress payer, int chains) throws ChainUnavailableException {
     List<RpcCall> calls = new ArrayList<>(GasPrice.calls());
-    calls.add(new RpcCall("eth_getBalance", List.of(payer.toHex(), "latest")));
+    calls.add(Balances.call(payer));
     return pool.read(
         "the balance of " + payer,
         endpoint -> {
           List<RpcResponse> responses = endpoint.send(calls);
-          BigInteger balance = responses.getLast().object("the balance").asQuantity();
-          if (balance.signum() == 0 && emptyAccounts.add(payer)) {
-            // Some clients report zero for a state that they lack.
-            balance = endpoint.send(calls.getLast()).object("the balance").asQuantity();
-          }
-          if (balance.signum() != 0) {
-            emptyAccounts.remove(payer);
-          }
           GasPrice price = GasPrice.read(responses);
           onPrice(price);
           return new Funds(
               payer,
               chains,
-              balance,
+              balances.read(endpoint, payer, responses.getLast()),
               largestDelivery(isMinimumNeeded ? price.withMinimum() : price));
         });
   }

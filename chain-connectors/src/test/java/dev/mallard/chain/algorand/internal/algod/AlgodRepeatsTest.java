@@ -124,7 +124,10 @@ final class AlgodRepeatsTest {
   private static Response box(long round, int value) {
     return new Response(
         200,
-        "{\"round\": %d, \"name\": \"AQ==\", \"value\": \"%s\"}"
-            .formatted(round, Bytes.of(value).toBase64String()));
+        "{\"round\": "
+            + round
+            + ", \"name\": \"AQ==\", \"value\": \""
+            + Bytes.of(value).toBase64String()
+            + "\"}");
   }
 }

@@ -72,6 +72,6 @@ final class NewestStateTest {
   }
 
   private static String result(JsonNode call, int value) {
-    return "{\"id\":%s,\"result\":\"0x%x\"}".formatted(call.get("id"), value);
+    return "{\"id\":" + call.get("id") + ",\"result\":\"0x" + Integer.toHexString(value) + "\"}";
   }
 }
