@@ -61,9 +61,7 @@ final class NewestState {
       return new Served(both.getLast().withMissingStateAsError(call), number(both.getFirst()));
     }
     RpcResponse response = endpoint.send(call);
-    boolean isHead =
-        call.method().equals("eth_blockNumber")
-            || (call.method().equals("eth_getBlockByNumber") && call.params().contains("latest"));
+    boolean isHead = call.equals(RpcCall.blockNumber()) || call.equals(RpcCall.block("latest"));
     return new Served(response, isHead ? number(response) : OptionalLong.empty());
   }
 
