@@ -20,6 +20,7 @@ final class NewestState {
   private final RpcEndpoint endpoint;
   private final AtomicLong newestBlock = new AtomicLong();
   private final AtomicInteger refusals = new AtomicInteger();
+  private volatile boolean hasServedBatch;
 
   /** A response, and the height of the backend that has served it, if that is known. */
   private record Served(RpcResponse response, OptionalLong height) {}
@@ -51,18 +52,31 @@ final class NewestState {
 
   private Served serve(RpcCall call) throws EndpointFaultException {
     if (needsHeight(call)) {
-      List<RpcResponse> both = endpoint.trySendAfterHeight(List.of(call));
+      List<RpcResponse> both = trySendAfterHeight(call);
       if (both.isEmpty()) {
         RpcResponse alone = endpoint.send(call);
         refusals.incrementAndGet();
         return new Served(alone, OptionalLong.empty());
       }
       refusals.set(0);
+      hasServedBatch = true;
       return new Served(both.getLast().withMissingStateAsError(call), number(both.getFirst()));
     }
     RpcResponse response = endpoint.send(call);
     boolean isHead = call.equals(RpcCall.blockNumber()) || call.equals(RpcCall.block("latest"));
     return new Served(response, isHead ? number(response) : OptionalLong.empty());
+  }
+
+  /** A server that knows no batches may refuse one in any way, even by closing the connection. */
+  private List<RpcResponse> trySendAfterHeight(RpcCall call) throws EndpointFaultException {
+    try {
+      return endpoint.trySendAfterHeight(List.of(call));
+    } catch (EndpointFaultException fault) {
+      if (hasServedBatch) {
+        throw fault;
+      }
+      return List.of();
+    }
   }
 
   private boolean needsHeight(RpcCall call) {
