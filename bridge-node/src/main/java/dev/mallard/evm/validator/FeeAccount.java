@@ -3,12 +3,14 @@ package dev.mallard.evm.validator;
 import static dev.mallard.chain.evm.ContractsFeature.DELIVERY_FEES;
 import static dev.mallard.evm.client.ContractViews.callView;
 
+import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ContractState;
 import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.client.RefusedException;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.family.model.IoFuture;
@@ -31,9 +33,13 @@ public final class FeeAccount {
   /** The number of epochs that are read concurrently. */
   private static final int EPOCHS_AT_ONCE = 8;
 
+  /** The most epochs without fees that are read at one block, whose state may soon be pruned. */
+  private static final int EPOCHS_PER_BLOCK = 16 * EPOCHS_AT_ONCE;
+
   /** The maximum number of validators in a set, the Inbox's {@code VALIDATORS_MAX}. */
   private static final int VALIDATORS_MAX = 700;
 
+  private final DeployedChain remote;
   private final Inbox inbox;
   private final Outbox outbox;
   private final boolean paysDeliveries;
@@ -53,6 +59,7 @@ public final class FeeAccount {
    * @param localChain the chain that the key validates
    */
   public FeeAccount(DeployedChain remote, RsmId localChain, BridgeAddress key) throws IOException {
+    this.remote = remote;
     this.inbox = remote.inbox();
     this.outbox = remote.outbox();
     this.localChain = BigInteger.valueOf(localChain.value());
@@ -66,17 +73,32 @@ public final class FeeAccount {
    */
   public List<EpochFees> read(long first, long last) throws IOException {
     List<EpochFees> earned = new ArrayList<>();
+    ContractsVersion version = remote.version();
+    FeeAccount pinned = this;
+    int earnedAtPin = 0;
     for (long done = 0; done <= last - first; done += EPOCHS_AT_ONCE) {
+      // A read at a fixed block costs one call, and a read of the newest state two.
+      if (done % EPOCHS_PER_BLOCK == 0 || earned.size() > earnedAtPin) {
+        pinned = pinned.at(PinnedChain.newest(remote.file(), remote.chain(), version));
+        earnedAtPin = earned.size();
+      }
+      FeeAccount account = pinned;
       List<IoFuture<Optional<EpochFees>>> pending = new ArrayList<>();
       for (long i = done; i < done + EPOCHS_AT_ONCE && i <= last - first; i++) {
         long epoch = first + i;
-        pending.add(IoFuture.start(() -> read(epoch)));
+        pending.add(IoFuture.start(() -> account.read(epoch)));
       }
       for (IoFuture<Optional<EpochFees>> result : pending) {
         result.get().ifPresent(earned::add);
       }
     }
     return earned;
+  }
+
+  private FeeAccount at(PinnedChain block) throws IOException {
+    FeeAccount account = new FeeAccount(block, new RsmId(localChain.longValueExact()), key);
+    account.lastIndex = lastIndex;
+    return account;
   }
 
   private Optional<EpochFees> read(long number) throws IOException {
