@@ -75,6 +75,11 @@ final class Defenders {
       } else if (haveRun.add(runnerOf(step))) {
         run(step, others);
       }
+      if (step.action().equals("DISMISS")) {
+        // The status is healthy after this step, whose text leaves the pause to the guardian.
+        commands.run(
+            "resume --at " + step.chain() + " --evidence " + evidence, Account.GUARDIAN.key());
+      }
       others.play();
     }
   }
