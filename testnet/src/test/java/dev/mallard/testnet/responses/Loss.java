@@ -21,7 +21,7 @@ enum Loss implements ResponseChange {
   /**
    * geth (ethereum/go-ethereum#23569), Erigon (erigontech/erigon#2770), Besu (besu-eth/besu#6926).
    */
-  NULL("eth_(get.*|call)"),
+  NULL("eth_(get.*|call|gasPrice|maxPriorityFeePerGas)"),
   /** Erigon (erigontech/erigon#12850). */
   NO_RETURN_DATA("eth_call"),
   /** Erigon (erigontech/erigon#8887). */

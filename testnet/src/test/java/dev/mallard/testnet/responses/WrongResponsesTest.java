@@ -59,6 +59,7 @@ final class WrongResponsesTest {
               Hash.sha3String("setPaused(uint64,bool)").substring(0, 10)),
           new FixedLoss(
               "migrate", Loss.STALE, Hash.sha3String("balanceOf(address)").substring(0, 10)),
+          new FixedLoss("deploy", Loss.NULL, "eth_maxPriorityFeePerGas"),
           new FixedLoss("deploy", Loss.CRASHED_HANDLER, "eth_maxPriorityFeePerGas"),
           new FixedLoss("recover", Loss.STALE, "eth_blockNumber"),
           new FixedLoss(

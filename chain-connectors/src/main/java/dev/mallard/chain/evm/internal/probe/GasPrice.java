@@ -44,11 +44,7 @@ public record GasPrice(
   /** Reads the prices. It asks twice before it does without one that the endpoint should have. */
   public static GasPrice read(RpcEndpoint endpoint) throws EndpointFaultException {
     List<RpcResponse> responses = endpoint.send(calls());
-    boolean hasFailed =
-        responses.stream()
-            .anyMatch(
-                one -> one instanceof RpcResponse.Failure failure && !failure.isMethodMissing());
-    return read(hasFailed ? endpoint.send(calls()) : responses);
+    return read(responses.stream().anyMatch(GasPrice::isLost) ? endpoint.send(calls()) : responses);
   }
 
   /** Parses responses that begin with those to {@link #calls}. */
@@ -81,6 +77,13 @@ public record GasPrice(
   private static boolean mayBeMinimum(BigInteger price, BigInteger baseFee, BigInteger tip) {
     BigInteger nextBaseFeeMax = baseFee.add(baseFee.shiftRight(3).max(baseFee.min(BigInteger.ONE)));
     return price.compareTo(nextBaseFeeMax.add(tip)) > 0;
+  }
+
+  private static boolean isLost(RpcResponse response) {
+    return switch (response) {
+      case RpcResponse.Failure failure -> !failure.isMethodMissing();
+      case RpcResponse.Result result -> result.value().isNull();
+    };
   }
 
   private static Optional<BigInteger> quantity(RpcResponse response) throws EndpointFaultException {
