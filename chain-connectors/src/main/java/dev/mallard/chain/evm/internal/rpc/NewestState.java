@@ -14,7 +14,7 @@ final class NewestState {
   /** After this many lower responses in a row, the chain counts as having become shorter. */
   private static final int ATTEMPTS_MAX = 5;
 
-  /** After this many refused batches in a row, the state is read without the backend's height. */
+  /** An endpoint that has refused this many batches, and served none, gets no more. */
   private static final int REFUSALS_MAX = 2;
 
   private final RpcEndpoint endpoint;
@@ -33,7 +33,8 @@ final class NewestState {
   RpcResponse send(RpcCall call) throws EndpointFaultException {
     if (needsHeight(call) && newestBlock.get() == 0) {
       // The first response needs a height to be compared with.
-      number(endpoint.send(RpcCall.blockNumber())).ifPresent(newestBlock::set);
+      number(endpoint.send(RpcCall.blockNumber()))
+          .ifPresent(height -> newestBlock.accumulateAndGet(height, Math::max));
     }
     for (int attempt = 1; ; attempt++) {
       long known = newestBlock.get();
@@ -58,7 +59,6 @@ final class NewestState {
         refusals.incrementAndGet();
         return new Served(alone, OptionalLong.empty());
       }
-      refusals.set(0);
       hasServedBatch = true;
       return new Served(both.getLast().withMissingStateAsError(call), number(both.getFirst()));
     }
@@ -80,7 +80,7 @@ final class NewestState {
   }
 
   private boolean needsHeight(RpcCall call) {
-    return refusals.get() < REFUSALS_MAX
+    return (hasServedBatch || refusals.get() < REFUSALS_MAX)
         && RpcResponse.STATE_METHODS.contains(call.method())
         && call.params().contains("latest");
   }

@@ -25,10 +25,12 @@ final class Balances {
   BigInteger read(RpcEndpoint endpoint, BridgeAddress account, RpcResponse response)
       throws EndpointFaultException {
     BigInteger balance = response.object("the balance").asQuantity();
-    if (balance.signum() == 0 && emptyAccounts.add(account)) {
+    if (balance.signum() == 0 && !emptyAccounts.contains(account)) {
       balance = endpoint.send(call(account)).object("the balance").asQuantity();
     }
-    if (balance.signum() != 0) {
+    if (balance.signum() == 0) {
+      emptyAccounts.add(account);
+    } else {
       emptyAccounts.remove(account);
     }
     return balance;

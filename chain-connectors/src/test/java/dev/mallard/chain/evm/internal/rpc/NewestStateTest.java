@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 import org.web3j.protocol.Web3j;
 import tools.jackson.databind.JsonNode;
@@ -23,7 +24,7 @@ final class NewestStateTest {
   private final Queue<Integer> heights = new ConcurrentLinkedQueue<>();
 
   private final AtomicInteger refusedBatches = new AtomicInteger();
-  private volatile boolean takesBatches = true;
+  private volatile boolean takesBatches;
 
   @Test
   void aBackendThatLagsDoesNotShowAnOlderState() throws IOException {
@@ -39,17 +40,27 @@ final class NewestStateTest {
 
   @Test
   void anEndpointWithoutBatchesSoonGetsNone() throws IOException {
-    takesBatches = false;
     heights.addAll(List.of(7, 7, 8, 9, 10));
-    assertEquals(List.of(7, 8, 9, 10), readBalances(4));
+    assertEquals(List.of(7, 8, 9, 10), readBalances(4, _ -> false));
     assertEquals(2, refusedBatches.get());
   }
 
+  @Test
+  void aBriefOutageDoesNotEndTheCheck() throws IOException {
+    heights.addAll(List.of(7, 7, 7, 7, 6, 7));
+    assertEquals(List.of(7, 7, 7, 7), readBalances(4, read -> read == 0 || read == 3));
+  }
+
   private List<Integer> readBalances(int count) throws IOException {
+    return readBalances(count, _ -> true);
+  }
+
+  private List<Integer> readBalances(int count, IntPredicate hasBatches) throws IOException {
     List<Integer> balances = new ArrayList<>();
     try (StubHttpServer node = StubHttpServer.responding(this::respond)) {
       Web3j web3j = new EvmNode(URI.create(node.url())).web3j();
       for (int i = 0; i < count; i++) {
+        takesBatches = hasBatches.test(i);
         var response = web3j.ethGetBalance(BridgeAddress.ZERO.toHex(), () -> "latest").send();
         balances.add(response.getBalance().intValueExact());
       }
