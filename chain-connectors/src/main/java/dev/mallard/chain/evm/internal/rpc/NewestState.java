@@ -14,7 +14,7 @@ final class NewestState {
   /** After this many lower responses in a row, the chain counts as having become shorter. */
   private static final int ATTEMPTS_MAX = 5;
 
-  /** An endpoint that has refused this many batches, and served none, gets no more. */
+  /** Batching stops after this many refusals, unless the endpoint has served a batch before. */
   private static final int REFUSALS_MAX = 2;
 
   private final RpcEndpoint endpoint;
