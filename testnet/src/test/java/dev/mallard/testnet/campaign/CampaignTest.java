@@ -150,6 +150,11 @@ final class CampaignTest {
   }
 
   @Test
+  void aNodeBecomesReadyAfterAnotherHasMadeItsDeliveryOfTooLittleGas() {
+    requireClean(pinned(628, Part.NOISE, Part.MIN_PRICE, Part.MIN_GAS, Part.POOL, Part.SIGNER));
+  }
+
+  @Test
   void aRunIsRepeatable() {
     Schedule schedule =
         schedule(Cadence.PERIODIC, 2, 2, 1, fault(Part.NOISE, Mode.ERROR, 30, 20, 0));

@@ -16,6 +16,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * size, recipient or fee. Not thread-safe.
  */
 final class RecoveryProbe {
+  /** Covers a repricing such as EIP-7623, which made call data up to 2.5 times as expensive. */
+  private static final int GAS_FACTOR = 3;
+
   private final RpcPool pool;
   private final NonceQueue queue;
   private final BridgeAddress payer;
@@ -137,6 +140,11 @@ final class RecoveryProbe {
         queue
             .offerAgain(last.call().withGasAtMost(queue.gasMax()), last.nonce())
             .filter(sent -> blocksNextDelivery(sent.verdict(), last, needed.isPresent()));
+    boolean mayLackGas =
+        needed.isEmpty() && refusal.filter(it -> it.verdict() == SendVerdict.UNKNOWN).isPresent();
+    if (mayLackGas && isAcceptedWithMoreGas(last)) {
+      refusal = Optional.empty();
+    }
     if (refusal.isPresent()) {
       queue.health().onBroadcast(refusal.get());
       if (refusal.get().verdict().isTooLarge()) {
@@ -147,6 +155,20 @@ final class RecoveryProbe {
     }
     refused = Optional.empty();
     queue.health().onAccepted();
+  }
+
+  /**
+   * Offers a delivery that can no longer be simulated with much more gas. An error of unknown
+   * wording may mean that the chain now demands more, which the next delivery's estimate would
+   * meet.
+   */
+  private boolean isAcceptedWithMoreGas(Refused delivery) throws ChainUnavailableException {
+    long gas = Math.min(queue.gasMax(), GAS_FACTOR * delivery.call().gas());
+    return gas > delivery.call().gas()
+        && queue
+            .offerAgain(delivery.call().withGas(gas), delivery.nonce())
+            .filter(sent -> sent.verdict() == SendVerdict.ACCEPTED)
+            .isPresent();
   }
 
   /**

@@ -303,6 +303,22 @@ final class PoolRefusalsTest {
   }
 
   @Test
+  void aProbeWithoutAnEstimateTriesMoreGasAfterAnUnclearError() throws Exception {
+    List<BigInteger> limits = new ArrayList<>();
+    proxy.refuse(sent -> limits.add(sent.getGasLimit()), "out of gas quota");
+    assertTrue(problem().contains("out of gas quota"));
+    BigInteger minimum = limits.getLast().multiply(BigInteger.TWO);
+    proxy.inject((method, params, response) -> {
+      if (method.equals("eth_estimateGas") || method.equals("eth_call")) {
+        response.putObject("error").put("message", "execution reverted");
+      }
+    });
+    assertThrows(ChainUnavailableException.class, submitter::hasRecovered);
+    proxy.refuse(sent -> sent.getGasLimit().compareTo(minimum) < 0, "too little gas for data");
+    assertTrue(submitter.hasRecovered());
+  }
+
+  @Test
   void aProbeKeepsItsGasLimitIfTheSimulationRunsOutOfGas() throws Exception {
     List<BigInteger> limits = new ArrayList<>();
     proxy.refuse(sent -> limits.add(sent.getGasLimit()), "transaction type not supported");
