@@ -5,10 +5,10 @@ import dev.mallard.chain.evm.internal.probe.Besu;
 import dev.mallard.chain.evm.internal.probe.ChainProbe;
 import dev.mallard.chain.evm.internal.read.ContractsVersionQuery;
 import dev.mallard.chain.evm.internal.registry.QbftReader;
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.JsonRpcWire;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
-import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.chain.evm.internal.rpc.RpcRetry;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.chain.http.Throttle;
@@ -193,13 +193,21 @@ public final class EvmNode {
 
   /** Returns whether a contract is deployed at the address. */
   public boolean hasCode(BridgeAddress contract) throws IOException {
-    RpcResponse code = RpcRetry.send(endpoint, RpcCall.code(contract, "latest"));
-    return code.object("the code").asData().length > 0;
+    RpcCall call = RpcCall.code(contract, "latest");
+    return named(() -> RpcRetry.send(endpoint, call).object("the code").asData().length > 0);
   }
 
   /** Returns the version of the deployment that an Outbox belongs to. */
   public ContractsVersion contractsVersion(BridgeAddress outbox) throws IOException {
-    return ContractsVersionQuery.read(call -> RpcRetry.send(endpoint, call), outbox);
+    return named(() -> ContractsVersionQuery.read(call -> RpcRetry.send(endpoint, call), outbox));
+  }
+
+  private <T> T named(RpcRetry.Requests<T> requests) throws IOException {
+    try {
+      return requests.run();
+    } catch (EndpointFaultException fault) {
+      throw endpoint.named(fault);
+    }
   }
 
   /**

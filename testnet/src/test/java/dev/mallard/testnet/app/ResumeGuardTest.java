@@ -187,7 +187,7 @@ final class ResumeGuardTest {
     assertContains(TestCli.run(resume("--dry-run")), "no watcher's proofs were read", "--evidence");
 
     Path identity = Files.createDirectory(folder.resolve("watcher.json"));
-    assertRefused(resume("--evidence " + folder), identity + " cannot be read");
+    assertRefused(resume("--evidence " + folder), identity + " cannot be read", "Fix that error");
   }
 
   @Test

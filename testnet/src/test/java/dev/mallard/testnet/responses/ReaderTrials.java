@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -36,13 +38,16 @@ final class ReaderTrials {
   private static final Pattern OWN_FIGURE =
       Pattern.compile("(?<=about |it has |entries from )[.\\d]+|, before TIME|\\d+ blocks behind");
 
+  /** Those of them that are one value of the chain, and not computed from two responses. */
+  private static final Pattern PLAIN_FIGURE = Pattern.compile("(it has|entries from) [.\\d]+");
+
   private static final int SHOWN_LINES_MAX = 6;
 
   private final Interrupter proxies;
   private final CachingResponder chains;
   private final Map<ObservedChain, Long> earlierHeads;
   private final Callable<String> reader;
-  private final boolean isExact;
+  private final Predicate<Trial> isRecoverable;
   private final Run clean;
   private final Map<ObservedChain, String> earlierOutputs = new HashMap<>();
 
@@ -53,17 +58,16 @@ final class ReaderTrials {
    * Runs the reader without a change.
    *
    * @param earlierHeads the block of each chain at which a stale backend stands
-   * @param isExact whether the reader retries, and so must reach the same result unless its
-   *     finalized block is stale
+   * @param isRecoverable tells the losses after which the reader must still reach the same result
    */
   ReaderTrials(
       Interrupter proxies,
       Map<ObservedChain, Long> earlierHeads,
       Callable<String> reader,
-      boolean isExact)
+      Predicate<Trial> isRecoverable)
       throws Exception {
     this.proxies = proxies;
-    this.isExact = isExact;
+    this.isRecoverable = isRecoverable;
     this.chains = new CachingResponder(proxies, earlierHeads);
     this.earlierHeads = earlierHeads;
     this.reader = () -> TIME.matcher(reader.call()).replaceAll("TIME");
@@ -123,11 +127,8 @@ final class ReaderTrials {
     if (difference.isEmpty() || trial.change().keepsMeaning()) {
       return difference;
     }
-    // An idle follower reads the finalized block again only when a new block arrives.
-    boolean hasStaleFinality =
-        trial.change().isStale() && trial.call().params().contains("finalized");
     boolean isAcceptable =
-        (!isExact || hasStaleFinality)
+        !isRecoverable.test(trial)
             && !STACK_TRACE.matcher(run.text()).find()
             && isExcused(trial, run.text());
     if (isAcceptable) {
@@ -159,6 +160,12 @@ final class ReaderTrials {
     if (missing(shown, now).anyMatch(line -> line.contains(Readers.VERDICT))) {
       return false;
     }
+    if (isStale) {
+      List<String> known = plainFigures(clean.text() + "\n" + earlierOutput(chain, trial.change()));
+      if (!known.containsAll(plainFigures(text))) {
+        return false;
+      }
+    }
     if (newLines(text).anyMatch(line -> line.contains(endpoint))) {
       return added.stream()
           .allMatch(line -> line.contains(endpoint) || AFTER_ERROR.matcher(line).matches());
@@ -167,6 +174,10 @@ final class ReaderTrials {
         && added.isEmpty()
         && missing(now, shown).noneMatch(earlier.lines().toList()::contains)
         && (newLines(text).findAny().isPresent() || text.equals(earlier));
+  }
+
+  private static List<String> plainFigures(String text) {
+    return PLAIN_FIGURE.matcher(text).results().map(MatchResult::group).toList();
   }
 
   private String earlierOutput(ObservedChain chain, ResponseChange stale) throws Exception {

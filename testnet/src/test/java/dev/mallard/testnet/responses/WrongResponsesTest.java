@@ -49,6 +49,7 @@ final class WrongResponsesTest {
           new FixedLoss(
               "audit", Loss.NO_LOGS, EventEncoder.encode(TokenBridge.BRIDGEDREGISTERED_EVENT)),
           new FixedLoss("check", Loss.NO_RETURN_DATA, Hash.sha3String("inbox()").substring(0, 10)),
+          new FixedLoss("check", Loss.NO_RETURN_DATA, Hash.sha3String("epoch()").substring(0, 10)),
           new FixedLoss("check", Loss.ZERO_BALANCE, ""),
           new FixedLoss("probe", Loss.CRASHED_HANDLER, "eth_getLogs"),
           new FixedLoss("message", Loss.RECEIPT_WITHOUT_GAS, ""),
@@ -215,16 +216,29 @@ final class WrongResponsesTest {
     }
   }
 
+  /** Returns whether even an error that names the endpoint would be a wrong result. */
+  private static boolean isRecoverable(String reader, Trial trial) {
+    boolean isStale = trial.change().isStale();
+    return switch (reader) {
+      // An idle follower reads the finalized block again only when a new block arrives.
+      case "run" -> !(isStale && trial.call().params().contains("finalized"));
+      // A failed check advises a change of the configuration.
+      case "check" -> !isStale && trial.call().is("eth_call");
+      default -> false;
+    };
+  }
+
   private void examine(String line, boolean isFailing, Callable<String> reader) throws Exception {
     unexamined.removeIf(name -> (line + " ").startsWith(name + " "));
     if (!READERS.matcher(line).lookingAt()) {
       return;
     }
-    ReaderTrials trials = new ReaderTrials(proxies, earlierHeads, reader, line.equals("run"));
+    String name = line.split(" ", -1)[0];
+    ReaderTrials trials =
+        new ReaderTrials(proxies, earlierHeads, reader, trial -> isRecoverable(name, trial));
     String clean = line + "\n" + trials.clean().text();
     assertFalse(trials.clean().responses().isEmpty(), clean);
     assertEquals(isFailing, clean.contains(Readers.FAILED), clean);
-    String name = line.split(" ", -1)[0];
     List<Trial> chosen = selection.apply(name, trials.all());
     String shown = line.replace(folder.toString(), ".");
     List<String> found = trials.problems(chosen);

@@ -14,6 +14,7 @@ import dev.mallard.family.model.Finding.Code;
 import dev.mallard.family.model.traits.FamilyTexts;
 import dev.mallard.family.model.validator.KeyStatus;
 import dev.mallard.keys.BridgeSigner;
+import dev.mallard.limit.ReadLimit;
 import dev.mallard.net.PeerProbe;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Registry;
@@ -74,14 +75,7 @@ final class LiveCheck {
    */
   List<CheckRow> beforeJoining(BridgeAddress key, List<ChainDescriptor> files, BigInteger fundWei) {
     Optional<Registry> _ = localRegistry();
-    rows.addAll(
-        new InboxChecks(
-                config,
-                dependencies,
-                stage,
-                ConfiguredChains.currency(config.chain(), files),
-                fundWei)
-            .run(Optional.of(key)));
+    rows.addAll(inbox(Optional.of(key), files, fundWei));
     rows.addAll(new RemoteChecks(config, files, stage, chains).run());
     for (NodeConfig.Remote remote : config.remotes()) {
       Optional<Registry> _ =
@@ -103,14 +97,7 @@ final class LiveCheck {
     if (local.isPresent() && key.isPresent()) {
       rows.add(membership(local.get(), key.get().address(), files));
     }
-    rows.addAll(
-        new InboxChecks(
-                config,
-                dependencies,
-                stage,
-                ConfiguredChains.currency(config.chain(), files),
-                BigInteger.ZERO)
-            .run(key.map(BridgeSigner::address)));
+    rows.addAll(inbox(key.map(BridgeSigner::address), files, BigInteger.ZERO));
     rows.addAll(new RemoteChecks(config, files, stage, chains).run());
     if (local.isPresent() && key.isPresent() && config.net().protection().isEncrypted()) {
       // Peers are checked only if connections are encrypted, because PeerProbe supports only TLS.
@@ -119,6 +106,27 @@ final class LiveCheck {
     }
     rows.addAll(runningNode());
     return rows;
+  }
+
+  private List<CheckRow> inbox(
+      Optional<BridgeAddress> key, List<ChainDescriptor> files, BigInteger fundWei) {
+    InboxChecks checks =
+        new InboxChecks(
+            config, dependencies, stage, ConfiguredChains.currency(config.chain(), files), fundWei);
+    List<CheckRow> first = checks.run(key);
+    return first.stream().anyMatch(CheckRow::fails) ? checks.run(key) : first;
+  }
+
+  /**
+   * Repeats a failed read once. A node's connector does not, because it reads again in its next
+   * poll.
+   */
+  private static Registry confirmingFailure(ReadLimit.Read<Registry> read) throws IOException {
+    try {
+      return read.run();
+    } catch (IOException _) {
+      return read.run();
+    }
   }
 
   private Optional<BridgeSigner> bridgeKey() {
@@ -236,7 +244,7 @@ final class LiveCheck {
 
   private Optional<Registry> localRegistry() {
     try {
-      Registry registry = dependencies.localRegistry(config);
+      Registry registry = confirmingFailure(() -> dependencies.localRegistry(config));
       rows.add(
           CheckRow.ok(
               Code.REGISTRY,
@@ -294,7 +302,8 @@ final class LiveCheck {
   private Optional<Registry> remoteRegistry(
       NodeConfig.Remote remote, NodeConfig.RemoteRegistry registry) {
     try {
-      return Optional.of(dependencies.remoteRegistry(remote.id(), registry));
+      return Optional.of(
+          confirmingFailure(() -> dependencies.remoteRegistry(remote.id(), registry)));
     } catch (IOException unreadable) {
       CheckRow row =
           stage.awaitsEpoch(remote.id(), unreadable)

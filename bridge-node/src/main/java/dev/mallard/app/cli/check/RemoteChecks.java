@@ -58,7 +58,13 @@ final class RemoteChecks {
                     "correct its [[remote]] or its chain file")
                 .about(remote.id()));
       } catch (IOException unknown) {
-        notCompared(remote, String.valueOf(unknown.getMessage()), CHAIN_FILES_REMEDY);
+        boolean hasFiles =
+            ChainDescriptor.find(files, remote.id()).isPresent()
+                && ChainDescriptor.find(files, config.chain().id()).isPresent();
+        notCompared(
+            remote,
+            String.valueOf(unknown.getMessage()),
+            hasFiles ? "check again when the RPCs of both chains respond" : CHAIN_FILES_REMEDY);
       }
     }
     return List.copyOf(rows);

@@ -54,12 +54,14 @@ final class ResumeGuard extends CommandSupport {
       Deployment chain, RsmId remote, List<Part> parts, List<ChainDescriptor> files) {
     Optional<ChainDescriptor> file = ChainDescriptor.find(files, remote);
     Optional<Problem> found;
+    boolean isChecked = true;
     try {
       found =
           freesPayouts(chain, remote, parts) ? find(chain, remote, parts, files) : Optional.empty();
     } catch (IOException failure) {
       String check = "the check for a forgery from " + chainLabel(remote) + " on " + chain.label();
       found = Optional.of(new Problem(remote, check + " failed: " + failure.getMessage()));
+      isChecked = false;
     }
     if (found.isEmpty()) {
       return Optional.empty();
@@ -76,8 +78,9 @@ final class ResumeGuard extends CommandSupport {
         hasRecovery
             ? "`mallard recover status --from " + problem.forgers() + "`"
             : "\"After a forgery\" in docs/operate/ALGORAND.md";
+    String remedy = isChecked ? "Follow " + runbook : "Fix that error and repeat the command";
     return Optional.of(
-        ("not resumed, because " + problem.text() + "\nFollow " + runbook)
+        ("not resumed, because " + problem.text() + "\n" + remedy)
             + (". To resume anyway and risk the escrow, add " + OVERRIDE + "."));
   }
 

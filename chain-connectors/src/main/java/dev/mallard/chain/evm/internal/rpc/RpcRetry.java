@@ -40,7 +40,8 @@ public final class RpcRetry {
 
   static RpcResponse send(RpcCall call, Requests<RpcResponse> request)
       throws EndpointFaultException {
-    return confirmed(call, () -> run(request, RpcRetry::isTransient), RpcRetry::isTransient);
+    Predicate<RpcResponse> isRetried = it -> isTransient(it) || lacksNumberedState(call, it);
+    return confirmed(call, () -> run(request, isRetried), isRetried);
   }
 
   /** Like {@link #send}, but without pauses, for a call that many endpoints always refuse. */
@@ -123,6 +124,19 @@ public final class RpcRetry {
           Duration.ofNanos(Backoff.delay(BACKOFF_MIN.toNanos(), retry)));
     }
     return requests.run();
+  }
+
+  /**
+   * Returns whether a backend lacks the block at which a command reads the state. Another backend
+   * has named that block, so this one may only be lagging.
+   */
+  private static boolean lacksNumberedState(RpcCall call, RpcResponse response) {
+    return RpcResponse.STATE_METHODS.contains(call.method())
+        && call.params().getLast() instanceof String block
+        && block.startsWith("0x")
+        && response instanceof RpcResponse.Failure failure
+        && !failure.isRevert()
+        && failure.fault() instanceof EndpointFaultException.BlockUnknown;
   }
 
   /**

@@ -1,13 +1,18 @@
 package dev.mallard.chain.evm.internal.rpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.net.URI;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.web3j.protocol.Web3j;
@@ -53,5 +58,33 @@ final class RpcRetryTest {
       number = null;
     }
     assertEquals(expected, number);
+  }
+
+  @Test
+  void aReadOfANumberedBlockWaitsForALaggingBackend() throws IOException {
+    AtomicInteger requests = new AtomicInteger();
+    String error = "{\"id\":0,\"error\":{\"code\":-32000,\"message\":\"header not found\"}}";
+    try (StubHttpServer node =
+        StubHttpServer.responding(
+            _ -> requests.incrementAndGet() <= 3 ? error : "{\"id\":0,\"result\":\"0x7\"}")) {
+      Web3j web3j = new EvmNode(URI.create(node.url())).web3j();
+      assertEquals(
+          "0x7", web3j.ethGetBalance(BridgeAddress.ZERO.toHex(), () -> "0x9").send().getResult());
+      web3j.shutdown();
+    }
+  }
+
+  @Test
+  void malformedCodeNamesTheEndpoint() throws IOException {
+    try (StubHttpServer server = StubHttpServer.responding(_ -> "{\"id\":0,\"result\":true}")) {
+      EvmNode node = new EvmNode(URI.create(server.url()));
+      for (Executable read :
+          List.<Executable>of(
+              () -> node.hasCode(BridgeAddress.ZERO),
+              () -> node.contractsVersion(BridgeAddress.ZERO))) {
+        String message = assertThrows(IOException.class, read).getMessage();
+        assertTrue(message.startsWith(node.name()), message);
+      }
+    }
   }
 }
