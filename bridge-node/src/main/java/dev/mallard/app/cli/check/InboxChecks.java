@@ -12,6 +12,7 @@ import dev.mallard.family.Families;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.model.Finding.Code;
 import dev.mallard.family.model.traits.FamilyTexts;
+import dev.mallard.limit.ReadLimit;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -42,8 +43,7 @@ record InboxChecks(
     try (ChainConnector chain = dependencies.connect(config)) {
       if (key.isPresent()) {
         int chains = Math.max(1, config.remotes().size());
-        chain
-            .funds(key.get(), chains)
+        confirmingFailure(() -> chain.funds(key.get(), chains))
             .ifPresent(funds -> rows.add(checkBalance(funds, chain.payee(funds.account()))));
       }
       for (NodeConfig.Remote remote : config.remotes()) {
@@ -63,13 +63,16 @@ record InboxChecks(
     List<CheckRow> rows = new ArrayList<>();
     boolean areAddressesChecked = false;
     try {
-      for (Mistake error : chain.mistakes(incoming.reverse())) {
+      for (Mistake error : confirmingFailure(() -> chain.mistakes(incoming.reverse()))) {
         rows.add(
             CheckRow.fail(
                 Code.CHAIN_SETTING, "chain." + error.key(), error.value(), error.remedy()));
       }
       areAddressesChecked = true;
-      InboxState state = chain.inbox(incoming, chain.heads().finalized().ref());
+      InboxState state =
+          confirmingFailure(() -> chain.inbox(incoming, chain.heads().finalized().ref()));
+      int validators =
+          confirmingFailure(() -> chain.remoteStakeTable(source, state.epoch())).size();
       rows.add(
           CheckRow.ok(
               Code.INBOX,
@@ -77,7 +80,7 @@ record InboxChecks(
               String.format(
                   Locale.ROOT,
                   "the Inbox knows its %s of epoch %d, and has accepted %s",
-                  Plural.of(chain.remoteStakeTable(source, state.epoch()).size(), "validator"),
+                  Plural.of(validators, "validator"),
                   state.epoch().number(),
                   Plural.of(state.count(), "message"))));
     } catch (IOException unknown) {
@@ -102,6 +105,18 @@ record InboxChecks(
                       + " administrators have run `mallard connect`"));
     }
     return rows;
+  }
+
+  /**
+   * Repeats a failed read once. A node's connector does not, because it reads again in its next
+   * poll.
+   */
+  static <T> T confirmingFailure(ReadLimit.Read<T> read) throws IOException {
+    try {
+      return read.run();
+    } catch (IOException _) {
+      return read.run();
+    }
   }
 
   /** Returns whether the Inbox has a new stream at a block that is not final yet. */

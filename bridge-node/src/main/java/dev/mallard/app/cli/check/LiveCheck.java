@@ -14,7 +14,6 @@ import dev.mallard.family.model.Finding.Code;
 import dev.mallard.family.model.traits.FamilyTexts;
 import dev.mallard.family.model.validator.KeyStatus;
 import dev.mallard.keys.BridgeSigner;
-import dev.mallard.limit.ReadLimit;
 import dev.mallard.net.PeerProbe;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Registry;
@@ -110,23 +109,9 @@ final class LiveCheck {
 
   private List<CheckRow> inbox(
       Optional<BridgeAddress> key, List<ChainDescriptor> files, BigInteger fundWei) {
-    InboxChecks checks =
-        new InboxChecks(
-            config, dependencies, stage, ConfiguredChains.currency(config.chain(), files), fundWei);
-    List<CheckRow> first = checks.run(key);
-    return first.stream().anyMatch(CheckRow::fails) ? checks.run(key) : first;
-  }
-
-  /**
-   * Repeats a failed read once. A node's connector does not, because it reads again in its next
-   * poll.
-   */
-  private static Registry confirmingFailure(ReadLimit.Read<Registry> read) throws IOException {
-    try {
-      return read.run();
-    } catch (IOException _) {
-      return read.run();
-    }
+    return new InboxChecks(
+            config, dependencies, stage, ConfiguredChains.currency(config.chain(), files), fundWei)
+        .run(key);
   }
 
   private Optional<BridgeSigner> bridgeKey() {
@@ -244,7 +229,7 @@ final class LiveCheck {
 
   private Optional<Registry> localRegistry() {
     try {
-      Registry registry = confirmingFailure(() -> dependencies.localRegistry(config));
+      Registry registry = InboxChecks.confirmingFailure(() -> dependencies.localRegistry(config));
       rows.add(
           CheckRow.ok(
               Code.REGISTRY,
@@ -303,7 +288,7 @@ final class LiveCheck {
       NodeConfig.Remote remote, NodeConfig.RemoteRegistry registry) {
     try {
       return Optional.of(
-          confirmingFailure(() -> dependencies.remoteRegistry(remote.id(), registry)));
+          InboxChecks.confirmingFailure(() -> dependencies.remoteRegistry(remote.id(), registry)));
     } catch (IOException unreadable) {
       CheckRow row =
           stage.awaitsEpoch(remote.id(), unreadable)

@@ -64,7 +64,9 @@ final class RemoteChecks {
         notCompared(
             remote,
             String.valueOf(unknown.getMessage()),
-            hasFiles ? "check again when the RPCs of both chains respond" : CHAIN_FILES_REMEDY);
+            hasFiles
+                ? "check again when both chains' RPCs respond, or correct rpc in the chain file"
+                : CHAIN_FILES_REMEDY);
       }
     }
     return List.copyOf(rows);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -21,6 +22,10 @@ public final class RpcRetry {
 
   /** The maximum number of retries, whose pauses add up to 3.1 seconds. */
   private static final int RETRIES_MAX = 5;
+
+  /** Matches the errors for a state that is too old, for which no wait helps. */
+  private static final Pattern OLD_STATE =
+      Pattern.compile("(?i)pruned|missing trie node|historical state");
 
   private RpcRetry() {}
 
@@ -136,6 +141,7 @@ public final class RpcRetry {
         && block.startsWith("0x")
         && response instanceof RpcResponse.Failure failure
         && !failure.isRevert()
+        && !OLD_STATE.matcher(failure.message()).find()
         && failure.fault() instanceof EndpointFaultException.BlockUnknown;
   }
 

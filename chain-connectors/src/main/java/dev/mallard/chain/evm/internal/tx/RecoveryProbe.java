@@ -163,12 +163,18 @@ final class RecoveryProbe {
    * meet.
    */
   private boolean isAcceptedWithMoreGas(Refused delivery) throws ChainUnavailableException {
-    long gas = Math.min(queue.gasMax(), GAS_FACTOR * delivery.call().gas());
-    return gas > delivery.call().gas()
-        && queue
-            .offerAgain(delivery.call().withGas(gas), delivery.nonce())
-            .filter(sent -> sent.verdict() == SendVerdict.ACCEPTED)
-            .isPresent();
+    long gas = delivery.call().gas();
+    long most = Math.min(queue.gasMax(), GAS_FACTOR * gas);
+    for (long extra = most - gas; extra > gas / 8; extra /= 2) {
+      Optional<SendVerdict> verdict =
+          queue
+              .offerAgain(delivery.call().withGas(gas + extra), delivery.nonce())
+              .map(TransactionSender.Broadcast::verdict);
+      if (verdict.filter(it -> it.isTooLarge() || it == SendVerdict.CANNOT_PAY).isEmpty()) {
+        return verdict.equals(Optional.of(SendVerdict.ACCEPTED));
+      }
+    }
+    return false;
   }
 
   /**

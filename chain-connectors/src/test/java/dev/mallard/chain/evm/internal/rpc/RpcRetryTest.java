@@ -60,16 +60,19 @@ final class RpcRetryTest {
     assertEquals(expected, number);
   }
 
-  @Test
-  void aReadOfANumberedBlockWaitsForALaggingBackend() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"header not found, 0x7", "missing trie node, "})
+  void aReadOfANumberedBlockWaitsOnlyForALaggingBackend(String message, String expected)
+      throws IOException {
     AtomicInteger requests = new AtomicInteger();
-    String error = "{\"id\":0,\"error\":{\"code\":-32000,\"message\":\"header not found\"}}";
+    String error = "{\"id\":0,\"error\":{\"code\":-32000,\"message\":\"" + message + "\"}}";
     try (StubHttpServer node =
         StubHttpServer.responding(
             _ -> requests.incrementAndGet() <= 3 ? error : "{\"id\":0,\"result\":\"0x7\"}")) {
       Web3j web3j = new EvmNode(URI.create(node.url())).web3j();
       assertEquals(
-          "0x7", web3j.ethGetBalance(BridgeAddress.ZERO.toHex(), () -> "0x9").send().getResult());
+          expected,
+          web3j.ethGetBalance(BridgeAddress.ZERO.toHex(), () -> "0x9").send().getResult());
       web3j.shutdown();
     }
   }

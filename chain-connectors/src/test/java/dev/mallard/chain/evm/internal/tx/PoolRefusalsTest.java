@@ -302,20 +302,32 @@ final class PoolRefusalsTest {
     assertTrue(submitter.hasRecovered());
   }
 
-  @Test
-  void aProbeWithoutAnEstimateTriesMoreGasAfterAnUnclearError() throws Exception {
+  @ParameterizedTest
+  @ValueSource(ints = {2, 100})
+  void aProbeWithoutAnEstimateTriesMoreGasAfterAnUnclearError(int factorMax) throws Exception {
     List<BigInteger> limits = new ArrayList<>();
     proxy.refuse(sent -> limits.add(sent.getGasLimit()), "out of gas quota");
     assertTrue(problem().contains("out of gas quota"));
-    BigInteger minimum = limits.getLast().multiply(BigInteger.TWO);
+    long refused = limits.getLast().longValueExact();
     proxy.inject((method, params, response) -> {
       if (method.equals("eth_estimateGas") || method.equals("eth_call")) {
         response.putObject("error").put("message", "execution reverted");
       }
     });
     assertThrows(ChainUnavailableException.class, submitter::hasRecovered);
-    proxy.refuse(sent -> sent.getGasLimit().compareTo(minimum) < 0, "too little gas for data");
+    acceptGasBetween(refused * 5 / 4, refused * factorMax, "");
     assertTrue(submitter.hasRecovered());
+  }
+
+  private void acceptGasBetween(long min, long max, String refusal) {
+    proxy.refuse(
+        sent -> {
+          long gas = sent.getGasLimit().longValueExact();
+          acceptGasBetween(
+              min, max, gas < min ? "too little gas for data" : "exceeds block gas limit");
+          return gas < min || gas > max;
+        },
+        refusal);
   }
 
   @Test
