@@ -3,6 +3,7 @@ package dev.mallard.node;
 import dev.mallard.keys.SigningDomain;
 import dev.mallard.node.thread.ThreadWorkers;
 import dev.mallard.replica.BridgeReplica;
+import dev.mallard.replica.RemoteStatusQuery;
 import dev.mallard.replica.stream.Topology;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
@@ -17,7 +18,11 @@ import dev.mallard.stake.StreamId;
  * @param delivery the worker that submits the remote chain's bundles to the local chain
  */
 record ChainLink(
-    Topology topology, SigningDomain inbox, BridgeReplica replica, ThreadWorkers delivery)
+    Topology topology,
+    SigningDomain inbox,
+    BridgeReplica replica,
+    RemoteStatusQuery remoteStatus,
+    ThreadWorkers delivery)
     implements AutoCloseable {
   RsmId remoteChain() {
     return validators().rsm();

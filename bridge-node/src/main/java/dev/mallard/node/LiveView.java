@@ -279,7 +279,7 @@ final class LiveView implements NodeView {
   public PeerReports peerReports(MessageRecord message) {
     MessageId id = new MessageId(message.stream(), message.index());
     return link(message.stream())
-        .map(served -> served.replica().remoteStatus())
+        .map(ChainLink::remoteStatus)
         .map(query ->
             new PeerReports(
                 query.isUnanswered(id),

@@ -11,6 +11,7 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.family.ConfiguredChains;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.guide.BridgeGuide;
+import dev.mallard.host.MemoryBudget;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.keys.SignatureScheme;
 import dev.mallard.keys.SignatureSchemes;

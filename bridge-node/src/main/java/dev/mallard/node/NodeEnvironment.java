@@ -2,18 +2,17 @@ package dev.mallard.node;
 
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.host.NetworkHooks;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.keys.SignatureScheme;
-import dev.mallard.net.PeerTransport;
 import dev.mallard.store.kv.RecordStore;
-import io.netty.channel.Channel;
 import java.io.IOException;
 
 /**
  * The external dependencies of a node. The defaults follow the configuration; test networks and
  * benchmarks override single methods to replace or observe a dependency.
  */
-public interface NodeEnvironment {
+public interface NodeEnvironment extends NetworkHooks {
   /** Opens the bridge key. */
   default BridgeSigner key(NodeConfig config, SignatureScheme scheme) throws IOException {
     return config.identity().key().open(scheme);
@@ -30,16 +29,5 @@ public interface NodeEnvironment {
    */
   default RecordStore journalDisk(RecordStore disk) {
     return disk;
-  }
-
-  /**
-   * Called with every new peer socket before any message is sent on it. Test networks use it to
-   * simulate partitions.
-   */
-  default void onPeerSocket(Channel socket) {}
-
-  /** Returns the transport through which the streams send, which may wrap the given network. */
-  default PeerTransport transport(PeerTransport network) {
-    return network;
   }
 }

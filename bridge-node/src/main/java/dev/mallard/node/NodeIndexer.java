@@ -15,6 +15,7 @@ import dev.mallard.index.entries.IndexedHistory;
 import dev.mallard.index.entries.MissingEntries;
 import dev.mallard.node.health.NodeClock;
 import dev.mallard.replica.BridgeReplica;
+import dev.mallard.replica.RemoteStatusQuery;
 import dev.mallard.replica.source.SourceStream;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -81,7 +82,8 @@ final class NodeIndexer implements AutoCloseable {
   }
 
   /** Starts indexing a replica's streams. The caller connects the result to the follower. */
-  LinkIndex add(BridgeReplica replica, FinalizedState.Origin origin) throws StoreException {
+  LinkIndex add(BridgeReplica replica, RemoteStatusQuery remoteStatus, FinalizedState.Origin origin)
+      throws StoreException {
     StreamId incoming = replica.destination().stream();
     LinkIndex.Setup setup =
         new LinkIndex.Setup(
@@ -101,8 +103,8 @@ final class NodeIndexer implements AutoCloseable {
         new LinkIndex(
             setup, chain.history().map(past -> new LinkIndex.PastChain(past, outgoing)), others);
     links.put(incoming.source(), link);
-    replica.remoteStatus().useHistory(new IndexedHistory(() -> new IndexStatus(link.status())));
-    replica.remoteStatus().setAnsweredBytesMax(setup.capabilities().answeredBytesMax());
+    remoteStatus.useHistory(new IndexedHistory(() -> new IndexStatus(link.status())));
+    remoteStatus.setAnsweredBytesMax(setup.capabilities().answeredBytesMax());
     backfill.add(link);
     return link;
   }

@@ -1,6 +1,5 @@
 package dev.mallard.node;
 
-import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.certify.Routing;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
@@ -8,26 +7,24 @@ import dev.mallard.chain.ValidatorList;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.deliver.DeliveryLimits;
 import dev.mallard.follow.UnfinalFollower;
+import dev.mallard.host.MemoryBudget;
+import dev.mallard.host.ReplicaHost;
 import dev.mallard.keys.BridgeSigner;
-import dev.mallard.keys.PlaceholderSigner;
 import dev.mallard.keys.SignatureScheme;
 import dev.mallard.keys.SigningDomain;
 import dev.mallard.net.PeerNetwork;
 import dev.mallard.net.PeerNetworkOptions;
-import dev.mallard.net.PeerTransport;
 import dev.mallard.node.health.ChainMonitor;
 import dev.mallard.node.health.ChainStatus;
 import dev.mallard.node.health.LedgerLinkWatch;
 import dev.mallard.node.health.NodeClock;
 import dev.mallard.node.thread.FollowerThread;
-import dev.mallard.node.thread.LoopLimits;
-import dev.mallard.node.thread.ThreadLoop;
 import dev.mallard.node.thread.ThreadWorkers;
 import dev.mallard.node.watchdog.Watchdog;
 import dev.mallard.replica.BridgeReplica;
-import dev.mallard.replica.PeerRouter;
+import dev.mallard.replica.RemoteStatusQuery;
+import dev.mallard.replica.port.DeliveryPort;
 import dev.mallard.replica.port.ReplicaPorts;
-import dev.mallard.replica.port.StreamMemory;
 import dev.mallard.replica.stream.ReplicaValues;
 import dev.mallard.replica.stream.Topology;
 import dev.mallard.stake.BelievedTable;
@@ -40,6 +37,7 @@ import dev.mallard.stake.registry.Registry;
 import dev.mallard.status.IndexStatus;
 import dev.mallard.status.NodeStatus.Health;
 import dev.mallard.store.BridgeStore;
+import dev.mallard.store.index.IndexObserver;
 import dev.mallard.store.index.MessageRecord;
 import dev.mallard.store.journal.FinalizedState;
 import dev.mallard.store.kv.StoreException;
@@ -65,43 +63,14 @@ final class RunningNode implements AutoCloseable {
   private static final int DELIVERY_ENTRIES_MAX = 128;
 
   /**
-   * The maximum number of peer messages that wait for an event loop. Further messages are dropped,
-   * which is safe because the protocol resends them.
-   */
-  private static final int OFFERED_MAX = 16_384;
-
-  /**
-   * The queue limit of the workers. Above it, peers' acks and attestations are dropped, and the
-   * peers repeat them. Bundles are still accepted, because the windows bound their number.
-   */
-  private static final int WORK_MAX = 8_192;
-
-  private static final int WORKER_THREADS = 2;
-
-  /**
-   * The size of the signing pool. Full load needs about 30 signatures per second, and a remote
-   * signer may take 0.1 s for each.
-   */
-  private static final int SIGNING_THREADS = 4;
-
-  /**
-   * The queue limit of the signing pool. Above it, acks are dropped, and later acks supersede them.
-   * Attestations are still accepted, because the windows bound their number.
-   */
-  private static final int SIGNING_MAX = 1_024;
-
-  /**
    * The queue limit of a delivery worker. It is small because a stream has only one submission in
    * flight at a time.
    */
   private static final int DELIVERY_WORK_MAX = 4;
 
-  private static final int IDLE_TICK_MILLIS_MAX = 1_000;
-
   private final NodeConfig config;
   private final StakeTable validators;
   private final BridgeSigner key;
-  private final SignatureScheme scheme;
   private final ChainConnector chain;
 
   /** The connector as the follower uses it, under the watchdog. */
@@ -110,9 +79,6 @@ final class RunningNode implements AutoCloseable {
   private final Watchdog watchdog;
   private final BridgeStore store;
   private final ChainStatus chainStatus;
-  private final StreamMemory memory;
-  private final ThreadWorkers workers = new ThreadWorkers("worker", WORKER_THREADS, WORK_MAX);
-  private final ThreadWorkers signing = new ThreadWorkers("signer", SIGNING_THREADS, SIGNING_MAX);
 
   /**
    * The worker that reads unfinalized blocks, so that the REST API can show messages before they
@@ -126,9 +92,8 @@ final class RunningNode implements AutoCloseable {
 
   private final NodeIndexer indexer;
   private final UnfinalFollower unfinal;
+  private final ReplicaHost host;
   private final PeerNetwork network;
-  private final PeerTransport transport;
-  private final PeerRouter router;
   private final ChainMonitor monitor;
   private final FollowerThread followerThread;
   private final List<ChainLink> links = new CopyOnWriteArrayList<>();
@@ -154,20 +119,15 @@ final class RunningNode implements AutoCloseable {
     this.config = config;
     this.validators = local.table();
     this.key = key;
-    this.scheme = scheme;
+
     this.chain = chain;
     this.followed = watchdog.followerChain(chain);
     this.watchdog = watchdog;
     this.store = store;
     this.chainStatus = chainStatus;
     MemoryBudget budget = MemoryBudget.ofThisJvm();
-    this.memory = budget.streams(config.remotes().size());
-    this.router =
-        new PeerRouter(
-            validators.rsm(),
-            config.remotes().stream().map(NodeConfig.Remote::id).collect(Collectors.toSet()));
-    this.network =
-        new PeerNetwork(
+    this.host =
+        new ReplicaHost(
             vertx,
             new PeerNetworkOptions(
                 key,
@@ -177,12 +137,13 @@ final class RunningNode implements AutoCloseable {
                 config.net().listenHost(),
                 config.net().port(),
                 config.dataFolder().resolve("contacts"),
-                config.net().protection().isSigned() ? budget.net() : budget.net().forUnsigned(),
+                budget.net(config.net().protection()),
                 config.net().protection()),
-            router,
-            environment::onPeerSocket);
-    this.transport = environment.transport(network);
-    router.bind(network);
+            scheme,
+            config.remotes().stream().map(NodeConfig.Remote::id).collect(Collectors.toSet()),
+            budget,
+            environment);
+    this.network = host.network();
     network.addRegistryEndpoints(local);
 
     this.indexer = new NodeIndexer(config, chain, store);
@@ -216,7 +177,7 @@ final class RunningNode implements AutoCloseable {
   private void onRead(MessageRecord message) {
     for (ChainLink link : links) {
       if (link.carries(message.stream())) {
-        link.replica().remoteStatus().onRead(message);
+        link.remoteStatus().onRead(message);
         indexer.onRead(link.remoteChain(), message);
       }
     }
@@ -241,7 +202,7 @@ final class RunningNode implements AutoCloseable {
 
   /** Starts the peer network and the chain follower, which need no remote chain. */
   void start() throws IOException {
-    router.attach(chain::attach, transport);
+    host.router().attach(chain::attach, host.transport());
     Blocking.await(network.start());
     watchdog.watchFollower(monitor);
     followerThread.start();
@@ -280,29 +241,25 @@ final class RunningNode implements AutoCloseable {
             origin.limits(),
             origin.outboxes(),
             Routing.ALL_TO_ALL_MAX);
-    LoopLimits loopLimits = loopLimits(config.c3b());
+
     // Even departed validators of the stream's first epoch may still need this node's messages.
     network.addPeers(first);
     network.addPeers(trustedSet.start().table());
     ThreadWorkers delivery = new ThreadWorkers("deliver-" + remote.id(), 1, DELIVERY_WORK_MAX);
-    boolean isSigned = config.net().protection().isSigned();
+
     ReplicaPorts ports =
-        new ReplicaPorts(
-            name -> new ThreadLoop(name, loopLimits),
-            workers,
-            signing,
-            delivery,
-            transport,
+        host.ports(
+            config.c3b(),
             store,
-            store.messages(),
-            watchdog.submitter(chain, values.incoming(), monitor, key),
-            isSigned ? key : new PlaceholderSigner(key.address()),
-            isSigned ? scheme : PlaceholderSigner.UNVERIFIED_RECOVERY,
-            followerThread::wake,
-            memory);
+            new IndexObserver(store.messages()),
+            new DeliveryPort.ToChain(
+                watchdog.submitter(chain, values.incoming(), monitor, key), delivery),
+            followerThread::wake);
     BridgeReplica replica;
+    RemoteStatusQuery remoteStatus;
     try {
       replica = new BridgeReplica(values, ports);
+      remoteStatus = RemoteStatusQuery.attach(replica, ports, store.messages());
       if (wereAcksWithdrawn) {
         replica.source().onAcksWithdrawn();
       }
@@ -315,8 +272,9 @@ final class RunningNode implements AutoCloseable {
       monitor.add(
           new ChainMonitor.Link(
               replica,
+              remoteStatus,
               checkpoints,
-              indexer.add(replica, origin),
+              indexer.add(replica, remoteStatus, origin),
               task -> eventWorker.post(task, () -> {}),
               isBetweenLedgers,
               this::saveTrusted));
@@ -333,8 +291,9 @@ final class RunningNode implements AutoCloseable {
                 .protection()
                 .handshakeDomain(new SigningDomain(remote.id(), remote.inbox())),
             replica,
+            remoteStatus,
             delivery));
-    router.add(replica);
+    host.router().add(replica);
 
     followerThread.wake();
     if (!remote.contacts().isEmpty()) {
@@ -370,15 +329,6 @@ final class RunningNode implements AutoCloseable {
     monitor.onEachPoll(watch::onPoll);
   }
 
-  /**
-   * Returns the limits of a stream's event loop. An idle loop's timer fires less often, but often
-   * enough to send heartbeats on time.
-   */
-  private static LoopLimits loopLimits(C3bParameters c3b) {
-    int idle = Math.min(IDLE_TICK_MILLIS_MAX, c3b.heartbeatMillis() / 3);
-    return new LoopLimits(OFFERED_MAX, c3b.tickMillis(), Math.max(c3b.tickMillis(), idle));
-  }
-
   IndexStatus indexStatus() {
     return indexer.status();
   }
@@ -397,7 +347,7 @@ final class RunningNode implements AutoCloseable {
    * is unreachable.
    */
   void probeSigner() {
-    signing.offer(key::probe);
+    host.probeSigner();
   }
 
   /** Returns the newest known validator set of the local chain. */
@@ -424,9 +374,7 @@ final class RunningNode implements AutoCloseable {
 
   /** Returns the number of tasks queued on the event loops and workers, for metrics. */
   int queuedTasks() {
-    return workers.queuedTasks()
-        + signing.queuedTasks()
-        + links.stream().mapToInt(ChainLink::queuedTasks).sum();
+    return host.queuedTasks() + links.stream().mapToInt(ChainLink::queuedTasks).sum();
   }
 
   @Override
@@ -439,7 +387,6 @@ final class RunningNode implements AutoCloseable {
     unfinalWorker.close();
     network.close();
     links.forEach(ChainLink::close);
-    signing.close();
-    workers.close();
+    host.close();
   }
 }

@@ -2,6 +2,7 @@ package dev.mallard.replica;
 
 import dev.mallard.replica.destination.DestinationStream;
 import dev.mallard.replica.port.ReplicaPorts;
+import dev.mallard.replica.port.StatusPort;
 import dev.mallard.replica.port.StreamLoop;
 import dev.mallard.replica.source.SourceStream;
 import dev.mallard.replica.stream.EpochTransitions;
@@ -24,10 +25,10 @@ public final class BridgeReplica implements AutoCloseable {
   private final RecoveredSource recovered;
   private final SourceStream source;
   private final DestinationStream destination;
-  private final RemoteStatusQuery remoteStatus;
   private final CheckpointExchange checkpoints;
   private final PastBundles pastOutgoing;
   private final PastBundles pastIncoming;
+  private volatile StatusPort statusPort = StatusPort.NONE;
 
   /**
    * Creates a replica from its stored state. Blocks on disk reads.
@@ -54,14 +55,6 @@ public final class BridgeReplica implements AutoCloseable {
     this.source = new SourceStream(values, ports, machines, recovered);
     this.destination = new DestinationStream(values, ports, machines, held);
     StreamLoop loop = source.loop();
-    this.remoteStatus =
-        new RemoteStatusQuery(
-            topology,
-            ports.index(),
-            ports.peers(),
-            ports.workers(),
-            () -> source.status().quacked(),
-            loop::nowMillis);
     this.checkpoints =
         new CheckpointExchange(values, ports, loop, machines.localVerifier(values, ports.scheme()));
     this.pastOutgoing =
@@ -97,11 +90,11 @@ public final class BridgeReplica implements AutoCloseable {
   }
 
   /** Returns the local and remote validator sets and this replica's position in them. */
-  Topology topology() {
+  public Topology topology() {
     return values.topology();
   }
 
-  CheckpointExchange checkpoints() {
+  public CheckpointExchange checkpoints() {
     return checkpoints;
   }
 
@@ -120,11 +113,13 @@ public final class BridgeReplica implements AutoCloseable {
     return destination;
   }
 
-  /**
-   * Returns the service that asks the remote chain's nodes for message status that only they know.
-   */
-  public RemoteStatusQuery remoteStatus() {
-    return remoteStatus;
+  /** Sets the handler of peers' status messages. Call it before any of them arrives. */
+  public void useStatus(StatusPort port) {
+    statusPort = port;
+  }
+
+  StatusPort statusPort() {
+    return statusPort;
   }
 
   /**

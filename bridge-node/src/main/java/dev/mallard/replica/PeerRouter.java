@@ -150,13 +150,22 @@ public final class PeerRouter implements PeerListener {
       case PeerMessage.AskMessage m
           when !isFromLocal && !isOutgoing && CheckpointExchange.isRequest(m) ->
           replica.checkpoints().onRequest(from, m);
-      case PeerMessage.AskMessage m when !isFromLocal -> replica.remoteStatus().onRequest(from, m);
+      case PeerMessage.AskMessage m when !isFromLocal ->
+          handledAtOnce(() -> replica.statusPort().onRequest(from, m));
       case PeerMessage.FactMessage m when !isFromLocal ->
-          replica.remoteStatus().onResponse(from, m);
-      case PeerMessage.StatusRequest m -> replica.remoteStatus().onRequest(from, m);
-      case PeerMessage.StatusResponse m -> replica.remoteStatus().onResponse(from, m);
+          handledAtOnce(() -> replica.statusPort().onResponse(from, m));
+      case PeerMessage.StatusRequest m ->
+          handledAtOnce(() -> replica.statusPort().onRequest(from, m));
+      case PeerMessage.StatusResponse m ->
+          handledAtOnce(() -> replica.statusPort().onResponse(from, m));
       default -> refuse(from);
     };
+  }
+
+  /** Runs a handler that has no completion callback, so that the transport need not wait. */
+  private static boolean handledAtOnce(Runnable handler) {
+    handler.run();
+    return false;
   }
 
   /** Routes an outgoing bundle, which the destination returns only on request. */

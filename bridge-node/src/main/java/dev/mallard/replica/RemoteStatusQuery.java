@@ -4,7 +4,10 @@ import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.EntryFact.Refund;
 import dev.mallard.chain.MessageId;
 import dev.mallard.net.PeerTransport;
+import dev.mallard.replica.port.ReplicaPorts;
+import dev.mallard.replica.port.StatusPort;
 import dev.mallard.replica.port.Workers;
+import dev.mallard.replica.source.SourceStream;
 import dev.mallard.replica.stream.Topology;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
@@ -33,7 +36,7 @@ import java.util.function.LongSupplier;
  * blocks. {@link StatusRequests} decides which responses to accept. The result is for display only.
  * Thread-safe.
  */
-public final class RemoteStatusQuery {
+public final class RemoteStatusQuery implements StatusPort {
   /**
    * The maximum number of requests served per second for each replica. It exceeds the sending rate
    * because delayed requests may arrive together.
@@ -90,6 +93,22 @@ public final class RemoteStatusQuery {
     this.remote = new StatusRequests(topology.self(), topology::remoteTable, clockMillis);
     this.siblings = new StatusRequests(topology.self(), topology::localTable, clockMillis);
     this.local = new LocalFacts(topology.self().rsm(), index, LocalHistory.COMPLETE);
+  }
+
+  /** Creates the query service of a replica, and routes its peers' status messages to it. */
+  public static RemoteStatusQuery attach(
+      BridgeReplica replica, ReplicaPorts ports, MessageIndex index) {
+    SourceStream source = replica.source();
+    RemoteStatusQuery query =
+        new RemoteStatusQuery(
+            replica.topology(),
+            index,
+            ports.peers(),
+            ports.workers(),
+            () -> source.status().quacked(),
+            source.loop()::nowMillis);
+    replica.useStatus(query);
+    return query;
   }
 
   /** Sets the source of the index's gaps. Call it before any peer's message arrives. */
@@ -261,23 +280,22 @@ public final class RemoteStatusQuery {
   }
 
   /** Records the response of an older node, which does not know its gaps. */
-  boolean onResponse(ReplicaId from, PeerMessage.FactMessage response) {
+  @Override
+  public void onResponse(ReplicaId from, PeerMessage.FactMessage response) {
     count(
         from,
         new StatusResponse(
             response.stream(), response.index(), response.facts(), !response.facts().isEmpty()),
         /* reportsRefund= */ false);
-    return false;
   }
 
   /**
    * Records a replica's report of a message's status, and writes the status to the message index
-   * once enough stake agrees on it. Ignores a malformed or unrequested response. Always returns
-   * false, which tells the transport not to wait for a completion callback.
+   * once enough stake agrees on it. Ignores a malformed or unrequested response.
    */
-  boolean onResponse(ReplicaId from, StatusResponse response) {
+  @Override
+  public void onResponse(ReplicaId from, StatusResponse response) {
     count(from, response, /* reportsRefund= */ true);
-    return false;
   }
 
   private void count(ReplicaId from, StatusResponse response, boolean reportsRefund) {
@@ -344,7 +362,8 @@ public final class RemoteStatusQuery {
   // --- Incoming requests ---
 
   /** Serves an older node, which expects a response only if there are facts. */
-  boolean onRequest(ReplicaId from, PeerMessage.AskMessage request) {
+  @Override
+  public void onRequest(ReplicaId from, PeerMessage.AskMessage request) {
     serve(
         from,
         new MessageId(request.stream(), request.index()),
@@ -354,17 +373,13 @@ public final class RemoteStatusQuery {
                 from, new PeerMessage.FactMessage(status.stream(), status.index(), status.facts()));
           }
         });
-    return false;
   }
 
-  /**
-   * Sends a peer the finalized status of a message, unless the peer exceeds the rate limit. Always
-   * returns false, which tells the transport not to wait for a completion callback.
-   */
-  boolean onRequest(ReplicaId from, StatusRequest request) {
+  /** Sends a peer the finalized status of a message, unless the peer exceeds the rate limit. */
+  @Override
+  public void onRequest(ReplicaId from, StatusRequest request) {
     serve(
         from, new MessageId(request.stream(), request.index()), status -> peers.send(from, status));
-    return false;
   }
 
   private synchronized void serve(

@@ -6,21 +6,18 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.IndexColumns;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.RocksMessageIndex;
-import dev.mallard.store.journal.CommitQueue;
 import dev.mallard.store.journal.ConflictingWriteException;
 import dev.mallard.store.journal.FinalizedState;
-import dev.mallard.store.journal.GroupCommit;
 import dev.mallard.store.journal.JournalColumns;
 import dev.mallard.store.journal.PayloadEraser;
+import dev.mallard.store.journal.RocksJournal;
 import dev.mallard.store.journal.StoreIdentity;
 import dev.mallard.store.journal.StoreWrite;
-import dev.mallard.store.journal.StoredJournal;
 import dev.mallard.store.kv.Family;
 import dev.mallard.store.kv.RecordStore;
 import dev.mallard.store.kv.StoreDatabase;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.store.kv.StoreLimits;
-import dev.mallard.store.kv.StoreMetrics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,34 +36,23 @@ import org.slf4j.LoggerFactory;
  * Once the future of a {@link #commit} has completed successfully, its writes survive any crash. A
  * folder that is damaged or belongs to another replica is refused and never repaired.
  */
-public final class BridgeStore extends StoredJournal implements AutoCloseable {
+public final class BridgeStore extends RocksJournal {
   /** All column families of the database. */
   public static final List<Family> FAMILIES =
-      List.of(
-          Family.DEFAULT,
-          JournalColumns.META,
-          JournalColumns.CURSOR,
-          JournalColumns.OUTBOUND,
-          JournalColumns.CERTIFICATE,
-          JournalColumns.ATTESTED,
-          JournalColumns.HIGH_WATER,
-          JournalColumns.FRONTIER,
-          JournalColumns.INBOUND,
-          JournalColumns.EXECUTED,
-          JournalColumns.EVIDENCE,
-          JournalColumns.STAKES,
-          IndexColumns.MESSAGE,
-          IndexColumns.STAGE,
-          IndexColumns.ARRIVAL,
-          IndexColumns.TRANSACTION,
-          IndexColumns.SENDER);
+      Stream.concat(
+              JournalColumns.FAMILIES.stream(),
+              Stream.of(
+                  IndexColumns.MESSAGE,
+                  IndexColumns.STAGE,
+                  IndexColumns.ARRIVAL,
+                  IndexColumns.TRANSACTION,
+                  IndexColumns.SENDER))
+          .toList();
 
   private static final Logger LOG = LoggerFactory.getLogger(BridgeStore.class);
 
   private final StoreDatabase database;
-  private final GroupCommit journal;
   private final RocksMessageIndex messages;
-  private final StoreMetrics metrics;
   private volatile Optional<PayloadEraser> eraser = Optional.empty();
   private volatile Optional<String> contradiction = Optional.empty();
 
@@ -76,10 +63,10 @@ public final class BridgeStore extends StoredJournal implements AutoCloseable {
       RecordStore journalDisk,
       Map<RsmId, BridgeAddress> tokenBridges)
       throws StoreException {
+    super(database, journalDisk, identity, limits);
     this.database = database;
-    this.metrics = new StoreMetrics();
-    this.messages = new RocksMessageIndex(database, identity.rsm(), limits, metrics, tokenBridges);
-    this.journal = new GroupCommit(journalDisk, identity, limits, metrics);
+    this.messages =
+        new RocksMessageIndex(database, identity.rsm(), limits, metrics(), tokenBridges);
   }
 
   /**
@@ -118,7 +105,7 @@ public final class BridgeStore extends StoredJournal implements AutoCloseable {
     try {
       BridgeStore store =
           new BridgeStore(database, identity, limits, journalDisk.apply(database), tokenBridges);
-      store.journal.start();
+      store.start();
       store.messages.start();
       return store;
     } catch (StoreException e) {
@@ -142,27 +129,9 @@ public final class BridgeStore extends StoredJournal implements AutoCloseable {
     new StoreFolder(folder, anyKey, StoreLimits.defaults()).clearIndex();
   }
 
-  /**
-   * {@inheritDoc}
-   *
-   * <p>The following commits are refused without marking the store as failed:
-   *
-   * <ul>
-   *   <li>A write that conflicts with stored data, such as a {@link StoreWrite.HighWater} that
-   *       would double-sign ([CERT-1]), fails the future with {@link ConflictingWriteException}.
-   *   <li>A write for an unknown stream, or a commit larger than {@link
-   *       StoreLimits#commitBytesMax}, fails it with {@link IllegalArgumentException}.
-   *   <li>A commit made while {@link CommitQueue#COMMITS_MAX} commits are queued fails it with
-   *       {@link IllegalStateException}.
-   * </ul>
-   *
-   * <p>Only a rewind can lower the stored quack, execution or pruning position. Any other write
-   * that would lower one, or would store an already pruned bundle, succeeds and changes nothing.
-   * Callbacks on the future may run on the journal's thread and must be short.
-   */
   @Override
   public CompletableFuture<Void> commit(List<StoreWrite> writes) {
-    CompletableFuture<Void> commit = journal.submit(writes);
+    CompletableFuture<Void> commit = super.commit(writes);
     CompletableFuture<Void> _ =
         commit.whenComplete((durable, failure) -> {
           if (failure instanceof ConflictingWriteException) {
@@ -209,16 +178,6 @@ public final class BridgeStore extends StoredJournal implements AutoCloseable {
     return eraser;
   }
 
-  @Override
-  public boolean hasCapacity(long bytes) {
-    return journal.hasCapacity(bytes);
-  }
-
-  @Override
-  protected RecordStore records() {
-    return database;
-  }
-
   /**
    * Returns the index of each message's progress, which is kept beside the journal and closed with
    * this store.
@@ -235,11 +194,6 @@ public final class BridgeStore extends StoredJournal implements AutoCloseable {
   /** Returns whether a compaction is due or running, so that a benchmark can wait for it. */
   public boolean isCompacting() throws StoreException {
     return database.isCompacting();
-  }
-
-  /** Returns the store's counters, for metrics. */
-  public StoreMetrics metrics() {
-    return metrics;
   }
 
   /**
@@ -265,8 +219,7 @@ public final class BridgeStore extends StoredJournal implements AutoCloseable {
   @Override
   public void close() {
     eraser.ifPresent(PayloadEraser::close);
-    journal.close();
     messages.close();
-    database.close();
+    super.close();
   }
 }

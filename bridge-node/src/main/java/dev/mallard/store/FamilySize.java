@@ -1,5 +1,6 @@
 package dev.mallard.store;
 
+import dev.mallard.store.journal.JournalFolder;
 import dev.mallard.store.kv.Family;
 import dev.mallard.store.kv.StoreDatabase;
 import dev.mallard.store.kv.StoreException;
@@ -27,7 +28,7 @@ public record FamilySize(long rows, long bytes) {
     try (StoreDatabase database =
         StoreDatabase.open(
             folder,
-            folder.resolve(StoreFolder.DATABASE),
+            folder.resolve(JournalFolder.DATABASE),
             StoreLimits.defaults(),
             BridgeStore.FAMILIES,
             StoreDatabase.Mode.READ)) {

@@ -16,6 +16,7 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.IndexColumns;
 import dev.mallard.store.index.JournalOneMessage;
 import dev.mallard.store.journal.JournalColumns;
+import dev.mallard.store.journal.JournalFolder;
 import dev.mallard.store.journal.StakesCodec;
 import dev.mallard.store.journal.StoreIdentity;
 import dev.mallard.store.journal.StoreWrite;
@@ -80,7 +81,7 @@ final class JournalOne {
     } else if (family == IndexColumns.MESSAGE) {
       in.decodeAll(VERSION, r -> JournalOneMessage.read(key, r)).write(out, batch);
     } else if (family instanceof Column<?>
-        || (family == JournalColumns.META && Arrays.equals(key, StoreFolder.IDENTITY_KEY))) {
+        || (family == JournalColumns.META && Arrays.equals(key, JournalFolder.IDENTITY_KEY))) {
       batch.put(family, key, renumbered(record, in));
     } else if (family != IndexColumns.TRANSACTION) {
       batch.put(family, key, record);

@@ -1,6 +1,7 @@
 package dev.mallard.store;
 
 import dev.mallard.store.journal.JournalColumns;
+import dev.mallard.store.journal.JournalFolder;
 import dev.mallard.store.kv.Family;
 import dev.mallard.store.kv.RecordBatch;
 import dev.mallard.store.kv.StoreDatabase;
@@ -62,13 +63,13 @@ final class StoreMigration {
    * the converted copy into its place. Does nothing otherwise.
    */
   void resume() throws IOException {
-    if (!has(StoreFolder.DATABASE) && has(ORIGINAL) && has(COPY)) {
+    if (!has(JournalFolder.DATABASE) && has(ORIGINAL) && has(COPY)) {
       install();
     }
   }
 
   void run(Source source) throws StoreException {
-    Path database = folder.resolve(StoreFolder.DATABASE);
+    Path database = folder.resolve(JournalFolder.DATABASE);
     // Taking RocksDB's own lock file detects a running node of any release.
     try (FileChannel file =
             FileChannel.open(
@@ -85,7 +86,7 @@ final class StoreMigration {
         copy(original, source.check(original));
       }
       onStep.accept("copied");
-      StoreFolder.renameDurably(folder, StoreFolder.DATABASE, ORIGINAL);
+      JournalFolder.renameDurably(folder, JournalFolder.DATABASE, ORIGINAL);
       onStep.accept("committed");
       install();
     } catch (StoreException e) {
@@ -101,7 +102,7 @@ final class StoreMigration {
         folder,
         JournalOne.VERSION,
         JournalColumns.VERSION);
-    StoreFolder.deleteUnfinished(folder.resolve(COPY));
+    JournalFolder.deleteUnfinished(folder.resolve(COPY));
     try (StoreDatabase copy =
             StoreDatabase.open(
                 folder, folder.resolve(COPY), limits, BridgeStore.FAMILIES, Mode.CREATE);
@@ -130,7 +131,7 @@ final class StoreMigration {
   }
 
   private void install() throws IOException {
-    StoreFolder.renameDurably(folder, COPY, StoreFolder.DATABASE);
+    JournalFolder.renameDurably(folder, COPY, JournalFolder.DATABASE);
     LOG.info("store {}: migrated; the original is kept in {}", folder, ORIGINAL);
     onStep.accept("installed");
   }

@@ -36,6 +36,7 @@ import dev.mallard.node.thread.ThreadWorkers;
 import dev.mallard.replica.BridgeReplica;
 import dev.mallard.replica.PeerRouter;
 import dev.mallard.replica.UnusedSubmitter;
+import dev.mallard.replica.port.DeliveryPort;
 import dev.mallard.replica.port.ReplicaPorts;
 import dev.mallard.replica.port.StreamMemory;
 import dev.mallard.replica.stream.ReplicaValues;
@@ -50,6 +51,7 @@ import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.stake.registry.Registry;
 import dev.mallard.stake.registry.RegistryEntry;
 import dev.mallard.store.BridgeStore;
+import dev.mallard.store.index.IndexObserver;
 import dev.mallard.store.journal.StoreIdentity;
 import dev.mallard.store.kv.StoreLimits;
 import dev.mallard.wire.PeerMessage;
@@ -257,11 +259,10 @@ class ByzantinePeerTest {
             name -> new ThreadLoop(name, new LoopLimits(16_384, 100, 100)),
             workers,
             workers,
-            workers,
             network,
             store,
-            store.messages(),
-            new UnusedSubmitter(),
+            new IndexObserver(store.messages()),
+            new DeliveryPort.ToChain(new UnusedSubmitter(), workers),
             Validators.key(1),
             scheme,
             () -> {},

@@ -37,6 +37,7 @@ import dev.mallard.node.thread.ThreadWorkers;
 import dev.mallard.replica.BridgeReplica;
 import dev.mallard.replica.PeerRouter;
 import dev.mallard.replica.UnusedSubmitter;
+import dev.mallard.replica.port.DeliveryPort;
 import dev.mallard.replica.port.ReplicaPorts;
 import dev.mallard.replica.port.SharedBytes;
 import dev.mallard.replica.port.StreamMemory;
@@ -56,6 +57,7 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.Validator;
 import dev.mallard.store.BridgeStore;
+import dev.mallard.store.index.IndexObserver;
 import dev.mallard.store.index.IndexWriter;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.NoOpIndex;
@@ -163,11 +165,10 @@ class SourceStreamTest {
                   name -> new ThreadLoop(name, new LoopLimits(64, 20, 20)),
                   workers,
                   workers,
-                  workers,
                   new RecordingTransport(),
                   store,
-                  index,
-                  new UnusedSubmitter(),
+                  new IndexObserver(index),
+                  new DeliveryPort.ToChain(new UnusedSubmitter(), workers),
                   key,
                   scheme,
                   () -> {},

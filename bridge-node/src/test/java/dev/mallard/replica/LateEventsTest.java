@@ -62,7 +62,13 @@ final class LateEventsTest implements NodeClock {
             store.messages(), OUT.reverse(), Capabilities.DEFAULT, this::nowMillis);
     monitor.add(
         new ChainMonitor.Link(
-            node.replica, Optional.empty(), farBehind, Runnable::run, false, _ -> {}));
+            node.replica,
+            node.remoteStatus,
+            Optional.empty(),
+            farBehind,
+            Runnable::run,
+            false,
+            _ -> {}));
   }
 
   @Test

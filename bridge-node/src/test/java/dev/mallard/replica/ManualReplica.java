@@ -19,8 +19,10 @@ import dev.mallard.deliver.DeliveryLimits;
 import dev.mallard.follow.LinkListener;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.net.PeerTransport;
+import dev.mallard.replica.port.DeliveryPort;
 import dev.mallard.replica.port.ReplicaPorts;
 import dev.mallard.replica.port.StreamMemory;
+import dev.mallard.replica.port.StreamObserver;
 import dev.mallard.replica.stream.ReplicaValues;
 import dev.mallard.replica.stream.Topology;
 import dev.mallard.stake.BelievedTable;
@@ -52,6 +54,7 @@ final class ManualReplica implements PeerTransport, LinkListener, Journal {
   final List<PeerMessage> sent = new ArrayList<>();
   final List<PeerFault> faults = new ArrayList<>();
   final BridgeReplica replica;
+  final RemoteStatusQuery remoteStatus;
 
   /**
    * The number of further commits that reach the disk. Later commits are lost, as after kill -9.
@@ -70,6 +73,22 @@ final class ManualReplica implements PeerTransport, LinkListener, Journal {
   ManualReplica(StakeTable local, StakeTable remote, BridgeStore store, DeliverySubmitter submitter)
       throws StoreException {
     this.store = store;
+    ReplicaPorts ports =
+        new ReplicaPorts(
+            name -> {
+              loops.add(new ManualLoop());
+              return loops.getLast();
+            },
+            workers,
+            workers,
+            this,
+            this,
+            StreamObserver.NONE,
+            new DeliveryPort.ToChain(submitter, workers),
+            Validators.key(1),
+            SignatureSchemes.fastest(),
+            () -> {},
+            StreamMemory.unshared());
     replica =
         new BridgeReplica(
             new ReplicaValues(
@@ -82,22 +101,8 @@ final class ManualReplica implements PeerTransport, LinkListener, Journal {
                 BundleLimits.V1,
                 Optional.empty(),
                 Routing.ALL_TO_ALL_MAX),
-            new ReplicaPorts(
-                name -> {
-                  loops.add(new ManualLoop());
-                  return loops.getLast();
-                },
-                workers,
-                workers,
-                workers,
-                this,
-                this,
-                new NoOpIndex(),
-                submitter,
-                Validators.key(1),
-                SignatureSchemes.fastest(),
-                () -> {},
-                StreamMemory.unshared()));
+            ports);
+    remoteStatus = RemoteStatusQuery.attach(replica, ports, new NoOpIndex());
     router = new PeerRouter(local.rsm(), Set.of(remote.rsm()));
     router.bind(this);
     router.add(replica);

@@ -33,10 +33,13 @@ import dev.mallard.keys.SignatureScheme;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.keys.SignerUnavailableException;
 import dev.mallard.net.PeerTransport;
+import dev.mallard.replica.port.DeliveryPort;
 import dev.mallard.replica.port.ReplicaPorts;
 import dev.mallard.replica.port.SharedBytes;
+import dev.mallard.replica.port.StatusPort;
 import dev.mallard.replica.port.StreamLoop;
 import dev.mallard.replica.port.StreamMemory;
+import dev.mallard.replica.port.StreamObserver;
 import dev.mallard.replica.stream.ReplicaValues;
 import dev.mallard.replica.stream.Topology;
 import dev.mallard.stake.BridgeAddress;
@@ -46,7 +49,6 @@ import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.index.NoOpIndex;
 import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.wire.PeerMessage;
@@ -106,11 +108,10 @@ class PeerRouterTest {
                 name -> newLoop(),
                 workers,
                 signing,
-                workers,
                 transport,
                 journal,
-                new NoOpIndex(),
-                new UnusedSubmitter(),
+                StreamObserver.NONE,
+                new DeliveryPort.ToChain(new UnusedSubmitter(), workers),
                 signer,
                 scheme,
                 readerWoken::incrementAndGet,
@@ -238,11 +239,19 @@ class PeerRouterTest {
 
   @Test
   void bothChainsMayRequestAStatus() {
+    List<ReplicaId> asking = new ArrayList<>();
+    replica.useStatus(
+        new StatusPort() {
+          @Override
+          public void onRequest(ReplicaId from, PeerMessage.StatusRequest request) {
+            asking.add(from);
+          }
+        });
     receive(localPeer, new PeerMessage.StatusRequest(OUT, 1));
     receive(remotePeer, new PeerMessage.StatusRequest(OUT, 1));
     settle();
 
-    assertEquals(2, sent.stream().filter(PeerMessage.StatusResponse.class::isInstance).count());
+    assertEquals(List.of(localPeer, remotePeer), asking);
     assertEquals(List.of(), faults);
   }
 

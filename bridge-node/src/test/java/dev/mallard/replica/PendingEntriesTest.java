@@ -105,6 +105,7 @@ class PendingEntriesTest {
     monitor.add(
         new ChainMonitor.Link(
             node.replica,
+            node.remoteStatus,
             Optional.empty(),
             LinkIndex.withoutBackfill(index, INCOMING, Capabilities.DEFAULT, clock::nowMillis),
             Runnable::run,

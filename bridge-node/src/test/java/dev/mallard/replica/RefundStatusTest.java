@@ -92,6 +92,7 @@ class RefundStatusTest {
     monitor.add(
         new ChainMonitor.Link(
             node.replica,
+            node.remoteStatus,
             Optional.empty(),
             LinkIndex.withoutBackfill(
                 recordingIndex(), IN, traits.capabilities(), clock::nowMillis),

@@ -15,6 +15,7 @@ import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.c3b.stream.EncodedEntries;
 import dev.mallard.stake.Epoch;
 import dev.mallard.store.journal.ConflictingWriteException;
+import dev.mallard.store.journal.JournalFolder;
 import dev.mallard.store.journal.PayloadEraser;
 import dev.mallard.store.journal.RecoveredDestination;
 import dev.mallard.store.journal.StoreWrite;
@@ -77,7 +78,7 @@ class PrivatePayloadsTest {
 
   private boolean isOnDisk(long sequence) throws IOException {
     String secret = new String(secret(sequence).encoded().toArray(), StandardCharsets.ISO_8859_1);
-    try (Stream<Path> files = Files.list(folder.resolve(StoreFolder.DATABASE))) {
+    try (Stream<Path> files = Files.list(folder.resolve(JournalFolder.DATABASE))) {
       for (Path file : files.toList()) {
         if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(secret)) {
           return true;
@@ -196,7 +197,7 @@ class PrivatePayloadsTest {
     List<Path> folders =
         List.of(
             folder,
-            folder.resolve(StoreFolder.DATABASE),
+            folder.resolve(JournalFolder.DATABASE),
             Files.createDirectory(folder.resolve(StoreMigration.ORIGINAL)));
     for (Path each : folders) {
       Files.setPosixFilePermissions(each, PosixFilePermissions.fromString("rwxr-xr-x"));

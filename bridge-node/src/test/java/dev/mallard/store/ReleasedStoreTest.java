@@ -174,7 +174,7 @@ class ReleasedStoreTest {
         assertEquals(
             expected,
             records(current, family),
-            family.title() + " changed: raise StoreFolder.FORMAT and add a migration");
+            family.title() + " changed: raise JournalFolder.FORMAT and add a migration");
       }
     }
   }

@@ -16,6 +16,7 @@ import dev.mallard.follow.OutboxRecovery;
 import dev.mallard.index.LinkIndex;
 import dev.mallard.replica.BridgeReplica;
 import dev.mallard.replica.CheckpointSync;
+import dev.mallard.replica.RemoteStatusQuery;
 import dev.mallard.replica.destination.DestinationStatus;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.BridgeAddress;
@@ -108,6 +109,7 @@ public final class ChainMonitor implements ChainListener {
    */
   public record Link(
       BridgeReplica replica,
+      RemoteStatusQuery remoteStatus,
       Optional<ValidatorList> checkpoints,
       LinkIndex index,
       Consumer<Runnable> eventWorker,
@@ -169,6 +171,7 @@ public final class ChainMonitor implements ChainListener {
     LinkMonitor monitor =
         new LinkMonitor(
             replica,
+            link.remoteStatus(),
             status,
             new PruningHealth(outgoing, checkpoints, status.rpcKey()),
             settings.waitSecondsMax(),

@@ -20,6 +20,7 @@ import java.util.Optional;
 final class LinkMonitor {
 
   private final BridgeReplica replica;
+  private final RemoteStatusQuery remote;
   private final ChainStatus chainStatus;
   private final LinkHealth health;
   private final PruningHealth pruning;
@@ -35,13 +36,14 @@ final class LinkMonitor {
    */
   LinkMonitor(
       BridgeReplica replica,
+      RemoteStatusQuery remote,
       ChainStatus chainStatus,
       PruningHealth pruning,
       int waitSecondsMax,
       boolean isBetweenLedgers) {
     this.replica = replica;
     this.chainStatus = chainStatus;
-    RemoteStatusQuery remote = replica.remoteStatus();
+    this.remote = remote;
     this.execution =
         new RemoteExecution(replica.source().stream(), remote::request, remote::executedTo);
     this.health = new LinkHealth(chainStatus, execution::executed, waitSecondsMax);
@@ -81,7 +83,7 @@ final class LinkMonitor {
       long reported = chainStatus.reported(replica.source().stream());
       execution.onPoll(() -> replica.source().status().count(), reported, nowMillis);
     }
-    replica.remoteStatus().retryDue();
+    remote.retryDue();
   }
 
   List<Health> healthChecks(NodeClock clock) {

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * until it is mined or dropped. Confined to the stream's event loop; blocking disk and chain calls
  * run on dedicated workers, so that a hanging chain delays nothing else.
  */
-final class DeliveryRunner {
+final class DeliveryRunner implements Deliveries {
   private static final Logger LOG = LoggerFactory.getLogger(DeliveryRunner.class);
 
   /**
@@ -125,12 +125,14 @@ final class DeliveryRunner {
 
   // --- Inputs ---
 
-  void onHeld(long sequence) {
+  @Override
+  public void onHeld(long sequence) {
     plan.onHeld(sequence);
     submitIfDue();
   }
 
-  void onInbox(InboxState latest) {
+  @Override
+  public void onInbox(InboxState latest) {
     if (latest.sequence() > executed) {
       lastError = ""; // The Inbox has advanced, so this replica's last error is obsolete.
     }
@@ -142,27 +144,25 @@ final class DeliveryRunner {
     submitIfDue();
   }
 
-  /**
-   * Records that a transaction from account {@code by} delivered the bundles up to {@code
-   * sequence}.
-   */
-  void onDelivered(long sequence, BridgeAddress by) {
+  @Override
+  public void onDelivered(long sequence, BridgeAddress by) {
     plan.onDelivered(sequence, by);
     submitIfDue();
   }
 
-  /** Handles a change of the local or remote validator set. */
-  void onTablesChanged() {
+  @Override
+  public void onTablesChanged() {
     plan.onTablesChanged();
     submitIfDue();
   }
 
-  /** Updates the replicas that are suspected to be down ([DLV-5]). */
-  void onDown(Set<ReplicaId> replicas) {
+  @Override
+  public void onDown(Set<ReplicaId> replicas) {
     plan.onDown(replicas);
   }
 
-  void onTick(long nowMillis) {
+  @Override
+  public void onTick(long nowMillis) {
     if (turn().isPresent()) {
       submitter.onWaiting();
     }
@@ -484,37 +484,38 @@ final class DeliveryRunner {
 
   // --- Status ---
 
-  long executed() {
+  @Override
+  public long executed() {
     return executed;
   }
 
-  long executedCount() {
+  @Override
+  public long executedCount() {
     return executedCount;
   }
 
-  long submitted() {
+  @Override
+  public long submitted() {
     return submitted;
   }
 
-  long failed() {
+  @Override
+  public long failed() {
     return failed;
   }
 
-  /** Returns the replica whose turn it is to submit, or empty if no delivery is due. */
-  Optional<ReplicaId> turn() {
+  @Override
+  public Optional<ReplicaId> turn() {
     return plan.currentSubmitter();
   }
 
-  /**
-   * Returns why no RPC has accepted this replica's last several submissions, even if it is now
-   * another replica's turn; empty if there is no such persistent failure.
-   */
-  String persistentError() {
+  @Override
+  public String persistentError() {
     return submissionFailures.persistentReason();
   }
 
-  /** Returns why this replica's latest delivery attempt failed; empty if no failure is current. */
-  String lastError() {
+  @Override
+  public String lastError() {
     return lastError;
   }
 }

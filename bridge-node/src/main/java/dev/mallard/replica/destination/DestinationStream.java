@@ -17,9 +17,12 @@ import dev.mallard.chain.InboxState;
 import dev.mallard.keys.SignerCheck;
 import dev.mallard.net.PeerNames;
 import dev.mallard.net.PeerTransport;
+import dev.mallard.replica.port.DeliveryPort;
 import dev.mallard.replica.port.ReplicaPorts;
 import dev.mallard.replica.port.SharedBytes;
 import dev.mallard.replica.port.StreamLoop;
+import dev.mallard.replica.port.StreamObserver;
+import dev.mallard.replica.port.StreamObserver.Stage;
 import dev.mallard.replica.port.Workers;
 import dev.mallard.replica.stream.AckRouteMonitor;
 import dev.mallard.replica.stream.Broadcasts;
@@ -39,8 +42,6 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.EpochStart;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.index.MessageIndex;
-import dev.mallard.store.index.MessageStage;
 import dev.mallard.store.journal.Journal;
 import dev.mallard.store.journal.RecoveredDestination;
 import dev.mallard.store.journal.StoreWrite;
@@ -67,13 +68,13 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
   private final StreamLoop loop;
   private final CertificateVerifier verifier;
   private final AckSigner acks;
-  private final DeliveryRunner delivery;
+  private final Deliveries delivery;
   private final CertificateRenewal renewal;
   private final Broadcasts broadcasts;
   private final PeerTransport peers;
   private final Journal journal;
   private final StreamJournal disk;
-  private final MessageIndex index;
+  private final StreamObserver observer;
   private final Workers workers;
   private final Workers signing;
   private final Topology topology;
@@ -108,7 +109,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
     this.topology = values.topology();
     this.peers = ports.peers();
     this.journal = ports.journal();
-    this.index = ports.index();
+    this.observer = ports.observer();
     this.workers = ports.workers();
     this.signing = ports.signing();
     this.loop = ports.loops().create("in-" + stream);
@@ -122,15 +123,19 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
     this.renewal =
         new CertificateRenewal(stream, topology.remotes(), digests, signers, peers, workers, loop);
     this.delivery =
-        new DeliveryRunner(
-            stream,
-            loop,
-            machines.plan(values, core.held(), core.highest()),
-            values.delivery(),
-            renewal,
-            ports.submitter(),
-            journal,
-            ports.deliveryWorkers());
+        switch (ports.delivery()) {
+          case DeliveryPort.ToChain(var submitter, var chainWorkers) ->
+              new DeliveryRunner(
+                  stream,
+                  loop,
+                  machines.plan(values, core.held(), core.highest()),
+                  values.delivery(),
+                  renewal,
+                  submitter,
+                  journal,
+                  chainWorkers);
+          case DeliveryPort.ToApplication(var onHeld) -> new ApplicationDeliveries(onHeld);
+        };
     this.disk = new StreamJournal(journal, loop);
     this.broadcasts = new Broadcasts(stream, peers, journal, workers, loop);
     this.epochs = new EpochTransitions(stream, topology.remotes(), ports);
@@ -414,9 +419,8 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
     }
     switch (verifier.verify(verify.bundle())) {
       case BundleVerdict.Verified(var bundle, var entries) -> {
-        index.onEntries(
-            stream, bundle.sequence(), bundle.header().epoch().number(), entries, List.of());
-        recordStage(bundle, MessageStage.CROSSED);
+        observer.onReceived(bundle.header(), entries);
+        observer.onStage(bundle.header(), Stage.CROSSED, loop.wallMillis());
         onVerdict(() -> {
           if (isFromSource(verify.from())) {
             crossed++;
@@ -457,21 +461,12 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
     }
   }
 
-  private void recordStage(CertifiedBundle bundle, MessageStage stage) {
-    index.onStage(
-        stream,
-        bundle.header().firstIndex(),
-        bundle.header().lastIndex(),
-        stage,
-        loop.wallMillis());
-  }
-
   private void journalBundle(CertifiedBundle bundle) {
     inbox.onHeld(bundle.header());
     disk.commit(
         List.of(new StoreWrite.Inbound(bundle)),
         () -> {
-          recordStage(bundle, MessageStage.HELD);
+          observer.onStage(bundle.header(), Stage.HELD, loop.wallMillis());
           step(new Input.BundlesJournaled(List.of(bundle)));
           // The send queues hold the body for the broadcast. All later uses read it from disk.
           PooledBytes.release(bundle.body().encoded());

@@ -1,10 +1,8 @@
 package dev.mallard.replica.port;
 
-import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.keys.SignerRecovery;
 import dev.mallard.net.PeerTransport;
-import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.journal.Journal;
 
 /**
@@ -14,8 +12,6 @@ import dev.mallard.store.journal.Journal;
  * @param workers verify signatures and read from disk
  * @param signing runs signing with the bridge key, which may be slow with a remote signer; may be
  *     the same as {@code workers}
- * @param deliveryWorkers run the chain calls that submit deliveries
- * @param index the message index, for display only; no guarantee depends on it
  * @param wakeReader called when there is capacity to read the Outbox again ([SEND-2])
  * @param memory the memory budget shared with the node's other streams
  */
@@ -23,11 +19,10 @@ public record ReplicaPorts(
     StreamLoop.Factory loops,
     Workers workers,
     Workers signing,
-    Workers deliveryWorkers,
     PeerTransport peers,
     Journal journal,
-    MessageIndex index,
-    DeliverySubmitter submitter,
+    StreamObserver observer,
+    DeliveryPort delivery,
     BridgeSigner key,
     SignerRecovery scheme,
     Runnable wakeReader,
@@ -39,11 +34,10 @@ public record ReplicaPorts(
         loops,
         workers,
         signing,
-        deliveryWorkers,
         other,
         journal,
-        index,
-        submitter,
+        observer,
+        delivery,
         key,
         scheme,
         wakeReader,

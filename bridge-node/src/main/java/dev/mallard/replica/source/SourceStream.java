@@ -18,6 +18,7 @@ import dev.mallard.chain.OutboxRead;
 import dev.mallard.keys.SignerCheck;
 import dev.mallard.replica.port.ReplicaPorts;
 import dev.mallard.replica.port.StreamLoop;
+import dev.mallard.replica.port.StreamObserver.Stage;
 import dev.mallard.replica.stream.AckRouteMonitor;
 import dev.mallard.replica.stream.BundleIntake;
 import dev.mallard.replica.stream.BundleServer;
@@ -36,8 +37,6 @@ import dev.mallard.stake.EpochStart;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.index.IndexWriter;
-import dev.mallard.store.index.MessageStage;
 import dev.mallard.store.journal.RecoveredSource;
 import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.wire.PeerMessage;
@@ -320,29 +319,13 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
     for (BuiltBundle bundle : built.bundles()) {
       BundleHeader header = bundle.header();
       bundle.nextEpoch().ifPresent(epochs::onStream);
-      // The backfill adds refused entries, but no stage of stored ones, so they are queued
-      // together.
-      boolean _ = ports.index().offer(facts -> recordBuilt(facts, bundle, wall));
+      ports.observer().onBuilt(bundle, header.sequence() <= core.quacked(), wall);
       if (header.sequence() > core.quacked()) {
         trackUnquacked(header, bundle.body());
       }
     }
     for (BundleIntake.Commit commit : built.commits()) {
       store(commit);
-    }
-  }
-
-  private void recordBuilt(IndexWriter facts, BuiltBundle bundle, long wallMillis) {
-    BundleHeader header = bundle.header();
-    long first = header.firstIndex();
-    long last = header.lastIndex();
-    long epoch = header.epoch().number();
-    facts.onEntries(stream, header.sequence(), epoch, bundle.entries(), bundle.transactions());
-    facts.onStage(stream, first, last, MessageStage.SENT, 1000 * bundle.block().timestampSeconds());
-    facts.onStage(stream, first, last, MessageStage.FINALIZED, wallMillis);
-    if (header.sequence() <= core.quacked()) {
-      // This replica lags: the destination acknowledged the bundle before it was built here.
-      facts.onStage(stream, first, last, MessageStage.QUACKED, wallMillis);
     }
   }
 
@@ -404,7 +387,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
   }
 
   private void onCertified(CertifiedBundle bundle, boolean isNew) {
-    recordStage(bundle.header(), MessageStage.CERTIFIED, loop.wallMillis());
+    ports.observer().onStage(bundle.header(), Stage.CERTIFIED, loop.wallMillis());
     if (isNew) {
       disk.commit(List.of(new StoreWrite.OutboundCertified(bundle.proof())), () -> {});
     }
@@ -458,7 +441,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
       case Effect.BundleQuacked quacked -> {
         Unquacked bundle = unquacked.get(quacked.sequence());
         if (bundle != null) {
-          recordStage(bundle.header(), MessageStage.QUACKED, loop.wallMillis());
+          ports.observer().onStage(bundle.header(), Stage.QUACKED, loop.wallMillis());
         }
       }
       case Effect.RoundOpened round ->
@@ -474,7 +457,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
     CertifiedBundle bundle = send.bundle();
     if (send.round() == 0) {
       crossings++;
-      recordStage(bundle.header(), MessageStage.CROSSED, loop.wallMillis());
+      ports.observer().onStage(bundle.header(), Stage.CROSSED, loop.wallMillis());
     } else {
       resends++;
     }
@@ -493,7 +476,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
     NavigableMap<Long, Unquacked> done = unquacked.headMap(frontier, true);
     long bytes = 0;
     for (Unquacked bundle : done.values()) {
-      recordStage(bundle.header(), MessageStage.QUACKED, wall);
+      ports.observer().onStage(bundle.header(), Stage.QUACKED, wall);
       bytes += bundle.bytes();
       PooledBytes.release(bundle.body().encoded());
     }
@@ -503,10 +486,6 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
     disk.commitNewest(List.of(new StoreWrite.QuackFrontier(stream, frontier, proofs)));
     epochs.onSettled(frontier, disk);
     ports.wakeReader().run();
-  }
-
-  private void recordStage(BundleHeader header, MessageStage stage, long wallMillis) {
-    ports.index().onStage(stream, header.firstIndex(), header.lastIndex(), stage, wallMillis);
   }
 
   @Override

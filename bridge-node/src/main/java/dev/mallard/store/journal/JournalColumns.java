@@ -180,6 +180,22 @@ public final class JournalColumns {
    */
   public record Executed(StreamId stream, long sequence, long count, long dropped) {}
 
+  /** The column families of a database that holds only a journal. */
+  public static final List<Family> FAMILIES =
+      List.of(
+          Family.DEFAULT,
+          META,
+          CURSOR,
+          OUTBOUND,
+          CERTIFICATE,
+          ATTESTED,
+          HIGH_WATER,
+          FRONTIER,
+          INBOUND,
+          EXECUTED,
+          EVIDENCE,
+          STAKES);
+
   private JournalColumns() {}
 
   /**

@@ -8,10 +8,7 @@ import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxRead;
-import dev.mallard.chain.Submission;
 import dev.mallard.deliver.DeliveryLimits;
-import dev.mallard.deliver.DeliveryPlan;
-import dev.mallard.deliver.DeliveryTurns;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.keys.PlaceholderSigner;
 import dev.mallard.keys.SignatureSchemes;
@@ -22,19 +19,18 @@ import dev.mallard.node.thread.ThreadLoop;
 import dev.mallard.node.thread.ThreadWorkers;
 import dev.mallard.replica.BridgeReplica;
 import dev.mallard.replica.PeerRouter;
+import dev.mallard.replica.port.DeliveryPort;
 import dev.mallard.replica.port.ReplicaPorts;
 import dev.mallard.replica.source.SourceStream;
 import dev.mallard.replica.stream.ReplicaValues;
 import dev.mallard.replica.stream.StateMachines;
 import dev.mallard.replica.stream.Topology;
-import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.EpochTables;
 import dev.mallard.stake.Hash32;
-import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
-import dev.mallard.stake.StakeTables;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.BridgeStore;
+import dev.mallard.store.index.IndexObserver;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.NoOpIndex;
 import dev.mallard.store.journal.Journal;
@@ -47,7 +43,6 @@ import dev.mallard.testnet.bench.cluster.Clusters;
 import dev.mallard.testnet.bench.cluster.Contender;
 import dev.mallard.testnet.bench.cluster.Replica;
 import dev.mallard.testnet.bench.cluster.SourceLimit;
-import dev.mallard.testnet.sim.forward.StubSubmitter;
 import dev.mallard.testnet.sim.plan.Altered;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -240,11 +235,10 @@ public enum MallardContender implements Contender {
                   name -> new ThreadLoop(name, new LoopLimits(4_096, 100, 1_000)),
                   workers,
                   workers,
-                  workers,
                   transport(scenario, replica, signer),
                   sinkJournal,
-                  index(),
-                  new StubSubmitter(new Submission.AlreadyDelivered(), /* hasEmptyBlocks= */ true),
+                  new IndexObserver(index()),
+                  new DeliveryPort.ToApplication(_ -> {}),
                   signer,
                   recovery,
                   mayRead::release,
@@ -350,16 +344,5 @@ public enum MallardContender implements Contender {
    * delivery. The benchmark has no Inbox: each destination replica consumes the arriving bundles
    * itself.
    */
-  private record LogMachines(Accumulator accumulator) implements StateMachines {
-    @Override
-    public DeliveryPlan plan(ReplicaValues values, long held, long highest) {
-      StakeTables locals = values.topology().locals();
-      return new DeliveryPlan(
-          new DeliveryTurns(locals, 1, values.delivery().turnBundles()),
-          values.delivery(),
-          new ReplicaId(locals.newest().rsm(), BridgeAddress.ZERO),
-          held,
-          highest);
-    }
-  }
+  private record LogMachines(Accumulator accumulator) implements StateMachines {}
 }

@@ -25,6 +25,8 @@ import dev.mallard.node.health.ChainMonitor;
 import dev.mallard.node.watchdog.Watchdog;
 import dev.mallard.replica.BridgeReplica;
 import dev.mallard.replica.PeerRouter;
+import dev.mallard.replica.RemoteStatusQuery;
+import dev.mallard.replica.port.DeliveryPort;
 import dev.mallard.replica.port.ReplicaPorts;
 import dev.mallard.replica.port.StreamLoop;
 import dev.mallard.replica.port.StreamMemory;
@@ -38,6 +40,7 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.stake.internal.Backoff;
 import dev.mallard.stake.registry.Registry;
 import dev.mallard.status.NodeStatus.Health;
+import dev.mallard.store.index.IndexObserver;
 import dev.mallard.store.journal.Journal;
 import dev.mallard.store.journal.StoreIdentity;
 import dev.mallard.store.journal.StoreWrite;
@@ -269,13 +272,15 @@ public final class NodeProcess {
             chain.bundleLimits(outgoing),
             chain.namedOutboxes(outgoing),
             Routing.ALL_TO_ALL_MAX);
-    BridgeReplica created = new BridgeReplica(values, PooledBodies.copying(ports(outgoing)));
+    ReplicaPorts ports = PooledBodies.copying(ports(outgoing));
+    BridgeReplica created = new BridgeReplica(values, ports);
     topology.remotes().settle(trusted);
     topology.remotes().onTime(environment.wallMillis());
     Workers events = environment.blockingWorkers(1, QUEUE_MAX);
     monitor.add(
         new ChainMonitor.Link(
             created,
+            RemoteStatusQuery.attach(created, ports, node.index()),
             Optional.of(watchdog.followerValidators(registry)),
             LinkIndex.withoutBackfill(
                 node.index(),
@@ -302,11 +307,12 @@ public final class NodeProcess {
         name -> loop(),
         workers,
         signing,
-        environment.blockingWorkers(1, QUEUE_MAX),
         world.transport(node),
         observed,
-        node.index(),
-        watchdog.submitter(chain, outgoing.reverse(), monitor, signer),
+        new IndexObserver(node.index()),
+        new DeliveryPort.ToChain(
+            watchdog.submitter(chain, outgoing.reverse(), monitor, signer),
+            environment.blockingWorkers(1, QUEUE_MAX)),
         signer,
         CampaignWorld.SIGNATURES,
         () -> {},

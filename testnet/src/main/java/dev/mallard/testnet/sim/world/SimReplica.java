@@ -15,9 +15,12 @@ import dev.mallard.follow.OutboxRecovery;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.replica.BridgeReplica;
+import dev.mallard.replica.port.DeliveryPort;
 import dev.mallard.replica.port.ReplicaPorts;
 import dev.mallard.replica.port.StreamLoop;
 import dev.mallard.replica.port.StreamMemory;
+import dev.mallard.replica.port.StreamObserver;
+import dev.mallard.replica.port.Workers;
 import dev.mallard.replica.stream.ReplicaValues;
 import dev.mallard.replica.stream.Topology;
 import dev.mallard.stake.BelievedTable;
@@ -25,7 +28,6 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.EpochTables;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
-import dev.mallard.store.index.NoOpIndex;
 import dev.mallard.store.journal.Journal;
 import dev.mallard.store.journal.RecoveredDestination;
 import dev.mallard.store.journal.StoreWrite;
@@ -114,16 +116,16 @@ public final class SimReplica {
     remotes.settle(pair.contracts(side()).trustedTable());
     remotes.onTime(VirtualLoop.wallMillis(world.time));
     Mutant mutant = process.mutant();
+    Workers chainWorkers = process.workers(world.delay(world.plan.machine().rpcMillis()));
     ReplicaPorts ports =
         new ReplicaPorts(
             name -> newLoop(),
             workers,
             workers,
-            process.workers(world.delay(world.plan.machine().rpcMillis())),
             transport(),
             isHonest() ? observed(disk) : disk,
-            new NoOpIndex(),
-            submitter(chain.submitter(values.incoming())),
+            StreamObserver.NONE,
+            new DeliveryPort.ToChain(submitter(chain.submitter(values.incoming())), chainWorkers),
             key(),
             world.scheme,
             process::wakeFollower,

@@ -1,11 +1,10 @@
-package dev.mallard.store;
+package dev.mallard.store.journal;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -33,13 +32,11 @@ public final class FolderPrivacy {
   }
 
   /**
-   * Restricts a data folder and also the databases in it, so that they stay private if they are
-   * moved out. Logs one warning if the folder itself cannot be restricted.
+   * Restricts a data folder and also its database, so that this stays private if it is moved out.
+   * Logs one warning if the folder itself cannot be restricted.
    */
   static void restrict(Path folder) {
-    for (String name : List.of(StoreFolder.DATABASE, StoreMigration.ORIGINAL)) {
-      Optional<String> _ = tryRestrict(folder.resolve(name));
-    }
+    restrictDatabase(folder.resolve(JournalFolder.DATABASE));
     tryRestrict(folder)
         .ifPresent(reason ->
             LOG.warn(
@@ -47,6 +44,11 @@ public final class FolderPrivacy {
                     + " runs the node, or set data-folder to a new folder inside it",
                 folder,
                 reason));
+  }
+
+  /** Restricts a database inside a data folder, if it exists. */
+  public static void restrictDatabase(Path database) {
+    Optional<String> _ = tryRestrict(database);
   }
 
   /** Restricts a folder, and returns the reason if it remains accessible to other users. */

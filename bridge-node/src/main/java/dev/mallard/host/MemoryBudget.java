@@ -1,5 +1,6 @@
-package dev.mallard.node;
+package dev.mallard.host;
 
+import dev.mallard.certify.Protection;
 import dev.mallard.net.flow.NetLimits;
 import dev.mallard.replica.port.SharedBytes;
 import dev.mallard.replica.port.StreamMemory;
@@ -21,7 +22,8 @@ public record MemoryBudget(long bytes) {
 
   private static final int PARTS = 24;
 
-  static MemoryBudget ofThisJvm() {
+  /** Returns the budget for the heap of this process. */
+  public static MemoryBudget ofThisJvm() {
     return ofHeap(Runtime.getRuntime().maxMemory());
   }
 
@@ -43,6 +45,11 @@ public record MemoryBudget(long bytes) {
    */
   public NetLimits net() {
     return NetLimits.defaults().withMemoryLimits(parts(4), parts(3));
+  }
+
+  /** Returns the network limits that suit a level of protection. */
+  public NetLimits net(Protection protection) {
+    return protection.isSigned() ? net() : net().forUnsigned();
   }
 
   /** Returns the store limits, with 5/24 of the budget for the journal's queue. */
