@@ -11,12 +11,23 @@
 
   <artifactId>stake-registry</artifactId>
   <name>Mallard stake registry</name>
-  <description>Stakes, quorums and apportionment: who decides what, and how to reach them.</description>
+  <description>Stakes, quorums and apportionment, and the values that the protocol shares with the connectors.</description>
 
   <properties>
     <!-- These tests never wait. -->
     <tests.forks>1</tests.forks>
   </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.consensys.tuweni</groupId>
+      <artifactId>tuweni-bytes</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk18on</artifactId>
+    </dependency>
+  </dependencies>
 
   <build>
     <plugins>
