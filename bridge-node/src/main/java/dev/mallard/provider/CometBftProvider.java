@@ -47,7 +47,7 @@ public final class CometBftProvider implements ConnectorProvider {
       return new AbciConnector(
           node.chain(),
           proofs,
-          node.dataFolder().resolve(ProofsReader.PROVEN_BLOCK),
+          node.dataFolder().resolve(EvmChain.PROVEN_BLOCK),
           Optional.of(new NodeAccount(node)),
           InstantSource.system());
     }

@@ -47,6 +47,9 @@ public record EvmChain(
     ChainProfile profile,
     int rpcQuorum)
     implements ConfiguredChain {
+  /** The name of the file in the data folder that holds the newest verified block. */
+  public static final String PROVEN_BLOCK = "proven-block";
+
   public EvmChain {
     rpcUrls = List.copyOf(rpcUrls);
   }
@@ -81,7 +84,7 @@ public record EvmChain(
             node.headAgeMax(),
             RpcLimits.DEFAULT,
             profile.fees(node.gasMax()));
-    Path trusted = node.dataFolder().resolve(ProofsReader.PROVEN_BLOCK);
+    Path trusted = node.dataFolder().resolve(PROVEN_BLOCK);
     InstantSource clock = InstantSource.system();
     FinalityProof finality =
         proofs

@@ -8,7 +8,7 @@ import dev.mallard.stake.BridgeAddress;
 import org.apache.tuweni.bytes.Bytes;
 
 /** The on-chain account of a node's bridge key, which signs the node's transactions. */
-record NodeAccount(NodeContext node) implements TransactionSigner, AbciAccount {
+public record NodeAccount(NodeContext node) implements TransactionSigner, AbciAccount {
   @Override
   public BridgeAddress address() {
     return node.key();

@@ -17,9 +17,6 @@ record ProofsReader(ChainSettings fields) {
   static final String TRUSTED_BLOCK = "trusted-block";
   static final String TRUSTING_DAYS = "trusting-days";
 
-  /** The name of the file in the data folder that holds the newest verified block. */
-  static final String PROVEN_BLOCK = "proven-block";
-
   private static final int TRUSTING_DAYS_DEFAULT = 14;
   private static final int TRUSTING_DAYS_MAX = 365;
   static final String NODE = "node";

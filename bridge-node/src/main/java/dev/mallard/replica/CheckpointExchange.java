@@ -30,7 +30,7 @@ import java.util.Set;
  * index too large for any real entry; the response is that bundle. Requests go only to peers of
  * wire protocol version 10 or later. Thread-safe.
  */
-final class CheckpointExchange {
+public final class CheckpointExchange {
   /**
    * The offset that marks a checkpoint request: an {@code AskMessage} with the entry index {@code
    * REQUEST_BASE + k} requests bundle k.
@@ -57,7 +57,7 @@ final class CheckpointExchange {
    *
    * @param next the validator set that the bundle's last entry announces, if any
    */
-  record Offer(
+  public record Offer(
       ReplicaId peer, BundleHeader header, Certificate certificate, Optional<EpochStart> next) {}
 
   CheckpointExchange(
@@ -96,7 +96,7 @@ final class CheckpointExchange {
    * Requests the given bundle, as a checkpoint, from all remote validators. Only one response from
    * each is accepted per request.
    */
-  void request(long sequence) {
+  public void request(long sequence) {
     List<ReplicaId> remotes = topology.remoteTable().replicas();
     synchronized (this) {
       if (sequence != requested) {
@@ -152,7 +152,7 @@ final class CheckpointExchange {
     }
   }
 
-  synchronized List<Offer> offers() {
+  public synchronized List<Offer> offers() {
     return List.copyOf(offers.values());
   }
 
@@ -160,7 +160,7 @@ final class CheckpointExchange {
    * Returns whether {@code signers} certified the checkpoint that a peer sent. If not, discards the
    * checkpoint and reports the peer for misbehaviour.
    */
-  boolean verify(Offer offer, StakeTable signers) {
+  public boolean verify(Offer offer, StakeTable signers) {
     if (verifier.trusting(signers).isValid(offer.certificate())) {
       return true;
     }

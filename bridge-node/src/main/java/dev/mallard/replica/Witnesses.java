@@ -7,11 +7,11 @@ import dev.mallard.stake.StakeTally;
 import java.util.function.Predicate;
 
 /** Decides whether the replicas that report something include a correct one. */
-final class Witnesses {
+public final class Witnesses {
   private Witnesses() {}
 
   /** Returns whether the witnesses hold r + 1 of a validator set's stake. */
-  static boolean suffice(StakeTable validators, Predicate<ReplicaId> isWitness) {
+  public static boolean suffice(StakeTable validators, Predicate<ReplicaId> isWitness) {
     StakeTally tally = new StakeTally(validators);
     for (int i = 0; i < validators.size(); i++) {
       if (isWitness.test(validators.replica(i))) {

@@ -4,7 +4,7 @@ import dev.mallard.bundle.BuiltBundle;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.Certificate;
 import dev.mallard.c3b.stream.Signature;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.LocalSigner;
 import dev.mallard.keys.SignatureScheme;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
@@ -24,11 +24,11 @@ import java.util.stream.IntStream;
 
 /** A test validator set with real keys, in which replica i has the private key i + 1. */
 public final class Validators {
-  static final BridgeAddress INBOX =
+  public static final BridgeAddress INBOX =
       BridgeAddress.fromHex("0x00000000000000000000000000000000000000ff");
 
   private final SignatureScheme scheme = SignatureSchemes.fastest();
-  private final List<BridgeKey> keys;
+  private final List<LocalSigner> keys;
   private final StakeTable table;
   private final AttestationDigest digests;
 
@@ -54,11 +54,11 @@ public final class Validators {
   }
 
   /** Returns the bridge key whose private key is the given number. */
-  public static BridgeKey key(int number) {
-    byte[] secret = new byte[BridgeKey.BYTES];
+  public static LocalSigner key(int number) {
+    byte[] secret = new byte[LocalSigner.BYTES];
     secret[30] = (byte) (number >> 8);
     secret[31] = (byte) number;
-    return BridgeKey.of(SignatureSchemes.fastest(), secret);
+    return new LocalSigner(SignatureSchemes.fastest(), secret);
   }
 
   public StakeTable table() {
@@ -88,7 +88,7 @@ public final class Validators {
     return digests;
   }
 
-  public BridgeKey keyOf(int replica) {
+  public LocalSigner keyOf(int replica) {
     return keys.get(replica);
   }
 

@@ -36,7 +36,7 @@ class BridgeKeystoreTest {
 
   @Test
   void aKeyThatWeb3jSavedOpens() throws IOException {
-    save(Validators.key(1));
+    save(BridgeKey.of(SignatureSchemes.fastest(), Validators.key(1).exportPrivateKey()));
     assertEquals(
         Validators.key(1).address(), BridgeKeystore.load(keystore, password, scheme).address());
   }
@@ -95,7 +95,7 @@ class BridgeKeystoreTest {
 
   @Test
   void wrongPasswordErrorNamesTheFileAndRemedy() throws IOException {
-    save(Validators.key(1));
+    save(BridgeKey.of(SignatureSchemes.fastest(), Validators.key(1).exportPrivateKey()));
     Path other = Files.writeString(folder.resolve("other"), "wrong");
     assertLoadFails(
         keystore, other, keystore.toString(), other.toString(), "give the password file");
@@ -112,7 +112,7 @@ class BridgeKeystoreTest {
 
   @Test
   void missingOrEmptyPasswordFileErrorNamesTheFile() throws IOException {
-    save(Validators.key(1));
+    save(BridgeKey.of(SignatureSchemes.fastest(), Validators.key(1).exportPrivateKey()));
     assertLoadFails(keystore, folder.resolve("nothing"), "nothing", "password file");
     assertLoadFails(
         keystore, Files.writeString(folder.resolve("empty"), " \n"), "empty", "password file");

@@ -48,7 +48,7 @@ class SignatureSchemeTest {
     byte[] secret = Validators.key(number).exportPrivateKey();
     Signature signature = fast.sign(digest, secret);
     assertEquals(signature, portable.sign(digest, secret));
-    assertEquals(signature, BridgeKey.of(fast, secret).sign(digest));
+    assertEquals(signature, new LocalSigner(fast, secret).sign(digest));
     assertEquals(Optional.of(fast.addressOf(secret)), fast.recover(digest, signature));
     assertEquals(Optional.of(fast.addressOf(secret)), portable.recover(digest, signature));
   }
@@ -91,7 +91,7 @@ class SignatureSchemeTest {
     byte[] order = Bytes.wrap(ORDER.toByteArray()).slice(1).toArray();
     for (SignatureScheme scheme : List.of(fast, portable)) {
       for (byte[] secret : List.of(new byte[32], order, new byte[31], new byte[33])) {
-        assertThrows(IllegalArgumentException.class, () -> BridgeKey.of(scheme, secret));
+        assertThrows(IllegalArgumentException.class, () -> new LocalSigner(scheme, secret));
       }
     }
   }

@@ -4,7 +4,7 @@ import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.certify.Protection;
 import dev.mallard.certify.Validators;
 import dev.mallard.fixture.TestPorts;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.LocalSigner;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.keys.SigningDomain;
 import dev.mallard.net.connection.Handshake;
@@ -61,7 +61,7 @@ public final class NetworkFixture implements AutoCloseable {
    * The bridge keys by replica number. Within an RSM they are sorted by address, so that a higher
    * number means a larger replica id.
    */
-  private static final List<BridgeKey> KEYS =
+  private static final List<LocalSigner> KEYS =
       Stream.concat(keys(0, 2), keys(2, REPLICAS_MAX)).toList();
 
   private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(2));
@@ -85,10 +85,10 @@ public final class NetworkFixture implements AutoCloseable {
     }
   }
 
-  private static Stream<BridgeKey> keys(int from, int to) {
+  private static Stream<LocalSigner> keys(int from, int to) {
     return IntStream.range(from, to)
         .mapToObj(i -> Validators.key(i + 1))
-        .sorted(Comparator.comparing(BridgeKey::address));
+        .sorted(Comparator.comparing(LocalSigner::address));
   }
 
   /**
@@ -117,7 +117,7 @@ public final class NetworkFixture implements AutoCloseable {
     return new ReplicaId(number < 2 ? RSM : OTHER_RSM, KEYS.get(number).address());
   }
 
-  public static BridgeKey key(int number) {
+  public static LocalSigner key(int number) {
     return KEYS.get(number);
   }
 

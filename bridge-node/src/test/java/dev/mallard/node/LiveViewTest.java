@@ -14,7 +14,7 @@ import dev.mallard.config.ConfigFolder;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.family.model.traits.BridgeTraits;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.BridgeSigner;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.node.health.ChainStatusTest;
 import dev.mallard.node.health.NodeClock;
@@ -162,7 +162,7 @@ class LiveViewTest {
     NodeConfig config =
         assertInstanceOf(ConfigResult.Valid.class, ConfigFile.read(file, Map.of(), Map.of()))
             .config();
-    BridgeKey key = Validators.key(1);
+    BridgeSigner key = Validators.key(1);
     Validator self = new Validator(0, key.address(), Stake.of(1));
     RsmId rsm = config.chain().id();
     StakeTable table = new StakeTable(rsm, Epoch.FIRST, List.of(self), FaultModel.bft(Stake.of(1)));

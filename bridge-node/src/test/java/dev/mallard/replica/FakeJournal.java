@@ -28,8 +28,8 @@ public final class FakeJournal implements Journal {
   public final List<CompletableFuture<Void>> futures = new ArrayList<>();
 
   public final Map<Long, CertifiedBundle> inbound = new HashMap<>();
-  final Map<Long, CertifiedBundle> outbound = new HashMap<>();
-  boolean isFull;
+  public final Map<Long, CertifiedBundle> outbound = new HashMap<>();
+  public boolean isFull;
   public boolean isFailing;
   public boolean isAutoCompleting = true;
 

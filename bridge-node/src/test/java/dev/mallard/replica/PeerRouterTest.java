@@ -27,8 +27,8 @@ import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.deliver.DeliveryLimits;
-import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeSigner;
+import dev.mallard.keys.LocalSigner;
 import dev.mallard.keys.SignatureScheme;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.keys.SignerUnavailableException;
@@ -141,7 +141,7 @@ class PeerRouterTest {
 
   /** A remote signer with replica 0's key, which can be made to fail. */
   private static final class Signer implements BridgeSigner {
-    private final BridgeKey key = key(1);
+    private final LocalSigner key = key(1);
     private int failures;
     private int calls;
 
@@ -168,10 +168,10 @@ class PeerRouterTest {
   }
 
   /** Returns the private key of replica {@code number - 1}, as {@link Validators} derives it. */
-  private static BridgeKey key(int number) {
-    byte[] secret = new byte[BridgeKey.BYTES];
+  private static LocalSigner key(int number) {
+    byte[] secret = new byte[LocalSigner.BYTES];
     secret[31] = (byte) number;
-    return BridgeKey.of(SignatureSchemes.fastest(), secret);
+    return new LocalSigner(SignatureSchemes.fastest(), secret);
   }
 
   private static SignedAck ack(StreamId stream) {

@@ -22,7 +22,7 @@ public final class StakesCodec {
 
   private StakesCodec() {}
 
-  static RecordWriter putTable(RecordWriter out, StakeTable table) {
+  public static RecordWriter putTable(RecordWriter out, StakeTable table) {
     putStake(out, table.faultModel().u());
     putStake(out, table.faultModel().r());
     out.u16(table.size());

@@ -5,7 +5,6 @@ import dev.mallard.certify.Validators;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
@@ -23,7 +22,7 @@ import java.util.List;
  * a chain always fails.
  */
 public final class FakeNodeDependencies implements NodeDependencies {
-  private static final BridgeKey KEY = Validators.key(7);
+  private static final BridgeSigner KEY = Validators.key(7);
 
   private final BridgeAddress registered;
 

@@ -4,6 +4,8 @@ import dev.mallard.certify.Validators;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.FakePorts;
 import dev.mallard.family.model.Plan;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.SignatureSchemes;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -110,7 +112,7 @@ final class FakeAdministrator implements Dialog, AutoCloseable {
           new WaitingConnection(
                   () -> open(chains.getFirst()),
                   () -> open(chains.getLast()),
-                  Validators.key(1),
+                  BridgeKey.of(SignatureSchemes.fastest(), Validators.key(1).exportPrivateKey()),
                   terms,
                   this)
               .run(wait)

@@ -22,7 +22,6 @@ import dev.mallard.family.Access;
 import dev.mallard.family.Chains;
 import dev.mallard.family.model.Finding.Code;
 import dev.mallard.fixture.TestPorts;
-import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.keys.SignatureScheme;
 import dev.mallard.node.MallardNode;
@@ -49,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class PluginFamilyTest {
   private static final RsmId ID = new RsmId(1);
-  private static final BridgeKey KEY = Validators.key(7);
+  private static final BridgeSigner KEY = Validators.key(7);
   private static final String HOST = "127.0.0.1";
 
   private final List<String> calls = new CopyOnWriteArrayList<>();
