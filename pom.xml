@@ -23,6 +23,7 @@
     <module>contracts-abi/forge</module>
     <module>stake-registry</module>
     <module>chain-connectors</module>
+    <module>bridge-node/picsou</module>
     <module>bridge-node</module>
     <module>bridge-node/java-client</module>
     <module>testnet</module>
@@ -139,6 +140,11 @@
       <dependency>
         <groupId>dev.mallard</groupId>
         <artifactId>chain-connectors</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.mallard</groupId>
+        <artifactId>picsou</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

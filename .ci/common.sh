@@ -43,7 +43,7 @@ require_jdk() {
 class_path_of() {
   local libraries=$1/testnet/target/mallard.classpath
   [ -f "$libraries" ] || { echo "$1 is not built: run ./mallard --version there." >&2; return 1; }
-  printf '%s:' "$1"/{contracts-abi,stake-registry,chain-connectors,bridge-node,testnet}/target/classes
+  printf '%s:' "$1"/{contracts-abi,stake-registry,chain-connectors,bridge-node/picsou,bridge-node,testnet}/target/classes
   cat "$libraries"
 }
 

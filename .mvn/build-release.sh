@@ -42,6 +42,8 @@ build() {
   for module in contracts-abi stake-registry chain-connectors bridge-node testnet; do
     cp "$work/source/$module/target/$module"-*.jar "$work/jars"
   done
+  # Releases up to 0.4.0 lack this module.
+  [ ! -d "$work/source/bridge-node/picsou" ] || cp "$work"/source/bridge-node/picsou/target/picsou-*.jar "$work/jars"
   # The rename is atomic, so an interrupted build never looks complete.
   sync "$work"/jars/*
   mv "$work/jars" "$jars"

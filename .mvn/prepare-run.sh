@@ -15,9 +15,10 @@ quoted() { printf '%s' "${1//\\/\\\\}"; }
 version=$(sed -n 's#^  <version>\(.*\)</version>$#\1#p' "$root/pom.xml")
 class_path=''
 mkdir -p "$home"
-for module in contracts-abi stake-registry chain-connectors bridge-node testnet; do
-  cp "$root/$module/target/$module-$version.jar" "$home/"
-  class_path+=$home/$module-$version.jar:
+for module in contracts-abi stake-registry chain-connectors bridge-node/picsou bridge-node testnet; do
+  jar=${module##*/}-$version.jar
+  cp "$root/$module/target/$jar" "$home/"
+  class_path+=$home/$jar:
 done
 class_path+=$(<"$root/testnet/target/mallard.classpath")
 

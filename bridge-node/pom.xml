@@ -11,7 +11,7 @@
 
   <artifactId>bridge-node</artifactId>
   <name>Mallard bridge node</name>
-  <description>One validator's node: the C3B core and what drives it.</description>
+  <description>One validator's node, its commands and the watcher.</description>
 
   <properties>
     <web>${project.basedir}/src/main/web</web>
@@ -23,6 +23,10 @@
       <artifactId>chain-connectors</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.mallard</groupId>
+      <artifactId>picsou</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
     </dependency>
@@ -31,57 +35,12 @@
       <artifactId>vertx-web</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-classes-epoll</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-native-epoll</artifactId>
-      <classifier>linux-x86_64</classifier>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-native-epoll</artifactId>
-      <classifier>linux-aarch_64</classifier>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-tcnative-classes</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-tcnative-boringssl-static</artifactId>
-      <classifier>linux-x86_64</classifier>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-tcnative-boringssl-static</artifactId>
-      <classifier>linux-aarch_64</classifier>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
     </dependency>
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcprov-jdk18on</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcpkix-jdk18on</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>fr.acinq.secp256k1</groupId>
-      <artifactId>secp256k1-kmp-jvm</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>fr.acinq.secp256k1</groupId>
-      <artifactId>secp256k1-kmp-jni-jvm-linux</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.consensys.tuweni</groupId>
@@ -146,6 +105,7 @@
             <configuration>
               <sources>
                 <source>../chain-connectors/src/testFixtures/java</source>
+                <source>picsou/src/testFixtures/java</source>
               </sources>
             </configuration>
           </execution>

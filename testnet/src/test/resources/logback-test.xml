@@ -5,7 +5,7 @@
     </encoder>
   </appender>
   <!-- Simulated replicas: the story of a run tells what happened. -->
-  <logger name="dev.mallard.replica" level="OFF"/>
+  <logger name="dev.mallard.picsou.internal.replica" level="OFF"/>
   <root level="WARN">
     <appender-ref ref="console"/>
   </root>

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.mallard.chain.Printable;
 import dev.mallard.chain.TimedWait;
 import dev.mallard.family.model.token.TokenMetadata;
-import dev.mallard.replica.stream.Wait;
+import dev.mallard.picsou.internal.replica.stream.Wait;
 import dev.mallard.status.MessageFacts;
 import dev.mallard.status.MessageGaps;
 import dev.mallard.status.MessageStatus;

@@ -1,6 +1,6 @@
 package dev.mallard.client;
 
-import dev.mallard.replica.stream.Wait;
+import dev.mallard.picsou.internal.replica.stream.Wait;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

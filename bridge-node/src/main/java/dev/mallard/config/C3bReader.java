@@ -1,7 +1,7 @@
 package dev.mallard.config;
 
-import dev.mallard.c3b.base.C3bParameters;
-import dev.mallard.wire.WireLimits;
+import dev.mallard.picsou.internal.c3b.base.C3bParameters;
+import dev.mallard.picsou.internal.wire.WireLimits;
 import java.util.Locale;
 import java.util.Optional;
 

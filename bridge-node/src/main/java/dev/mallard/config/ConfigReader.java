@@ -1,11 +1,11 @@
 package dev.mallard.config;
 
-import dev.mallard.c3b.base.C3bParameters;
-import dev.mallard.certify.Protection;
 import dev.mallard.chain.Mistake;
 import dev.mallard.chain.http.CaFile;
 import dev.mallard.chain.spi.ConnectorProvider;
 import dev.mallard.config.input.Urls;
+import dev.mallard.picsou.internal.c3b.base.C3bParameters;
+import dev.mallard.picsou.internal.certify.Protection;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.net.URI;

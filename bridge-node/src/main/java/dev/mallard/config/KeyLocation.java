@@ -2,9 +2,9 @@ package dev.mallard.config;
 
 import dev.mallard.chain.http.CaFile;
 import dev.mallard.keys.BridgeKeystore;
-import dev.mallard.keys.BridgeSigner;
 import dev.mallard.keys.RemoteKey;
-import dev.mallard.keys.SignatureScheme;
+import dev.mallard.picsou.internal.sign.BridgeSigner;
+import dev.mallard.picsou.internal.sign.SignatureScheme;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

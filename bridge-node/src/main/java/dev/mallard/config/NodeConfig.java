@@ -1,14 +1,14 @@
 package dev.mallard.config;
 
-import dev.mallard.c3b.base.C3bParameters;
-import dev.mallard.certify.Protection;
 import dev.mallard.chain.http.CaFile;
 import dev.mallard.chain.spi.ConfiguredChain;
-import dev.mallard.keys.SigningDomain;
+import dev.mallard.picsou.internal.c3b.base.C3bParameters;
+import dev.mallard.picsou.internal.certify.Protection;
+import dev.mallard.picsou.internal.sign.SigningDomain;
+import dev.mallard.picsou.internal.wire.identity.Introduction;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
-import dev.mallard.wire.identity.Introduction;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import dev.mallard.chain.spi.ConnectorProvider;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.config.input.PastedText;
 import dev.mallard.config.input.Urls;
-import dev.mallard.keys.SigningDomain;
+import dev.mallard.picsou.internal.sign.SigningDomain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;

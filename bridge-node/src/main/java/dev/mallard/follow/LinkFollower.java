@@ -9,7 +9,7 @@ import dev.mallard.chain.Continuity;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
-import dev.mallard.limit.BoundedMap;
+import dev.mallard.picsou.internal.limit.BoundedMap;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.StreamId;

@@ -1,10 +1,10 @@
 package dev.mallard.index;
 
 import dev.mallard.chain.InboxEvent;
+import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageRecord;
-import dev.mallard.store.kv.StoreException;
 import java.util.List;
 import java.util.function.LongSupplier;
 

@@ -1,5 +1,6 @@
 package dev.mallard.keys;
 
+import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 

@@ -1,5 +1,7 @@
 package dev.mallard.keys;
 
+import dev.mallard.picsou.internal.sign.LocalSigner;
+import dev.mallard.picsou.internal.sign.SignatureScheme;
 import java.security.SecureRandom;
 
 /**

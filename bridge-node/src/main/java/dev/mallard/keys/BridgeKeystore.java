@@ -2,6 +2,7 @@ package dev.mallard.keys;
 
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.TextFile;
+import dev.mallard.picsou.internal.sign.SignatureScheme;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package dev.mallard.keys;
 
+import dev.mallard.picsou.internal.sign.SignatureScheme;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.apache.tuweni.bytes.Bytes;

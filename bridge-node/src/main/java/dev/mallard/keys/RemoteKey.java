@@ -1,7 +1,10 @@
 package dev.mallard.keys;
 
-import dev.mallard.c3b.stream.Signature;
 import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.picsou.internal.c3b.stream.Signature;
+import dev.mallard.picsou.internal.sign.BridgeSigner;
+import dev.mallard.picsou.internal.sign.SignatureScheme;
+import dev.mallard.picsou.internal.sign.SignerUnavailableException;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.internal.Backoff;

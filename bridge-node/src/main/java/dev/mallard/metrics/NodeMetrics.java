@@ -5,7 +5,7 @@ import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.Funds;
 import dev.mallard.family.model.guide.Governance;
-import dev.mallard.net.connection.PeerStatus;
+import dev.mallard.picsou.internal.net.connection.PeerStatus;
 import dev.mallard.status.CoverageStatus;
 import dev.mallard.status.GovernanceStatus;
 import dev.mallard.status.IndexStatus;

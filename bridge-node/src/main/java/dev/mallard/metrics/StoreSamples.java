@@ -1,7 +1,7 @@
 package dev.mallard.metrics;
 
-import dev.mallard.store.kv.StoreMetrics;
-import dev.mallard.store.kv.StoreMetrics.Counter;
+import dev.mallard.picsou.internal.kv.StoreMetrics;
+import dev.mallard.picsou.internal.kv.StoreMetrics.Counter;
 
 /** Exports the store's counters, which it reads at each scrape. */
 public record StoreSamples(StoreMetrics store) implements MetricSource {

@@ -1,7 +1,7 @@
 package dev.mallard.metrics;
 
-import dev.mallard.replica.destination.DestinationStatus;
-import dev.mallard.replica.source.SourceStatus;
+import dev.mallard.picsou.internal.replica.destination.DestinationStatus;
+import dev.mallard.picsou.internal.replica.source.SourceStatus;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.status.NodeView;

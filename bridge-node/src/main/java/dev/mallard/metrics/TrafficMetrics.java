@@ -1,6 +1,6 @@
 package dev.mallard.metrics;
 
-import dev.mallard.net.connection.PeerTraffic;
+import dev.mallard.picsou.internal.net.connection.PeerTraffic;
 import java.util.function.Supplier;
 
 /** Exports the counters of the traffic with all peers. */

@@ -1,10 +1,10 @@
 package dev.mallard.node;
 
-import dev.mallard.keys.SigningDomain;
-import dev.mallard.node.thread.ThreadWorkers;
-import dev.mallard.replica.BridgeReplica;
-import dev.mallard.replica.RemoteStatusQuery;
-import dev.mallard.replica.stream.Topology;
+import dev.mallard.node.link.RemoteStatusQuery;
+import dev.mallard.picsou.internal.host.ThreadWorkers;
+import dev.mallard.picsou.internal.replica.BridgeReplica;
+import dev.mallard.picsou.internal.replica.stream.Topology;
+import dev.mallard.picsou.internal.sign.SigningDomain;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;

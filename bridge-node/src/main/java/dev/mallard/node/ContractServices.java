@@ -12,7 +12,7 @@ import dev.mallard.family.model.guide.FeeReport;
 import dev.mallard.family.model.guide.Governance;
 import dev.mallard.family.model.traits.BridgeTraits;
 import dev.mallard.family.model.traits.ChainTraits;
-import dev.mallard.limit.ReadLimit;
+import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Registry;

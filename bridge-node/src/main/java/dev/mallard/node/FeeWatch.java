@@ -1,7 +1,7 @@
 package dev.mallard.node;
 
 import dev.mallard.family.model.guide.FeeReport;
-import dev.mallard.limit.ReadLimit;
+import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.HealthCode;
 import dev.mallard.status.NodeStatus.Health;

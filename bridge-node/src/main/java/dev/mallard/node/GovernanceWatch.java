@@ -3,7 +3,7 @@ package dev.mallard.node;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.family.model.guide.Governance;
-import dev.mallard.limit.ReadLimit;
+import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.GovernanceStatus;

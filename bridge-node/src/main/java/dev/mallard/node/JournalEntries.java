@@ -1,10 +1,10 @@
 package dev.mallard.node;
 
-import dev.mallard.bundle.EntriesCodec;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.StoredEntries;
+import dev.mallard.picsou.internal.bundle.EntriesCodec;
+import dev.mallard.picsou.internal.journal.Journal;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.journal.Journal;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,14 +1,15 @@
 package dev.mallard.node;
 
-import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.spi.IncomingStream;
 import dev.mallard.family.model.traits.BridgeTraits;
-import dev.mallard.net.connection.PeerStatus;
 import dev.mallard.node.health.ChainStatus;
-import dev.mallard.replica.stream.Wait;
+import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.net.connection.PeerStatus;
+import dev.mallard.picsou.internal.replica.stream.Wait;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;
@@ -25,7 +26,6 @@ import dev.mallard.status.PeerSide;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageRecord;
-import dev.mallard.store.kv.StoreException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,15 +1,15 @@
 package dev.mallard.node;
 
-import dev.mallard.c3b.stream.Attestation;
-import dev.mallard.certify.SignedAttestation;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.LieReport;
 import dev.mallard.chain.SignedStatement;
+import dev.mallard.picsou.internal.c3b.stream.Attestation;
+import dev.mallard.picsou.internal.certify.SignedAttestation;
+import dev.mallard.picsou.internal.journal.StoreWrite;
+import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.internal.Backoff;
 import dev.mallard.store.BridgeStore;
-import dev.mallard.store.journal.StoreWrite;
-import dev.mallard.store.kv.StoreException;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package dev.mallard.node;
 
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.host.NetworkHooks;
-import dev.mallard.keys.BridgeSigner;
-import dev.mallard.keys.SignatureScheme;
-import dev.mallard.store.kv.RecordStore;
+import dev.mallard.picsou.internal.host.NetworkHooks;
+import dev.mallard.picsou.internal.kv.RecordStore;
+import dev.mallard.picsou.internal.sign.BridgeSigner;
+import dev.mallard.picsou.internal.sign.SignatureScheme;
 import java.io.IOException;
 
 /**

@@ -15,7 +15,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Registry;
 import dev.mallard.store.BridgeStore;
-import dev.mallard.store.journal.FinalizedState;
+import dev.mallard.store.FinalizedState;
 import java.io.IOException;
 import java.util.Optional;
 import org.slf4j.Logger;

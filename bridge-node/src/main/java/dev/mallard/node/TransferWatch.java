@@ -5,7 +5,7 @@ import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.family.model.transfer.TransferRecord;
-import dev.mallard.limit.BoundedMap;
+import dev.mallard.picsou.internal.limit.BoundedMap;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;

@@ -1,6 +1,5 @@
 package dev.mallard.setup;
 
-import dev.mallard.certify.Protection;
 import dev.mallard.chain.AtomicFile;
 import dev.mallard.chain.TextFile;
 import dev.mallard.config.SecretFile;
@@ -10,7 +9,8 @@ import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.PrivateRpcFile;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
-import dev.mallard.keys.SignatureScheme;
+import dev.mallard.picsou.internal.certify.Protection;
+import dev.mallard.picsou.internal.sign.SignatureScheme;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;

@@ -1,14 +1,14 @@
 package dev.mallard.status;
 
 import dev.mallard.chain.MessageId;
-import dev.mallard.replica.stream.Wait;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.replica.stream.Wait;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.IndexStatus.Reason;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageQuery;
 import dev.mallard.store.index.MessageRecord;
 import dev.mallard.store.index.MessageStage;
-import dev.mallard.store.kv.StoreException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.mallard.status;
 
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.family.model.traits.Capabilities;
-import dev.mallard.replica.stream.Wait;
+import dev.mallard.picsou.internal.replica.stream.Wait;
 import dev.mallard.store.index.MessageRecord;
 import dev.mallard.store.index.MessageStage;
 import java.time.Instant;

@@ -1,17 +1,17 @@
 package dev.mallard.status;
 
-import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.chain.EndpointStatus;
 import dev.mallard.family.model.traits.BridgeTraits;
-import dev.mallard.net.connection.PeerStatus;
-import dev.mallard.replica.stream.Wait;
+import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.net.connection.PeerStatus;
+import dev.mallard.picsou.internal.replica.stream.Wait;
 import dev.mallard.stake.Quorum;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageRecord;
-import dev.mallard.store.kv.StoreException;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.mallard.store;
 
-import dev.mallard.store.journal.JournalFolder;
-import dev.mallard.store.kv.Family;
-import dev.mallard.store.kv.StoreDatabase;
-import dev.mallard.store.kv.StoreException;
-import dev.mallard.store.kv.StoreLimits;
+import dev.mallard.picsou.internal.journal.JournalFolder;
+import dev.mallard.picsou.internal.kv.Family;
+import dev.mallard.picsou.internal.kv.StoreDatabase;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.kv.StoreLimits;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.LongSummaryStatistics;

@@ -1,15 +1,15 @@
 package dev.mallard.store;
 
+import dev.mallard.picsou.internal.journal.FolderPrivacy;
+import dev.mallard.picsou.internal.journal.JournalFolder;
+import dev.mallard.picsou.internal.journal.StoreIdentity;
+import dev.mallard.picsou.internal.kv.StoreDatabase;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.kv.StoreFailures;
+import dev.mallard.picsou.internal.kv.StoreLimits;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.store.index.IndexColumns;
-import dev.mallard.store.journal.FolderPrivacy;
-import dev.mallard.store.journal.JournalFolder;
-import dev.mallard.store.journal.StoreIdentity;
-import dev.mallard.store.kv.StoreDatabase;
-import dev.mallard.store.kv.StoreException;
-import dev.mallard.store.kv.StoreFailures;
-import dev.mallard.store.kv.StoreLimits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

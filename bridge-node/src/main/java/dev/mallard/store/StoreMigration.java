@@ -1,14 +1,14 @@
 package dev.mallard.store;
 
-import dev.mallard.store.journal.JournalColumns;
-import dev.mallard.store.journal.JournalFolder;
-import dev.mallard.store.kv.Family;
-import dev.mallard.store.kv.RecordBatch;
-import dev.mallard.store.kv.StoreDatabase;
-import dev.mallard.store.kv.StoreDatabase.Mode;
-import dev.mallard.store.kv.StoreException;
-import dev.mallard.store.kv.StoreFailures;
-import dev.mallard.store.kv.StoreLimits;
+import dev.mallard.picsou.internal.journal.JournalColumns;
+import dev.mallard.picsou.internal.journal.JournalFolder;
+import dev.mallard.picsou.internal.kv.Family;
+import dev.mallard.picsou.internal.kv.RecordBatch;
+import dev.mallard.picsou.internal.kv.StoreDatabase;
+import dev.mallard.picsou.internal.kv.StoreDatabase.Mode;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.kv.StoreFailures;
+import dev.mallard.picsou.internal.kv.StoreLimits;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

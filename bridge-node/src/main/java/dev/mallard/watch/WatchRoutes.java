@@ -5,7 +5,7 @@ import dev.mallard.api.http.Operation;
 import dev.mallard.api.http.Problem;
 import dev.mallard.api.route.NodeRoutes;
 import dev.mallard.metrics.Samples;
-import dev.mallard.wire.Release;
+import dev.mallard.picsou.internal.wire.Release;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bundle.BundlePage;
-import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.client.NodeApi;
+import dev.mallard.picsou.internal.bundle.BundlePage;
+import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.net.http.HttpResponse;

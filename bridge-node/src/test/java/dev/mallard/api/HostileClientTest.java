@@ -8,7 +8,7 @@ import dev.mallard.api.http.ApiLimits;
 import dev.mallard.api.http.EventLimits;
 import dev.mallard.api.http.SingleRequestConnection;
 import dev.mallard.api.query.IndexReads;
-import dev.mallard.net.LogLines;
+import dev.mallard.picsou.internal.net.LogLines;
 import dev.mallard.store.index.MessageStage;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -34,7 +34,7 @@ final class LogEncoderTest {
     ByteArrayOutputStream written = new ByteArrayOutputStream();
     ((OutputStreamAppender<?>) context.getLogger("ROOT").getAppender("STDERR"))
         .setOutputStream(written);
-    Logger log = context.getLogger("dev.mallard.net.Peers");
+    Logger log = context.getLogger("dev.mallard.picsou.internal.net.Peers");
     log.atInfo().addKeyValue("peer", HOSTILE).log("it says {}", HOSTILE);
     log.error("it failed", new IOException(HOSTILE));
     return written.toString(StandardCharsets.UTF_8);

@@ -2,13 +2,13 @@ package dev.mallard.follow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.bundle.Blocks;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.node.FakeChain;
+import dev.mallard.picsou.internal.bundle.Blocks;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.Hash32;
 import java.util.ArrayList;

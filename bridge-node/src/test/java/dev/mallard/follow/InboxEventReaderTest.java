@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bundle.Blocks;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.node.FakeChain;
+import dev.mallard.picsou.internal.bundle.Blocks;
 import dev.mallard.stake.BelievedTable;
 import java.util.ArrayDeque;
 import java.util.List;

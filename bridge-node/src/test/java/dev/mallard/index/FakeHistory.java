@@ -1,8 +1,5 @@
 package dev.mallard.index;
 
-import dev.mallard.bundle.Blocks;
-import dev.mallard.bundle.BuiltBundle;
-import dev.mallard.bundle.BundleBuilder;
 import dev.mallard.chain.Accumulator;
 import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.BlockHead;
@@ -14,6 +11,9 @@ import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.app.Page;
+import dev.mallard.picsou.internal.bundle.Blocks;
+import dev.mallard.picsou.internal.bundle.BuiltBundle;
+import dev.mallard.picsou.internal.bundle.BundleBuilder;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;

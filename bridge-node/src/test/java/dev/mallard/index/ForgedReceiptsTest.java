@@ -1,8 +1,8 @@
 package dev.mallard.index;
 
 import static dev.mallard.index.FakeHistory.head;
-import static dev.mallard.store.StoreFixtures.IN;
-import static dev.mallard.store.StoreFixtures.OUT;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.IN;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.OUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

@@ -1,10 +1,10 @@
 package dev.mallard.index;
 
-import dev.mallard.bundle.Blocks;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TransferDelay;
+import dev.mallard.picsou.internal.bundle.Blocks;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.store.index.coverage.Ranges;

@@ -1,7 +1,7 @@
 package dev.mallard.index;
 
-import static dev.mallard.store.StoreFixtures.IN;
-import static dev.mallard.store.StoreFixtures.OUT;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.IN;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.OUT;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.EntryFact;
@@ -9,7 +9,9 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.family.model.traits.Capabilities;
-import dev.mallard.replica.stream.Wait;
+import dev.mallard.picsou.internal.journal.StoreFixtures;
+import dev.mallard.picsou.internal.kv.StoreLimits;
+import dev.mallard.picsou.internal.replica.stream.Wait;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
@@ -18,10 +20,8 @@ import dev.mallard.status.MessageReader;
 import dev.mallard.status.MessageReport;
 import dev.mallard.status.NodeView;
 import dev.mallard.store.BridgeStore;
-import dev.mallard.store.StoreFixtures;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageStage;
-import dev.mallard.store.kv.StoreLimits;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.certify.Validators;
+import dev.mallard.picsou.internal.certify.Validators;
+import dev.mallard.picsou.internal.sign.SignatureScheme;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

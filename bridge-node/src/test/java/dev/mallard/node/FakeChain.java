@@ -1,7 +1,5 @@
 package dev.mallard.node;
 
-import dev.mallard.bundle.Blocks;
-import dev.mallard.c3b.fixture.Tables;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainConnector;
@@ -19,6 +17,8 @@ import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.chain.SignedStatement;
 import dev.mallard.chain.UnfinalEntries;
+import dev.mallard.picsou.internal.bundle.Blocks;
+import dev.mallard.picsou.internal.c3b.fixture.Tables;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;

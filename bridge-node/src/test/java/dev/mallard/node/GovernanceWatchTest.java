@@ -8,7 +8,7 @@ import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.family.model.guide.Governance;
 import dev.mallard.family.model.guide.Governance.Kind;
 import dev.mallard.family.model.guide.Governance.Notice;
-import dev.mallard.limit.ReadLimit;
+import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.RsmId;
 import dev.mallard.status.GovernanceStatus;
 import dev.mallard.status.HealthCode;

@@ -2,11 +2,11 @@ package dev.mallard.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.bundle.Blocks;
-import dev.mallard.bundle.BuiltBundle;
-import dev.mallard.c3b.stream.CertifiedBundle;
-import dev.mallard.certify.Validators;
-import dev.mallard.replica.FakeJournal;
+import dev.mallard.picsou.internal.bundle.Blocks;
+import dev.mallard.picsou.internal.bundle.BuiltBundle;
+import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
+import dev.mallard.picsou.internal.certify.Validators;
+import dev.mallard.picsou.internal.replica.FakeJournal;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bundle.Blocks;
-import dev.mallard.certify.Validators;
 import dev.mallard.chain.ValidatorList;
+import dev.mallard.picsou.internal.bundle.Blocks;
+import dev.mallard.picsou.internal.certify.Validators;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.StakeTable;

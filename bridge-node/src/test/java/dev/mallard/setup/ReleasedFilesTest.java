@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.algorand.client.AlgorandChainFile;
-import dev.mallard.certify.Protection;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
@@ -17,6 +16,7 @@ import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.family.ConfiguredChains;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainListing;
+import dev.mallard.picsou.internal.certify.Protection;
 import dev.mallard.provider.EvmChain;
 import dev.mallard.provider.LedgerChain;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.mallard.setup;
 
-import dev.mallard.certify.Protection;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.picsou.internal.certify.Protection;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.FaultModel;

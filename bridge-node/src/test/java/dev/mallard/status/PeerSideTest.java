@@ -3,8 +3,8 @@ package dev.mallard.status;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.c3b.fixture.Tables;
-import dev.mallard.net.connection.PeerStatus;
+import dev.mallard.picsou.internal.c3b.fixture.Tables;
+import dev.mallard.picsou.internal.net.connection.PeerStatus;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;

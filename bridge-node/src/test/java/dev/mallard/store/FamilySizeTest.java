@@ -1,16 +1,16 @@
 package dev.mallard.store;
 
-import static dev.mallard.store.StoreFixtures.IN;
-import static dev.mallard.store.StoreFixtures.await;
-import static dev.mallard.store.StoreFixtures.bytes;
-import static dev.mallard.store.StoreFixtures.identity;
-import static dev.mallard.store.StoreFixtures.inbound;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.IN;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.await;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.bytes;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.identity;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.inbound;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.store.journal.JournalColumns;
-import dev.mallard.store.journal.StoreWrite;
-import dev.mallard.store.kv.StoreKeys;
-import dev.mallard.store.kv.StoreLimits;
+import dev.mallard.picsou.internal.journal.JournalColumns;
+import dev.mallard.picsou.internal.journal.StoreWrite;
+import dev.mallard.picsou.internal.kv.StoreKeys;
+import dev.mallard.picsou.internal.kv.StoreLimits;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

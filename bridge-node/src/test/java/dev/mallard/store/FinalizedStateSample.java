@@ -1,7 +1,7 @@
 package dev.mallard.store;
 
-import static dev.mallard.store.StoreFixtures.OUT;
-import static dev.mallard.store.StoreFixtures.address;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.OUT;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.address;
 
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.InboxRecovery;
@@ -13,7 +13,6 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.registry.Registry;
 import dev.mallard.stake.registry.RegistryEntry;
-import dev.mallard.store.journal.FinalizedState;
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -1,13 +1,14 @@
 package dev.mallard.store;
 
-import static dev.mallard.store.StoreFixtures.OUT;
-import static dev.mallard.store.StoreFixtures.hash;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.OUT;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.hash;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TransferDelay;
+import dev.mallard.picsou.internal.journal.StoreFixtures;
 import dev.mallard.store.index.IndexWriter;
 import dev.mallard.store.index.MessageStage;
 import java.math.BigInteger;

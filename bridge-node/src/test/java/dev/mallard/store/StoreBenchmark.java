@@ -1,10 +1,11 @@
 package dev.mallard.store;
 
-import static dev.mallard.store.StoreFixtures.IN;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.IN;
 
-import dev.mallard.store.journal.StoreWrite;
-import dev.mallard.store.kv.StoreLimits;
-import dev.mallard.store.kv.StoreMetrics;
+import dev.mallard.picsou.internal.journal.StoreFixtures;
+import dev.mallard.picsou.internal.journal.StoreWrite;
+import dev.mallard.picsou.internal.kv.StoreLimits;
+import dev.mallard.picsou.internal.kv.StoreMetrics;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,13 +1,14 @@
 package dev.mallard.store;
 
-import static dev.mallard.store.StoreFixtures.IN;
-import static dev.mallard.store.StoreFixtures.OUT;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.IN;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.OUT;
 
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.picsou.internal.journal.StoreFixtures;
+import dev.mallard.picsou.internal.journal.StoreWrite;
+import dev.mallard.picsou.internal.kv.StoreLimits;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageStage;
-import dev.mallard.store.journal.StoreWrite;
-import dev.mallard.store.kv.StoreLimits;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

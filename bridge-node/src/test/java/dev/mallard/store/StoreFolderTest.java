@@ -1,18 +1,19 @@
 package dev.mallard.store;
 
-import static dev.mallard.store.StoreFixtures.IN;
-import static dev.mallard.store.StoreFixtures.OUT;
-import static dev.mallard.store.StoreFixtures.await;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.IN;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.OUT;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.picsou.internal.journal.StoreFixtures;
+import dev.mallard.picsou.internal.journal.StoreIdentity;
+import dev.mallard.picsou.internal.kv.Family;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.kv.StoreLimits;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.journal.StoreIdentity;
-import dev.mallard.store.kv.Family;
-import dev.mallard.store.kv.StoreException;
-import dev.mallard.store.kv.StoreLimits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

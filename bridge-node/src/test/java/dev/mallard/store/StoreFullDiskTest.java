@@ -1,11 +1,12 @@
 package dev.mallard.store;
 
-import static dev.mallard.store.StoreFixtures.OUT;
-import static dev.mallard.store.StoreFixtures.await;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.OUT;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.store.kv.StoreLimits;
+import dev.mallard.picsou.internal.journal.StoreFixtures;
+import dev.mallard.picsou.internal.kv.StoreLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,15 +1,16 @@
 package dev.mallard.store;
 
-import static dev.mallard.store.StoreFixtures.IN;
-import static dev.mallard.store.StoreFixtures.OUT;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.IN;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.OUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.store.journal.RecoveredDestination;
-import dev.mallard.store.journal.RecoveredSource;
-import dev.mallard.store.journal.StoreWrite;
-import dev.mallard.store.kv.StoreException;
-import dev.mallard.store.kv.StoreLimits;
+import dev.mallard.picsou.internal.journal.RecoveredDestination;
+import dev.mallard.picsou.internal.journal.RecoveredSource;
+import dev.mallard.picsou.internal.journal.StoreFixtures;
+import dev.mallard.picsou.internal.journal.StoreWrite;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.kv.StoreLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,27 +1,28 @@
 package dev.mallard.store;
 
+import static dev.mallard.picsou.internal.journal.StoreFixtures.IN;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.OUT;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.address;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.attestation;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.await;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.identity;
 import static dev.mallard.store.ReleasedStores.INBOXES;
 import static dev.mallard.store.ReleasedStores.JOURNAL_1;
 import static dev.mallard.store.ReleasedStores.assertComplete;
 import static dev.mallard.store.ReleasedStores.files;
 import static dev.mallard.store.ReleasedStores.open;
 import static dev.mallard.store.ReleasedStores.unpack;
-import static dev.mallard.store.StoreFixtures.IN;
-import static dev.mallard.store.StoreFixtures.OUT;
-import static dev.mallard.store.StoreFixtures.address;
-import static dev.mallard.store.StoreFixtures.attestation;
-import static dev.mallard.store.StoreFixtures.await;
-import static dev.mallard.store.StoreFixtures.identity;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.picsou.internal.journal.StoreFixtures;
+import dev.mallard.picsou.internal.journal.StoreIdentity;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.kv.StoreLimits;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
-import dev.mallard.store.journal.StoreIdentity;
-import dev.mallard.store.kv.StoreException;
-import dev.mallard.store.kv.StoreLimits;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;

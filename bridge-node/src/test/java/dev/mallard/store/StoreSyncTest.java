@@ -1,15 +1,16 @@
 package dev.mallard.store;
 
-import static dev.mallard.store.StoreFixtures.IN;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.IN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.store.journal.StoreWrite;
-import dev.mallard.store.kv.RecordStore;
-import dev.mallard.store.kv.StoreDatabase;
-import dev.mallard.store.kv.StoreException;
-import dev.mallard.store.kv.StoreLimits;
+import dev.mallard.picsou.internal.journal.StoreFixtures;
+import dev.mallard.picsou.internal.journal.StoreWrite;
+import dev.mallard.picsou.internal.kv.RecordStore;
+import dev.mallard.picsou.internal.kv.StoreDatabase;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.kv.StoreLimits;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

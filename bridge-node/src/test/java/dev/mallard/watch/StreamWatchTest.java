@@ -14,7 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.family.model.audit.WaitingPayout;
 import dev.mallard.family.model.trust.InboxTrust;
-import dev.mallard.net.LogLines;
+import dev.mallard.picsou.internal.net.LogLines;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;

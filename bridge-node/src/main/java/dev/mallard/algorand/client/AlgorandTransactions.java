@@ -13,7 +13,7 @@ import dev.mallard.chain.algorand.internal.algod.PendingTransaction;
 import dev.mallard.chain.algorand.internal.tx.Group;
 import dev.mallard.chain.algorand.internal.tx.SignedGroup;
 import dev.mallard.chain.algorand.internal.tx.TransactionId;
-import dev.mallard.keys.SignerUnavailableException;
+import dev.mallard.picsou.internal.sign.SignerUnavailableException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package dev.mallard.algorand.deliver;
 
 import dev.mallard.bridge.deliver.BundleFetch;
-import dev.mallard.bundle.BundleSource;
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.PayloadHash;
 import dev.mallard.chain.algorand.internal.app.Page;
+import dev.mallard.picsou.internal.bundle.BundleSource;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;

@@ -24,7 +24,7 @@ import dev.mallard.family.model.Step;
 import dev.mallard.family.model.validator.BondPlan;
 import dev.mallard.family.model.validator.EpochOutlook;
 import dev.mallard.keys.AccountKey;
-import dev.mallard.keys.BridgeSigner;
+import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.mallard.api.http;
 
-import dev.mallard.limit.Bounds;
+import dev.mallard.picsou.internal.limit.Bounds;
 
 /**
  * The resource limits for REST clients ([G-4]).

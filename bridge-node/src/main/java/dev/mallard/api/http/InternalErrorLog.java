@@ -1,6 +1,6 @@
 package dev.mallard.api.http;
 
-import dev.mallard.limit.LogThrottle;
+import dev.mallard.picsou.internal.limit.LogThrottle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

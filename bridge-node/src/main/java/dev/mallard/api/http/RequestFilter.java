@@ -2,7 +2,7 @@ package dev.mallard.api.http;
 
 import dev.mallard.config.ApiToken;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.limit.TokenBuckets;
+import dev.mallard.picsou.internal.limit.TokenBuckets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

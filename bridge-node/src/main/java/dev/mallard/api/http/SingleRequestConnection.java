@@ -1,6 +1,6 @@
 package dev.mallard.api.http;
 
-import dev.mallard.net.vertx.VertxInternals;
+import dev.mallard.picsou.internal.net.vertx.VertxInternals;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;

@@ -7,7 +7,7 @@ import dev.mallard.chain.TransferDelay;
 import dev.mallard.family.model.guide.BridgeGuide;
 import dev.mallard.family.model.traits.BridgeTraits;
 import dev.mallard.family.model.traits.ChainTraits;
-import dev.mallard.replica.stream.Wait;
+import dev.mallard.picsou.internal.replica.stream.Wait;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.status.MessageFacts;

@@ -1,6 +1,6 @@
 package dev.mallard.api.json;
 
-import dev.mallard.net.connection.PeerStatus;
+import dev.mallard.picsou.internal.net.connection.PeerStatus;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.status.NodeView;
 import dev.mallard.status.PeerSide;

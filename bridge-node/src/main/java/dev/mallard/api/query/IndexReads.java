@@ -5,7 +5,7 @@ import dev.mallard.api.http.Client;
 import dev.mallard.api.http.Exchange;
 import dev.mallard.api.http.InternalErrorLog;
 import dev.mallard.api.http.Problem;
-import dev.mallard.store.kv.StoreException;
+import dev.mallard.picsou.internal.kv.StoreException;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dev.mallard.api.route;
 
+import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.NodeView;
 import dev.mallard.store.index.MessageQuery;
 import dev.mallard.store.index.MessageStage;
-import dev.mallard.store.kv.StoreException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,16 +1,16 @@
 package dev.mallard.bridge.deliver;
 
-import dev.mallard.bundle.BundlePage;
-import dev.mallard.bundle.BundleSource;
-import dev.mallard.bundle.EntriesCodec;
-import dev.mallard.c3b.stream.BundleHeader;
-import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.deliver.DeliveryAssembly;
-import dev.mallard.deliver.DeliveryLimits;
+import dev.mallard.picsou.internal.bundle.BundlePage;
+import dev.mallard.picsou.internal.bundle.BundleSource;
+import dev.mallard.picsou.internal.bundle.EntriesCodec;
+import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
+import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
+import dev.mallard.picsou.internal.deliver.DeliveryAssembly;
+import dev.mallard.picsou.internal.deliver.DeliveryLimits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -14,7 +14,7 @@ import dev.mallard.family.model.guide.MessageDetails;
 import dev.mallard.family.model.guide.Quote;
 import dev.mallard.family.model.guide.QuoteRequest;
 import dev.mallard.family.model.guide.TransferRequest;
-import dev.mallard.limit.ReadLimit;
+import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;

@@ -2,7 +2,7 @@ package dev.mallard.bridge.node;
 
 import dev.mallard.family.Access;
 import dev.mallard.family.Deployment;
-import dev.mallard.limit.ReadLimit;
+import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.List;

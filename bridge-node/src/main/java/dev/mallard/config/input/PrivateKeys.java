@@ -2,7 +2,7 @@ package dev.mallard.config.input;
 
 import dev.mallard.keys.AlgorandMnemonic;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.SignatureScheme;
+import dev.mallard.picsou.internal.sign.SignatureScheme;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 

@@ -25,7 +25,7 @@ import dev.mallard.family.model.Step;
 import dev.mallard.family.model.connect.FirstSet;
 import dev.mallard.family.model.price.Price;
 import dev.mallard.family.model.stream.Opening;
-import dev.mallard.keys.SigningDomain;
+import dev.mallard.picsou.internal.sign.SigningDomain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;

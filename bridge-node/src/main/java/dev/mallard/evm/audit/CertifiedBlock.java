@@ -1,12 +1,12 @@
 package dev.mallard.evm.audit;
 
-import dev.mallard.bundle.BundleHeaderHash;
-import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
 import dev.mallard.family.model.audit.StreamFault;
 import dev.mallard.family.model.stream.StreamEnds.Certified;
+import dev.mallard.picsou.internal.bundle.BundleHeaderHash;
+import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;

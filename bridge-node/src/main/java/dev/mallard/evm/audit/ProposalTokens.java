@@ -4,7 +4,7 @@ import dev.mallard.evm.chainfile.NativeToken;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.family.model.token.TokenMetadata;
-import dev.mallard.limit.BoundedMap;
+import dev.mallard.picsou.internal.limit.BoundedMap;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.mallard.evm.client;
 
-import dev.mallard.limit.ReadLimit;
+import dev.mallard.picsou.internal.limit.ReadLimit;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -1,10 +1,10 @@
 package dev.mallard.evm.client;
 
-import dev.mallard.c3b.stream.Signature;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.family.model.Refusal;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.c3b.stream.Signature;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;

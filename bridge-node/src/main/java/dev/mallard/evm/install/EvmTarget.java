@@ -28,7 +28,7 @@ import dev.mallard.family.model.deploy.Feedback;
 import dev.mallard.family.model.deploy.RuleText;
 import dev.mallard.family.model.token.TokenMetadata;
 import dev.mallard.keys.AccountKey;
-import dev.mallard.limit.ReadLimit;
+import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigDecimal;

@@ -20,7 +20,7 @@ import dev.mallard.family.model.deploy.DeployDraft;
 import dev.mallard.family.model.deploy.DeployRequest;
 import dev.mallard.family.model.deploy.Feedback;
 import dev.mallard.keys.AccountKey;
-import dev.mallard.limit.ReadLimit;
+import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -1,8 +1,8 @@
 package dev.mallard.evm.recovery;
 
-import dev.mallard.c3b.stream.Signature;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.picsou.internal.c3b.stream.Signature;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;

@@ -6,7 +6,6 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isSame;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.c3b.stream.Signature;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.contracts.StakeRegistry;
@@ -21,7 +20,8 @@ import dev.mallard.evm.recovery.AcceptedHistory.Delivery;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.Step;
 import dev.mallard.family.model.stream.StandingProof;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.c3b.stream.Signature;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;

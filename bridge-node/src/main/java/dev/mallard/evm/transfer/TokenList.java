@@ -13,7 +13,7 @@ import dev.mallard.family.model.token.LocalToken;
 import dev.mallard.family.model.token.TokenId;
 import dev.mallard.family.model.token.TokenListing;
 import dev.mallard.family.model.token.TokenMetadata;
-import dev.mallard.limit.ReadLimit;
+import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;

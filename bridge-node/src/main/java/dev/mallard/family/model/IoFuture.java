@@ -1,7 +1,7 @@
 package dev.mallard.family.model;
 
 import dev.mallard.family.chain.ChainNames;
-import dev.mallard.limit.ReadLimit;
+import dev.mallard.picsou.internal.limit.ReadLimit;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.Optional;

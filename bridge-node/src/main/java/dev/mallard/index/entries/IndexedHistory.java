@@ -1,7 +1,7 @@
 package dev.mallard.index.entries;
 
 import dev.mallard.chain.MessageId;
-import dev.mallard.replica.LocalHistory;
+import dev.mallard.node.link.LocalHistory;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.IndexStatus;
 import java.util.OptionalLong;

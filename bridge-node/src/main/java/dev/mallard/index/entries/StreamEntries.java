@@ -4,7 +4,7 @@ import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.index.EntrySource;
-import dev.mallard.replica.PastBundles;
+import dev.mallard.picsou.internal.replica.PastBundles;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.coverage.Ranges;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.mallard.node.health;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.follow.ReadPace;
-import dev.mallard.replica.source.SourceStream;
+import dev.mallard.picsou.internal.replica.source.SourceStream;
 import dev.mallard.stake.BridgeAddress;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

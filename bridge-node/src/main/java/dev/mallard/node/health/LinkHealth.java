@@ -2,8 +2,8 @@ package dev.mallard.node.health;
 
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.replica.destination.DestinationStatus;
-import dev.mallard.replica.source.SourceStatus;
+import dev.mallard.picsou.internal.replica.destination.DestinationStatus;
+import dev.mallard.picsou.internal.replica.source.SourceStatus;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.HealthCode;
 import dev.mallard.status.NodeStatus.Health;

@@ -2,10 +2,10 @@ package dev.mallard.node.health;
 
 import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.SendingProblem;
-import dev.mallard.replica.BridgeReplica;
-import dev.mallard.replica.RemoteStatusQuery;
-import dev.mallard.replica.destination.DestinationStream;
-import dev.mallard.replica.source.SourceStatus;
+import dev.mallard.node.link.RemoteStatusQuery;
+import dev.mallard.picsou.internal.replica.BridgeReplica;
+import dev.mallard.picsou.internal.replica.destination.DestinationStream;
+import dev.mallard.picsou.internal.replica.source.SourceStatus;
 import dev.mallard.status.NodeStatus.Health;
 import dev.mallard.status.NodeView;
 import dev.mallard.status.Overdue;

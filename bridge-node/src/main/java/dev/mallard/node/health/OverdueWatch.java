@@ -1,8 +1,8 @@
 package dev.mallard.node.health;
 
 import dev.mallard.chain.SendingProblem;
-import dev.mallard.replica.destination.DestinationStatus;
-import dev.mallard.replica.source.SourceStatus;
+import dev.mallard.picsou.internal.replica.destination.DestinationStatus;
+import dev.mallard.picsou.internal.replica.source.SourceStatus;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.NodeStatus.Health;

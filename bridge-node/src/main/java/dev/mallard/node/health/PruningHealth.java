@@ -3,7 +3,7 @@ package dev.mallard.node.health;
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.family.model.traits.ChainTraits;
-import dev.mallard.replica.CheckpointSync;
+import dev.mallard.node.link.CheckpointSync;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.HealthCode;
 import dev.mallard.status.NodeStatus.Health;

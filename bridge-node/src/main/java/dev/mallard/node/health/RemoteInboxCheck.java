@@ -2,10 +2,10 @@ package dev.mallard.node.health;
 
 import static dev.mallard.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.certify.Protection;
 import dev.mallard.chain.spi.Notation;
-import dev.mallard.keys.SigningDomain;
-import dev.mallard.net.connection.PeerStatus;
+import dev.mallard.picsou.internal.certify.Protection;
+import dev.mallard.picsou.internal.net.connection.PeerStatus;
+import dev.mallard.picsou.internal.sign.SigningDomain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Quorum;
 import dev.mallard.stake.RsmId;

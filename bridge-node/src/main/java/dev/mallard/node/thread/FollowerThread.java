@@ -3,7 +3,7 @@ package dev.mallard.node.thread;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.follow.ChainFollower;
 import dev.mallard.follow.ChainListener;
-import dev.mallard.limit.LogThrottle;
+import dev.mallard.picsou.internal.limit.LogThrottle;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;

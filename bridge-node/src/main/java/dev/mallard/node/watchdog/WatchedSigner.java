@@ -1,9 +1,9 @@
 package dev.mallard.node.watchdog;
 
-import dev.mallard.c3b.stream.Signature;
 import dev.mallard.chain.ChainUnavailableException;
-import dev.mallard.keys.BridgeSigner;
-import dev.mallard.keys.SignerUnavailableException;
+import dev.mallard.picsou.internal.c3b.stream.Signature;
+import dev.mallard.picsou.internal.sign.BridgeSigner;
+import dev.mallard.picsou.internal.sign.SignerUnavailableException;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.Map;

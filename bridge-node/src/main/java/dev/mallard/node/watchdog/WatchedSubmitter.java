@@ -5,7 +5,7 @@ import dev.mallard.chain.Delivery;
 import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
-import dev.mallard.replica.destination.DestinationStatus;
+import dev.mallard.picsou.internal.replica.destination.DestinationStatus;
 import dev.mallard.stake.Hash32;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,17 +1,17 @@
 package dev.mallard.store.index;
 
 import dev.mallard.chain.TokenTransfer;
+import dev.mallard.picsou.internal.kv.Column;
+import dev.mallard.picsou.internal.kv.Family;
+import dev.mallard.picsou.internal.kv.Family.Size;
+import dev.mallard.picsou.internal.kv.RecordBatch;
+import dev.mallard.picsou.internal.kv.RecordReader;
+import dev.mallard.picsou.internal.kv.RecordWriter;
+import dev.mallard.picsou.internal.kv.StoreDatabase;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.kv.StoreKeys;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.kv.Column;
-import dev.mallard.store.kv.Family;
-import dev.mallard.store.kv.Family.Size;
-import dev.mallard.store.kv.RecordBatch;
-import dev.mallard.store.kv.RecordReader;
-import dev.mallard.store.kv.RecordWriter;
-import dev.mallard.store.kv.StoreDatabase;
-import dev.mallard.store.kv.StoreException;
-import dev.mallard.store.kv.StoreKeys;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;

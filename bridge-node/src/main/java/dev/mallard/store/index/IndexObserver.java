@@ -1,9 +1,9 @@
 package dev.mallard.store.index;
 
-import dev.mallard.bundle.BuiltBundle;
-import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.replica.port.StreamObserver;
+import dev.mallard.picsou.internal.bundle.BuiltBundle;
+import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
+import dev.mallard.picsou.internal.replica.port.StreamObserver;
 import dev.mallard.stake.StreamId;
 import java.util.List;
 

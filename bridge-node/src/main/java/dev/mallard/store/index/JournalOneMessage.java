@@ -1,13 +1,13 @@
 package dev.mallard.store.index;
 
 import dev.mallard.chain.Outcome;
+import dev.mallard.picsou.internal.kv.RecordBatch;
+import dev.mallard.picsou.internal.kv.RecordReader;
+import dev.mallard.picsou.internal.kv.RecordWriter;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.kv.StoreKeys;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
-import dev.mallard.store.kv.RecordBatch;
-import dev.mallard.store.kv.RecordReader;
-import dev.mallard.store.kv.RecordWriter;
-import dev.mallard.store.kv.StoreException;
-import dev.mallard.store.kv.StoreKeys;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.mallard.store.index;
 
+import dev.mallard.picsou.internal.kv.StoreLimits;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.kv.StoreLimits;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.tuweni.bytes.Bytes;

@@ -1,12 +1,12 @@
 package dev.mallard.store.index;
 
 import dev.mallard.chain.TokenTransfer;
+import dev.mallard.picsou.internal.kv.RecordReader;
+import dev.mallard.picsou.internal.kv.RecordWriter;
+import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.rows.Position;
-import dev.mallard.store.kv.RecordReader;
-import dev.mallard.store.kv.RecordWriter;
-import dev.mallard.store.kv.StoreException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

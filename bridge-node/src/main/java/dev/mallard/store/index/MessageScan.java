@@ -1,14 +1,14 @@
 package dev.mallard.store.index;
 
+import dev.mallard.picsou.internal.kv.StoreDatabase;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.kv.StoreKeys;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.rows.Position;
 import dev.mallard.store.index.rows.Term;
 import dev.mallard.store.index.rows.Totals;
-import dev.mallard.store.kv.StoreDatabase;
-import dev.mallard.store.kv.StoreException;
-import dev.mallard.store.kv.StoreKeys;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,13 +1,13 @@
 package dev.mallard.store.index;
 
+import dev.mallard.picsou.internal.kv.StoreDatabase;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.kv.StoreLimits;
+import dev.mallard.picsou.internal.kv.StoreMetrics;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.coverage.CoverageTable;
 import dev.mallard.store.index.rows.DelayTable;
 import dev.mallard.store.index.rows.IndexBatch;
-import dev.mallard.store.kv.StoreDatabase;
-import dev.mallard.store.kv.StoreException;
-import dev.mallard.store.kv.StoreLimits;
-import dev.mallard.store.kv.StoreMetrics;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

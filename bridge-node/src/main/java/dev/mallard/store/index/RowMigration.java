@@ -1,13 +1,13 @@
 package dev.mallard.store.index;
 
+import dev.mallard.picsou.internal.kv.Family;
+import dev.mallard.picsou.internal.kv.StoreDatabase;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.kv.StoreKeys;
+import dev.mallard.picsou.internal.kv.StoreMetrics;
 import dev.mallard.store.index.IndexColumns.StoredMessage;
 import dev.mallard.store.index.rows.IndexBatch;
 import dev.mallard.store.index.rows.Position;
-import dev.mallard.store.kv.Family;
-import dev.mallard.store.kv.StoreDatabase;
-import dev.mallard.store.kv.StoreException;
-import dev.mallard.store.kv.StoreKeys;
-import dev.mallard.store.kv.StoreMetrics;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

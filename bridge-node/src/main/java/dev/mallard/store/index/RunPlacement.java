@@ -1,10 +1,10 @@
 package dev.mallard.store.index;
 
+import dev.mallard.picsou.internal.kv.StoreDatabase;
+import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.rows.Position;
 import dev.mallard.store.index.rows.Totals;
-import dev.mallard.store.kv.StoreDatabase;
-import dev.mallard.store.kv.StoreException;
 import java.util.List;
 import java.util.Optional;
 

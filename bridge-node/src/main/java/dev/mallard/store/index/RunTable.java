@@ -1,14 +1,14 @@
 package dev.mallard.store.index;
 
+import dev.mallard.picsou.internal.kv.Family;
+import dev.mallard.picsou.internal.kv.RecordStore;
+import dev.mallard.picsou.internal.kv.StoreDatabase;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.kv.StoreKeys;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.rows.Position;
 import dev.mallard.store.index.rows.RowKind;
 import dev.mallard.store.index.rows.Term;
-import dev.mallard.store.kv.Family;
-import dev.mallard.store.kv.RecordStore;
-import dev.mallard.store.kv.StoreDatabase;
-import dev.mallard.store.kv.StoreException;
-import dev.mallard.store.kv.StoreKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,5 +1,8 @@
 package dev.mallard.store.index;
 
+import dev.mallard.picsou.internal.kv.RecordWriter;
+import dev.mallard.picsou.internal.kv.StoreDatabase;
+import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.coverage.CoverageTable;
 import dev.mallard.store.index.coverage.Ranges;
@@ -8,9 +11,6 @@ import dev.mallard.store.index.rows.Position;
 import dev.mallard.store.index.rows.RowKind;
 import dev.mallard.store.index.rows.Term;
 import dev.mallard.store.index.rows.Totals;
-import dev.mallard.store.kv.RecordWriter;
-import dev.mallard.store.kv.StoreDatabase;
-import dev.mallard.store.kv.StoreException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,12 +2,12 @@ package dev.mallard.store.index;
 
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TransferDelay;
+import dev.mallard.picsou.internal.kv.RecordStore;
+import dev.mallard.picsou.internal.kv.StoreDatabase;
+import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.coverage.CoverageTable;
 import dev.mallard.store.index.rows.RefundNote;
-import dev.mallard.store.kv.RecordStore;
-import dev.mallard.store.kv.StoreDatabase;
-import dev.mallard.store.kv.StoreException;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.app.cli.check.NodeDependencies;
-import dev.mallard.certify.Validators;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.keys.BridgeSigner;
+import dev.mallard.picsou.internal.certify.Validators;
+import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.FaultModel;

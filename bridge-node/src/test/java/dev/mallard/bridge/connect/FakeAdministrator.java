@@ -1,11 +1,11 @@
 package dev.mallard.bridge.connect;
 
-import dev.mallard.certify.Validators;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.FakePorts;
 import dev.mallard.family.model.Plan;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.certify.Validators;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package dev.mallard.node.health;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.net.LogLines;
+import dev.mallard.picsou.internal.net.LogLines;
 import dev.mallard.status.HealthCode;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

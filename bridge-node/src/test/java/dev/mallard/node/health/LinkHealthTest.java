@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bundle.Blocks;
-import dev.mallard.c3b.base.FlowLimits;
 import dev.mallard.chain.Funds;
 import dev.mallard.family.model.traits.ChainTraits;
-import dev.mallard.replica.destination.DestinationStatus;
-import dev.mallard.replica.source.SourceStatus;
-import dev.mallard.replica.stream.Wait;
+import dev.mallard.picsou.internal.bundle.Blocks;
+import dev.mallard.picsou.internal.c3b.base.FlowLimits;
+import dev.mallard.picsou.internal.replica.destination.DestinationStatus;
+import dev.mallard.picsou.internal.replica.source.SourceStatus;
+import dev.mallard.picsou.internal.replica.stream.Wait;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;

@@ -2,11 +2,11 @@ package dev.mallard.node.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.bundle.Blocks;
 import dev.mallard.chain.MessageId;
-import dev.mallard.replica.destination.DestinationStatus;
-import dev.mallard.replica.source.SourceStatus;
-import dev.mallard.replica.stream.Wait;
+import dev.mallard.picsou.internal.bundle.Blocks;
+import dev.mallard.picsou.internal.replica.destination.DestinationStatus;
+import dev.mallard.picsou.internal.replica.source.SourceStatus;
+import dev.mallard.picsou.internal.replica.stream.Wait;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.Overdue;
 import java.util.List;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bundle.Blocks;
 import dev.mallard.chain.spi.Notation;
-import dev.mallard.keys.SigningDomain;
-import dev.mallard.net.connection.PeerStatus;
+import dev.mallard.picsou.internal.bundle.Blocks;
+import dev.mallard.picsou.internal.net.connection.PeerStatus;
+import dev.mallard.picsou.internal.sign.SigningDomain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.FaultModel;

@@ -4,7 +4,6 @@ import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bundle.Blocks;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.InboxEvent;
@@ -17,6 +16,7 @@ import dev.mallard.follow.LinkFollower;
 import dev.mallard.follow.LinkListener;
 import dev.mallard.follow.OutboxRecovery;
 import dev.mallard.node.FakeChain;
+import dev.mallard.picsou.internal.bundle.Blocks;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.Hash32;
 import java.util.List;

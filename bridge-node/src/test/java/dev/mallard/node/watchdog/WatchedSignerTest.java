@@ -11,9 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.c3b.stream.Signature;
-import dev.mallard.keys.BridgeSigner;
-import dev.mallard.keys.SignerUnavailableException;
+import dev.mallard.picsou.internal.c3b.stream.Signature;
+import dev.mallard.picsou.internal.sign.BridgeSigner;
+import dev.mallard.picsou.internal.sign.SignerUnavailableException;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.status.NodeStatus.Health;
 import java.io.IOException;

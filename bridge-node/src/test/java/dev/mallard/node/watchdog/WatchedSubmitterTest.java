@@ -9,15 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bundle.Blocks;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.Fence;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
-import dev.mallard.replica.destination.DestinationStatus;
-import dev.mallard.replica.stream.Wait;
+import dev.mallard.picsou.internal.bundle.Blocks;
+import dev.mallard.picsou.internal.replica.destination.DestinationStatus;
+import dev.mallard.picsou.internal.replica.stream.Wait;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.status.HealthCode;

@@ -1,21 +1,21 @@
 package dev.mallard.store.index;
 
-import static dev.mallard.store.StoreFixtures.IN;
-import static dev.mallard.store.StoreFixtures.OUT;
-import static dev.mallard.store.StoreFixtures.bytes;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.IN;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.OUT;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.bytes;
 
+import dev.mallard.picsou.internal.journal.JournalColumns;
+import dev.mallard.picsou.internal.journal.StoreFixtures;
+import dev.mallard.picsou.internal.journal.StoreWrite;
+import dev.mallard.picsou.internal.kv.RecordReader;
+import dev.mallard.picsou.internal.kv.RecordWriter;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.kv.StoreKeys;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.EpochStart;
 import dev.mallard.stake.Hash32;
-import dev.mallard.store.StoreFixtures;
 import dev.mallard.store.StoreSample;
 import dev.mallard.store.index.rows.Position;
-import dev.mallard.store.journal.JournalColumns;
-import dev.mallard.store.journal.StoreWrite;
-import dev.mallard.store.kv.RecordReader;
-import dev.mallard.store.kv.RecordWriter;
-import dev.mallard.store.kv.StoreException;
-import dev.mallard.store.kv.StoreKeys;
 import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;

@@ -1,8 +1,8 @@
 package dev.mallard.store.index;
 
-import static dev.mallard.store.StoreFixtures.OUT;
-import static dev.mallard.store.StoreFixtures.address;
-import static dev.mallard.store.StoreFixtures.hash;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.OUT;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.address;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.hash;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 

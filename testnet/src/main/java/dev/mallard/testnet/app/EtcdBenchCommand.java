@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.certify.Protection;
+import dev.mallard.picsou.internal.certify.Protection;
 import dev.mallard.testnet.demo.report.Scorecard;
 import dev.mallard.testnet.etcd.MirrorBench;
 import dev.mallard.testnet.etcd.SnapshotBench;

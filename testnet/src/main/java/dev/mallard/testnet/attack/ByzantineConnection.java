@@ -1,13 +1,13 @@
 package dev.mallard.testnet.attack;
 
-import dev.mallard.net.tls.TlsIdentity;
+import dev.mallard.picsou.internal.net.tls.TlsIdentity;
+import dev.mallard.picsou.internal.wire.DecodedFrame;
+import dev.mallard.picsou.internal.wire.FrameCodec;
+import dev.mallard.picsou.internal.wire.PeerMessage;
+import dev.mallard.picsou.internal.wire.WireLimits;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.ReplicaId;
-import dev.mallard.wire.DecodedFrame;
-import dev.mallard.wire.FrameCodec;
-import dev.mallard.wire.PeerMessage;
-import dev.mallard.wire.WireLimits;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;

@@ -1,17 +1,17 @@
 package dev.mallard.testnet.attack;
 
-import dev.mallard.c3b.ack.LastCrossing;
-import dev.mallard.c3b.ack.PhiList;
-import dev.mallard.c3b.ack.SignedAck;
-import dev.mallard.c3b.stream.Attestation;
-import dev.mallard.certify.SignedAttestation;
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.Outcome;
+import dev.mallard.picsou.internal.c3b.ack.LastCrossing;
+import dev.mallard.picsou.internal.c3b.ack.PhiList;
+import dev.mallard.picsou.internal.c3b.ack.SignedAck;
+import dev.mallard.picsou.internal.c3b.stream.Attestation;
+import dev.mallard.picsou.internal.certify.SignedAttestation;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.attack.Attack.Attacker;
-import dev.mallard.wire.PeerMessage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package dev.mallard.testnet.etcd;
 
-import dev.mallard.certify.Protection;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.SharedKeys;
+import dev.mallard.picsou.internal.certify.Protection;
 import dev.mallard.testnet.demo.report.ProgressView;
 import dev.mallard.testnet.demo.report.Report;
 import dev.mallard.testnet.demo.report.Scorecard;

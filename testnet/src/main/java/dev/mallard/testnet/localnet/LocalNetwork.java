@@ -1,8 +1,8 @@
 package dev.mallard.testnet.localnet;
 
-import dev.mallard.certify.Protection;
 import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.client.NodeApi;
+import dev.mallard.picsou.internal.certify.Protection;
 import dev.mallard.testnet.localnet.chain.BesuChain;
 import dev.mallard.testnet.localnet.chain.BftChain;
 import dev.mallard.testnet.localnet.chain.EtcdChain;

@@ -34,7 +34,7 @@ import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.chain.Fingerprint;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;

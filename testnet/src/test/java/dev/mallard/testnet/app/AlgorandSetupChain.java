@@ -18,7 +18,7 @@ import dev.mallard.chain.http.TokenUrl;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.family.chain.ChainListing;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

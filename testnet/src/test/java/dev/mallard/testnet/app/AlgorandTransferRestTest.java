@@ -23,7 +23,7 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.family.TokenBridgePort;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;

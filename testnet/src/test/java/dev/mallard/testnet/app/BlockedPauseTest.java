@@ -21,7 +21,7 @@ import dev.mallard.family.Planner;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.pause.Part;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.testnet.app.DialectProxy.SentTransaction;
 import dev.mallard.testnet.localnet.NodelessNetwork;
 import dev.mallard.testnet.signer.StandInWallet;

@@ -1,13 +1,5 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.bundle.BuiltBundle;
-import dev.mallard.bundle.BundleBuilder;
-import dev.mallard.c3b.stream.Attestation;
-import dev.mallard.c3b.stream.BundleHeader;
-import dev.mallard.c3b.stream.Certificate;
-import dev.mallard.c3b.stream.CertifiedBundle;
-import dev.mallard.c3b.stream.Signature;
-import dev.mallard.certify.Attestations;
 import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
@@ -15,6 +7,14 @@ import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Outbox;
+import dev.mallard.picsou.internal.bundle.BuiltBundle;
+import dev.mallard.picsou.internal.bundle.BundleBuilder;
+import dev.mallard.picsou.internal.c3b.stream.Attestation;
+import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
+import dev.mallard.picsou.internal.c3b.stream.Certificate;
+import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
+import dev.mallard.picsou.internal.c3b.stream.Signature;
+import dev.mallard.picsou.internal.certify.Attestations;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;

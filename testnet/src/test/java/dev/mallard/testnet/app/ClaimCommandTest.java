@@ -9,15 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.algorand.client.AlgorandChainFile;
-import dev.mallard.bundle.EntriesCodec;
-import dev.mallard.c3b.stream.BundleHeader;
-import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.family.chain.ChainListing;
+import dev.mallard.picsou.internal.bundle.EntriesCodec;
+import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
+import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.app.HolderBridge.Side;

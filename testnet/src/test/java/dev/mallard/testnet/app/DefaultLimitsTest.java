@@ -14,7 +14,7 @@ import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.validator.Registration;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.registry.Endpoint;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -63,7 +63,7 @@ import dev.mallard.family.model.transfer.TransferPlan;
 import dev.mallard.family.model.validator.EpochFees;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;

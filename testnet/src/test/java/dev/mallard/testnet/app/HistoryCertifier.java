@@ -1,18 +1,18 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.bundle.BundlePage;
-import dev.mallard.bundle.BundleSource;
-import dev.mallard.bundle.EntriesCodec;
-import dev.mallard.c3b.stream.Attestation;
-import dev.mallard.c3b.stream.BundleHeader;
-import dev.mallard.c3b.stream.Certificate;
-import dev.mallard.c3b.stream.CertifiedBundle;
-import dev.mallard.certify.Attestations;
 import dev.mallard.chain.AttestationText;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.claim.LoggedEntry;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.picsou.internal.bundle.BundlePage;
+import dev.mallard.picsou.internal.bundle.BundleSource;
+import dev.mallard.picsou.internal.bundle.EntriesCodec;
+import dev.mallard.picsou.internal.c3b.stream.Attestation;
+import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
+import dev.mallard.picsou.internal.c3b.stream.Certificate;
+import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
+import dev.mallard.picsou.internal.certify.Attestations;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;

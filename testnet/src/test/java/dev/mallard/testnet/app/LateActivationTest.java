@@ -11,7 +11,7 @@ import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.validator.Registration;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.Interrupter.Point;

@@ -21,7 +21,7 @@ import dev.mallard.evm.validator.Registration;
 import dev.mallard.family.Access;
 import dev.mallard.family.Chains;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.watch.SteppedWatcher;
 import dev.mallard.watch.WatchedEndpoints;

@@ -17,7 +17,7 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.validator.Registration;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.app.HolderChains.Chain;

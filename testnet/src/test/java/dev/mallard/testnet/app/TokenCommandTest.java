@@ -17,7 +17,7 @@ import dev.mallard.evm.validator.Registration;
 import dev.mallard.family.chain.ChainListing;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.Ed25519Key;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.process.FreePorts;

@@ -12,7 +12,7 @@ import dev.mallard.family.Families;
 import dev.mallard.family.RegistryPlanner;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.process.FreePorts;

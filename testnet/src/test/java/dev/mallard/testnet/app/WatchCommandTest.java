@@ -18,7 +18,7 @@ import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.testnet.demo.forgery.WatcherProcess;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.signer.FakeSigner;

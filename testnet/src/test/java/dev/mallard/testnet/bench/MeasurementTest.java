@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bundle.EntriesCodec;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.picsou.internal.bundle.EntriesCodec;
 import dev.mallard.testnet.bench.cluster.Batches;
 import dev.mallard.testnet.bench.cluster.BenchScenario;
 import dev.mallard.testnet.bench.cluster.Contender;

@@ -9,8 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.algorand.message.EventSearch;
 import dev.mallard.bridge.audit.StreamCheck;
-import dev.mallard.bundle.BundleHeaderHash;
-import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.codec.Address;
@@ -23,6 +21,8 @@ import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.family.model.audit.AuditReport;
 import dev.mallard.family.model.audit.AuditReport.InFlight;
+import dev.mallard.picsou.internal.bundle.BundleHeaderHash;
+import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;

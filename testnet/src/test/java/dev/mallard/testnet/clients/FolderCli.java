@@ -8,7 +8,7 @@ import dev.mallard.evm.client.Wallet;
 import dev.mallard.fixture.RawAmounts;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

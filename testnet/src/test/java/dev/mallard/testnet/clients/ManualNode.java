@@ -1,12 +1,6 @@
 package dev.mallard.testnet.clients;
 
 import dev.mallard.algorand.message.EventSearch;
-import dev.mallard.bundle.EntriesCodec;
-import dev.mallard.c3b.stream.Attestation;
-import dev.mallard.c3b.stream.BundleHeader;
-import dev.mallard.c3b.stream.Certificate;
-import dev.mallard.c3b.stream.CertifiedBundle;
-import dev.mallard.certify.Attestations;
 import dev.mallard.chain.AttestationText;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
@@ -14,6 +8,12 @@ import dev.mallard.chain.TableUpdate;
 import dev.mallard.chain.algorand.internal.app.AppEvent;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.picsou.internal.bundle.EntriesCodec;
+import dev.mallard.picsou.internal.c3b.stream.Attestation;
+import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
+import dev.mallard.picsou.internal.c3b.stream.Certificate;
+import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
+import dev.mallard.picsou.internal.certify.Attestations;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;

@@ -2,18 +2,18 @@ package dev.mallard.testnet.demo;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.c3b.stream.Attestation;
-import dev.mallard.c3b.stream.BundleHeader;
+import dev.mallard.picsou.internal.c3b.stream.Attestation;
+import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
+import dev.mallard.picsou.internal.journal.JournalColumns;
+import dev.mallard.picsou.internal.journal.RecoveredDestination;
+import dev.mallard.picsou.internal.journal.RecoveredSource;
+import dev.mallard.picsou.internal.journal.StoreIdentity;
+import dev.mallard.picsou.internal.kv.StoreDatabase;
+import dev.mallard.picsou.internal.kv.StoreDatabase.Mode;
+import dev.mallard.picsou.internal.kv.StoreKeys;
+import dev.mallard.picsou.internal.kv.StoreLimits;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.BridgeStore;
-import dev.mallard.store.journal.JournalColumns;
-import dev.mallard.store.journal.RecoveredDestination;
-import dev.mallard.store.journal.RecoveredSource;
-import dev.mallard.store.journal.StoreIdentity;
-import dev.mallard.store.kv.StoreDatabase;
-import dev.mallard.store.kv.StoreDatabase.Mode;
-import dev.mallard.store.kv.StoreKeys;
-import dev.mallard.store.kv.StoreLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

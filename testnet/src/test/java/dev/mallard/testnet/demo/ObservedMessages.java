@@ -1,12 +1,12 @@
 package dev.mallard.testnet.demo;
 
-import dev.mallard.c3b.ack.PhiList;
-import dev.mallard.c3b.stream.Attestation;
-import dev.mallard.c3b.stream.BundleHeader;
-import dev.mallard.net.connection.PeerListener;
+import dev.mallard.picsou.internal.c3b.ack.PhiList;
+import dev.mallard.picsou.internal.c3b.stream.Attestation;
+import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
+import dev.mallard.picsou.internal.net.connection.PeerListener;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
-import dev.mallard.wire.PeerMessage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

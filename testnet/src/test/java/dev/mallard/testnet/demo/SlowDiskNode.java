@@ -4,7 +4,7 @@ import dev.mallard.app.cli.ExitHook;
 import dev.mallard.app.cli.node.NodeCommand;
 import dev.mallard.node.MallardNode;
 import dev.mallard.node.NodeEnvironment;
-import dev.mallard.store.kv.RecordStore;
+import dev.mallard.picsou.internal.kv.RecordStore;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 

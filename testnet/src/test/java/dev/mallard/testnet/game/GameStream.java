@@ -1,10 +1,5 @@
 package dev.mallard.testnet.game;
 
-import dev.mallard.bundle.BuiltBundle;
-import dev.mallard.bundle.BundleBuilder;
-import dev.mallard.bundle.BundleHeaderHash;
-import dev.mallard.c3b.stream.BundleHeader;
-import dev.mallard.c3b.stream.Signature;
 import dev.mallard.chain.AttestationText;
 import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.BlockHead;
@@ -18,6 +13,11 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.picsou.internal.bundle.BuiltBundle;
+import dev.mallard.picsou.internal.bundle.BundleBuilder;
+import dev.mallard.picsou.internal.bundle.BundleHeaderHash;
+import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
+import dev.mallard.picsou.internal.c3b.stream.Signature;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;

@@ -1,13 +1,13 @@
 package dev.mallard.testnet.game;
 
-import dev.mallard.bundle.BuiltBundle;
-import dev.mallard.c3b.stream.BundleHeader;
-import dev.mallard.c3b.stream.Certificate;
-import dev.mallard.c3b.stream.CertifiedBundle;
-import dev.mallard.certify.Attestations;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.validator.Registration;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.picsou.internal.bundle.BuiltBundle;
+import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
+import dev.mallard.picsou.internal.c3b.stream.Certificate;
+import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
+import dev.mallard.picsou.internal.certify.Attestations;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.app.FakeBundleNode;

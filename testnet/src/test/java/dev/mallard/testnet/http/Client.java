@@ -18,7 +18,7 @@ import dev.mallard.config.KeyLocation;
 import dev.mallard.family.chain.ChainFileUrl;
 import dev.mallard.family.chain.Fingerprint;
 import dev.mallard.fixture.ScriptedServer.Exchange;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.RsmId;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -16,7 +16,7 @@ import dev.mallard.fixture.ScriptedServer;
 import dev.mallard.fixture.ScriptedServer.Exchange;
 import dev.mallard.fixture.ScriptedServer.Script;
 import dev.mallard.fixture.TestPorts;
-import dev.mallard.keys.SignerUnavailableException;
+import dev.mallard.picsou.internal.sign.SignerUnavailableException;
 import dev.mallard.testnet.mirror.CertificateAuthority;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package dev.mallard.testnet.ledger;
 
-import dev.mallard.certify.Protection;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.ledger.Ledger;
@@ -11,9 +10,10 @@ import dev.mallard.chain.log.LogLedger;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.keys.BridgeSigner;
 import dev.mallard.node.MallardNode;
 import dev.mallard.node.NodeEnvironment;
+import dev.mallard.picsou.internal.certify.Protection;
+import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

@@ -27,7 +27,7 @@ import dev.mallard.family.Planner;
 import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.connect.Candidates;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;

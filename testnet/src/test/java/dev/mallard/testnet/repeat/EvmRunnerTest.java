@@ -18,7 +18,7 @@ import dev.mallard.family.model.Plan;
 import dev.mallard.family.model.Step;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import java.io.IOException;

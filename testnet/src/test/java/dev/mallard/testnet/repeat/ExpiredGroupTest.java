@@ -9,7 +9,7 @@ import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.config.SecretFile;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.testnet.repeat.Interrupter.Point;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -30,7 +30,7 @@ import dev.mallard.follow.LinkListener;
 import dev.mallard.follow.OutboxRecovery;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.repeat.Interrupter;

@@ -1,6 +1,5 @@
 package dev.mallard.testnet.robustness;
 
-import dev.mallard.certify.Protection;
 import dev.mallard.chain.etcd.EtcdClient;
 import dev.mallard.chain.etcd.EtcdLedger;
 import dev.mallard.chain.etcd.Key;
@@ -10,6 +9,7 @@ import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.chain.etcd.share.Sharing;
 import dev.mallard.chain.etcd.share.SharingStatus;
 import dev.mallard.chain.ledger.LedgerDesk;
+import dev.mallard.picsou.internal.certify.Protection;
 import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.chain.EtcdChain;

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.robustness;
 
-import dev.mallard.certify.Protection;
 import dev.mallard.chain.etcd.EtcdClient;
 import dev.mallard.chain.etcd.EtcdLedger;
+import dev.mallard.picsou.internal.certify.Protection;
 import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.robustness;
 
-import dev.mallard.certify.Protection;
+import dev.mallard.picsou.internal.certify.Protection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

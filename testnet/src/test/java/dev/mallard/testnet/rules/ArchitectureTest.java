@@ -21,8 +21,8 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import dev.mallard.buffer.PooledBytes;
 import dev.mallard.chain.http.internal.VertxSetup;
+import dev.mallard.picsou.internal.buffer.PooledBytes;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.URL;
@@ -73,7 +73,7 @@ final class ArchitectureTest {
   void productionClassesAreImported() {
     classes()
         .that()
-        .haveFullyQualifiedName("dev.mallard.c3b.StreamSender")
+        .haveFullyQualifiedName("dev.mallard.picsou.internal.c3b.StreamSender")
         .should()
         .bePublic()
         .check(all);
@@ -83,11 +83,12 @@ final class ArchitectureTest {
   void coreAndStakeArePure() {
     classes()
         .that()
-        .resideInAnyPackage("dev.mallard.c3b..", "dev.mallard.stake", "dev.mallard.stake.internal")
+        .resideInAnyPackage(
+            "dev.mallard.picsou.internal.c3b..", "dev.mallard.stake", "dev.mallard.stake.internal")
         .should()
         .onlyDependOnClassesThat(
             resideInAnyPackage(
-                "dev.mallard.c3b..",
+                "dev.mallard.picsou.internal.c3b..",
                 "dev.mallard.stake",
                 "dev.mallard.stake.internal",
                 "java.lang",
@@ -107,7 +108,8 @@ final class ArchitectureTest {
   void coreAndStakeHaveNoThreadClockOrRandomness() {
     noClasses()
         .that()
-        .resideInAnyPackage("dev.mallard.c3b..", "dev.mallard.stake", "dev.mallard.stake.internal")
+        .resideInAnyPackage(
+            "dev.mallard.picsou.internal.c3b..", "dev.mallard.stake", "dev.mallard.stake.internal")
         .should()
         .dependOnClassesThat()
         .haveFullyQualifiedName("java.util.Random")
@@ -132,7 +134,7 @@ final class ArchitectureTest {
   void aReplicaHasNoThreadClockOrRandomnessOfItsOwn() {
     noClasses()
         .that()
-        .resideInAnyPackage("dev.mallard.replica..", "dev.mallard.follow..")
+        .resideInAnyPackage("dev.mallard.picsou.internal.replica..", "dev.mallard.follow..")
         .should()
         .dependOnClassesThat()
         .haveFullyQualifiedName("java.lang.Thread")
@@ -160,7 +162,7 @@ final class ArchitectureTest {
         .that(
             not(
                 resideInAnyPackage(
-                    "dev.mallard.net..",
+                    "dev.mallard.picsou.internal.net..",
                     "dev.mallard.chain.http..",
                     "dev.mallard.api.http",
                     "dev.mallard.app..",
@@ -274,7 +276,7 @@ final class ArchitectureTest {
   void oneAdapterUsesVertxInternals() {
     noClasses()
         .that()
-        .doNotHaveFullyQualifiedName("dev.mallard.net.vertx.VertxInternals")
+        .doNotHaveFullyQualifiedName("dev.mallard.picsou.internal.net.vertx.VertxInternals")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("io.vertx.core.internal..", "io.vertx.core..impl..")
@@ -286,7 +288,8 @@ final class ArchitectureTest {
   void onlyTheCodecsReadPooledArrays() {
     noClasses()
         .that()
-        .resideOutsideOfPackages("dev.mallard.buffer", "dev.mallard.testnet.bench..")
+        .resideOutsideOfPackages(
+            "dev.mallard.picsou.internal.buffer", "dev.mallard.testnet.bench..")
         .and()
         .haveNameNotMatching(".*[.](FrameCodec|EntriesCodec|OutgoingFrame)")
         .should()
@@ -316,7 +319,8 @@ final class ArchitectureTest {
         .resideInAnyPackage("dev.mallard.store.index")
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage("dev.mallard.store", "dev.mallard.store.journal", "org.rocksdb..")
+        .resideInAnyPackage(
+            "dev.mallard.store", "dev.mallard.picsou.internal.journal", "org.rocksdb..")
         .orShould()
         .callMethodWhere(target(nameMatching("open|openReadOnly")))
         .check(all);
@@ -326,7 +330,7 @@ final class ArchitectureTest {
   void theJournalDoesNotDependOnTheMessageIndex() {
     noClasses()
         .that()
-        .resideInAnyPackage("dev.mallard.store.journal", "dev.mallard.store.kv")
+        .resideInAnyPackage("dev.mallard.picsou.internal.journal", "dev.mallard.picsou.internal.kv")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("dev.mallard.store", "dev.mallard.store.index")
@@ -356,15 +360,15 @@ final class ArchitectureTest {
     noClasses()
         .that()
         .resideInAnyPackage(
-            "dev.mallard.bundle..",
-            "dev.mallard.certify..",
-            "dev.mallard.deliver..",
+            "dev.mallard.picsou.internal.bundle..",
+            "dev.mallard.picsou.internal.certify..",
+            "dev.mallard.picsou.internal.deliver..",
             "dev.mallard.follow..",
             "dev.mallard.keys..",
-            "dev.mallard.net..",
-            "dev.mallard.replica..",
+            "dev.mallard.picsou.internal.net..",
+            "dev.mallard.picsou.internal.replica..",
             "dev.mallard.store..",
-            "dev.mallard.wire..")
+            "dev.mallard.picsou.internal.wire..")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("dev.mallard.chain.*..")

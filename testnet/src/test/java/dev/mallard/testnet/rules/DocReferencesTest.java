@@ -33,7 +33,13 @@ final class DocReferencesTest {
     String sections = page.substring(0, page.indexOf("## Contracts"));
     assertEquals(
         Set.of(),
-        unknownConstants(sections, ".java", "bridge-node", "chain-connectors", "stake-registry"));
+        unknownConstants(
+            sections,
+            ".java",
+            "bridge-node",
+            "bridge-node/picsou",
+            "chain-connectors",
+            "stake-registry"));
   }
 
   /** Returns the constants that the text names, and that no main source of the modules has. */

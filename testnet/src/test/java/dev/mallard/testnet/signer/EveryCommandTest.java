@@ -12,7 +12,7 @@ import dev.mallard.evm.client.ChainClient;
 import dev.mallard.family.Families;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.testnet.app.EvmStory;
 import dev.mallard.testnet.clients.AlgorandStory;
 import dev.mallard.testnet.repeat.Interrupter;

@@ -10,7 +10,7 @@ import dev.mallard.family.model.validator.Authorization;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.fixture.Waiter;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.testnet.localnet.chain.FullBlocks;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.ObservedChain;

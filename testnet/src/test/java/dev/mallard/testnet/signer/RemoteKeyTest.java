@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.certify.AckDigest;
 import dev.mallard.config.KeyLocation;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.keys.RemoteKey;
-import dev.mallard.keys.SignatureScheme;
-import dev.mallard.keys.SignatureSchemes;
-import dev.mallard.keys.SignerUnavailableException;
+import dev.mallard.picsou.internal.certify.AckDigest;
+import dev.mallard.picsou.internal.sign.SignatureScheme;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignerUnavailableException;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.sim;
 
-import dev.mallard.replica.port.ReplicaPorts;
-import dev.mallard.store.journal.Journal;
-import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.picsou.internal.journal.Journal;
+import dev.mallard.picsou.internal.journal.StoreWrite;
+import dev.mallard.picsou.internal.replica.port.ReplicaPorts;
 import dev.mallard.testnet.sim.forward.ForwardingJournal;
 import dev.mallard.testnet.sim.plan.Altered;
 import dev.mallard.testnet.sim.world.Mutant;

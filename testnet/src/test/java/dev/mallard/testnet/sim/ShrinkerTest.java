@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.replica.stream.ReplicaValues;
-import dev.mallard.replica.stream.Topology;
+import dev.mallard.picsou.internal.replica.stream.ReplicaValues;
+import dev.mallard.picsou.internal.replica.stream.Topology;
 import dev.mallard.stake.EpochTables;
 import dev.mallard.stake.FaultModel;
 import dev.mallard.stake.Stake;

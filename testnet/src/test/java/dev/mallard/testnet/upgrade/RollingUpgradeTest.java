@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.picsou.internal.wire.Release;
+import dev.mallard.picsou.internal.wire.WireFormat;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.demo.evidence.StreamEvidence;
@@ -18,8 +20,6 @@ import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.localnet.state.NetworkState;
 import dev.mallard.testnet.localnet.state.NetworkState.Node;
-import dev.mallard.wire.Release;
-import dev.mallard.wire.WireFormat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

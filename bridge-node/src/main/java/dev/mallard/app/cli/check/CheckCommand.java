@@ -7,7 +7,7 @@ import dev.mallard.app.cli.JsonOption;
 import dev.mallard.chain.Mistake;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.store.journal.FolderPrivacy;
+import dev.mallard.picsou.internal.journal.FolderPrivacy;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

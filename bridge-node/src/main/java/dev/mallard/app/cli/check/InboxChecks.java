@@ -12,7 +12,7 @@ import dev.mallard.family.Families;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.model.Finding.Code;
 import dev.mallard.family.model.traits.FamilyTexts;
-import dev.mallard.limit.ReadLimit;
+import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;

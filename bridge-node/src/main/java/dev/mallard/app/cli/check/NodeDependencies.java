@@ -2,7 +2,7 @@ package dev.mallard.app.cli.check;
 
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.keys.BridgeSigner;
+import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Registry;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static dev.mallard.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.family.chain.ChainNames;
 import dev.mallard.family.model.Finding.Code;
-import dev.mallard.net.PeerProbe;
+import dev.mallard.picsou.internal.net.PeerProbe;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;

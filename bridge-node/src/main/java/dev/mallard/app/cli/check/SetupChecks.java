@@ -9,7 +9,7 @@ import dev.mallard.family.Deployment;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.Finding.Code;
-import dev.mallard.keys.BridgeSigner;
+import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigDecimal;

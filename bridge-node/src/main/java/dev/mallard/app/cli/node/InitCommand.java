@@ -9,7 +9,7 @@ import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.traits.FamilyTexts;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.setup.NodeFolder;
 import java.io.IOException;
 import java.net.URI;

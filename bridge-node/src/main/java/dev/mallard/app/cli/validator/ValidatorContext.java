@@ -13,7 +13,7 @@ import dev.mallard.family.model.traits.FamilyTexts.Feature;
 import dev.mallard.family.model.validator.EpochOutlook;
 import dev.mallard.family.model.validator.KeyStatus;
 import dev.mallard.keys.AccountKey;
-import dev.mallard.keys.BridgeSigner;
+import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigDecimal;

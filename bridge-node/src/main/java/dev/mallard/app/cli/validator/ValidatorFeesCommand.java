@@ -21,7 +21,7 @@ import dev.mallard.family.model.traits.FamilyTexts.Feature;
 import dev.mallard.family.model.validator.Earnings;
 import dev.mallard.family.model.validator.EpochFees;
 import dev.mallard.keys.AccountKey;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.Plural;

@@ -13,7 +13,7 @@ import dev.mallard.family.ConfiguredChains;
 import dev.mallard.family.Deployment;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.model.validator.EpochOutlook;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.nio.file.Files;

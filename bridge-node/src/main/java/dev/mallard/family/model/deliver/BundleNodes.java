@@ -1,7 +1,7 @@
 package dev.mallard.family.model.deliver;
 
-import dev.mallard.bundle.BundleSource;
 import dev.mallard.chain.MessageId;
+import dev.mallard.picsou.internal.bundle.BundleSource;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

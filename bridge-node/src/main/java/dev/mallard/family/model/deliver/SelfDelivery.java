@@ -1,8 +1,8 @@
 package dev.mallard.family.model.deliver;
 
-import dev.mallard.bundle.BundleSource;
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.MessageId;
+import dev.mallard.picsou.internal.bundle.BundleSource;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package dev.mallard.family.model.validator;
 
-import dev.mallard.c3b.stream.Signature;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.TextFile;
 import dev.mallard.chain.TypedData;
-import dev.mallard.keys.BridgeSigner;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.c3b.stream.Signature;
+import dev.mallard.picsou.internal.sign.BridgeSigner;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package dev.mallard.store.index.coverage;
 
+import dev.mallard.picsou.internal.kv.RecordReader;
+import dev.mallard.picsou.internal.kv.RecordWriter;
+import dev.mallard.picsou.internal.kv.StoreDatabase;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.kv.StoreKeys;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.rows.IndexBatch;
 import dev.mallard.store.index.rows.RowKind;
-import dev.mallard.store.kv.RecordReader;
-import dev.mallard.store.kv.RecordWriter;
-import dev.mallard.store.kv.StoreDatabase;
-import dev.mallard.store.kv.StoreException;
-import dev.mallard.store.kv.StoreKeys;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.mallard.store.index.rows;
 
-import dev.mallard.store.kv.Family;
-import dev.mallard.store.kv.RecordBatch;
-import dev.mallard.store.kv.StoreDatabase;
-import dev.mallard.store.kv.StoreException;
-import dev.mallard.store.kv.StoreMetrics;
+import dev.mallard.picsou.internal.kv.Family;
+import dev.mallard.picsou.internal.kv.RecordBatch;
+import dev.mallard.picsou.internal.kv.StoreDatabase;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.kv.StoreMetrics;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

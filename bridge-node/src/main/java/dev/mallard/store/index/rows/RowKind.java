@@ -1,9 +1,9 @@
 package dev.mallard.store.index.rows;
 
+import dev.mallard.picsou.internal.kv.Family;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.kv.StoreKeys;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.kv.Family;
-import dev.mallard.store.kv.StoreException;
-import dev.mallard.store.kv.StoreKeys;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 

@@ -1,9 +1,9 @@
 package dev.mallard.store.index.rows;
 
-import dev.mallard.store.kv.Family;
-import dev.mallard.store.kv.RecordStore;
-import dev.mallard.store.kv.StoreDatabase;
-import dev.mallard.store.kv.StoreException;
+import dev.mallard.picsou.internal.kv.Family;
+import dev.mallard.picsou.internal.kv.RecordStore;
+import dev.mallard.picsou.internal.kv.StoreDatabase;
+import dev.mallard.picsou.internal.kv.StoreException;
 
 /**
  * Deletes rows that have outlived their messages, but whose keys pruning cannot derive ([G-4]). It

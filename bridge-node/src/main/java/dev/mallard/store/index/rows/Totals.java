@@ -1,8 +1,8 @@
 package dev.mallard.store.index.rows;
 
-import dev.mallard.store.kv.RecordWriter;
-import dev.mallard.store.kv.StoreDatabase;
-import dev.mallard.store.kv.StoreException;
+import dev.mallard.picsou.internal.kv.RecordWriter;
+import dev.mallard.picsou.internal.kv.StoreDatabase;
+import dev.mallard.picsou.internal.kv.StoreException;
 import java.util.Optional;
 
 /**

@@ -13,7 +13,7 @@ import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.Terminal;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.keys.BridgeKeystore;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;

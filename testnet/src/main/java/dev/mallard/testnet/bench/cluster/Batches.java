@@ -1,8 +1,8 @@
 package dev.mallard.testnet.bench.cluster;
 
-import dev.mallard.buffer.PooledBytes;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.TableUpdate;
+import dev.mallard.picsou.internal.buffer.PooledBytes;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.StakeTable;
 import java.lang.invoke.MethodHandles;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.bench.cluster;
 
-import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.picsou.internal.c3b.base.C3bParameters;
 import dev.mallard.testnet.bench.network.Network;
 import java.util.Collections;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.mallard.testnet.bench.cluster;
 
-import dev.mallard.certify.Protection;
-import dev.mallard.host.MemoryBudget;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.SignatureSchemes;
-import dev.mallard.keys.SigningDomain;
-import dev.mallard.net.PeerNetwork;
-import dev.mallard.net.PeerNetworkOptions;
-import dev.mallard.net.flow.NetLimits;
+import dev.mallard.picsou.internal.certify.Protection;
+import dev.mallard.picsou.internal.host.MemoryBudget;
+import dev.mallard.picsou.internal.net.PeerNetwork;
+import dev.mallard.picsou.internal.net.PeerNetworkOptions;
+import dev.mallard.picsou.internal.net.flow.NetLimits;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SigningDomain;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.FaultModel;
 import dev.mallard.stake.RsmId;

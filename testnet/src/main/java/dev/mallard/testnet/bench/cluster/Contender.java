@@ -1,6 +1,6 @@
 package dev.mallard.testnet.bench.cluster;
 
-import dev.mallard.certify.Protection;
+import dev.mallard.picsou.internal.certify.Protection;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -1,12 +1,12 @@
 package dev.mallard.testnet.bench.cluster;
 
-import dev.mallard.c3b.ack.SignedAck;
-import dev.mallard.c3b.stream.Signature;
-import dev.mallard.certify.AckDigest;
-import dev.mallard.keys.BridgeSigner;
-import dev.mallard.net.PeerTransport;
+import dev.mallard.picsou.internal.c3b.ack.SignedAck;
+import dev.mallard.picsou.internal.c3b.stream.Signature;
+import dev.mallard.picsou.internal.certify.AckDigest;
+import dev.mallard.picsou.internal.net.PeerTransport;
+import dev.mallard.picsou.internal.sign.BridgeSigner;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.testnet.sim.forward.ForwardingTransport;
-import dev.mallard.wire.PeerMessage;
 
 /** The ways in which a Byzantine destination replica falsifies its cumulative acks. */
 public enum FalseAck {

@@ -1,10 +1,10 @@
 package dev.mallard.testnet.bench.cluster;
 
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.net.PeerNetwork;
-import dev.mallard.net.connection.PeerListener;
+import dev.mallard.picsou.internal.net.PeerNetwork;
+import dev.mallard.picsou.internal.net.connection.PeerListener;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.stake.ReplicaId;
-import dev.mallard.wire.PeerMessage;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;

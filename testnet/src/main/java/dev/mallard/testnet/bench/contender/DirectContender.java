@@ -1,12 +1,13 @@
 package dev.mallard.testnet.bench.contender;
 
-import dev.mallard.buffer.PooledBytes;
-import dev.mallard.c3b.stream.Attestation;
-import dev.mallard.c3b.stream.BundleHeader;
-import dev.mallard.c3b.stream.Certificate;
-import dev.mallard.c3b.stream.EncodedEntries;
-import dev.mallard.c3b.stream.OfferedBundle;
-import dev.mallard.certify.Protection;
+import dev.mallard.picsou.internal.buffer.PooledBytes;
+import dev.mallard.picsou.internal.c3b.stream.Attestation;
+import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
+import dev.mallard.picsou.internal.c3b.stream.Certificate;
+import dev.mallard.picsou.internal.c3b.stream.EncodedEntries;
+import dev.mallard.picsou.internal.c3b.stream.OfferedBundle;
+import dev.mallard.picsou.internal.certify.Protection;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.Quorum;
@@ -17,7 +18,6 @@ import dev.mallard.testnet.bench.cluster.Clusters;
 import dev.mallard.testnet.bench.cluster.Contender;
 import dev.mallard.testnet.bench.cluster.Replica;
 import dev.mallard.testnet.bench.cluster.SourceLimit;
-import dev.mallard.wire.PeerMessage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.bench.contender;
 
-import dev.mallard.certify.Protection;
+import dev.mallard.picsou.internal.certify.Protection;
 import dev.mallard.testnet.bench.cluster.Batches;
 import dev.mallard.testnet.bench.cluster.BenchScenario;
 import dev.mallard.testnet.bench.cluster.Clusters;

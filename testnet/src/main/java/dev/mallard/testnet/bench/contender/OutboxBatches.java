@@ -1,8 +1,8 @@
 package dev.mallard.testnet.bench.contender;
 
-import dev.mallard.bundle.EntriesCodec;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.picsou.internal.bundle.EntriesCodec;
 import dev.mallard.testnet.bench.cluster.Batches;
 import java.util.ArrayList;
 import java.util.Arrays;

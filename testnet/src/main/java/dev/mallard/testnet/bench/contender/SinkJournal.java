@@ -1,8 +1,8 @@
 package dev.mallard.testnet.bench.contender;
 
-import dev.mallard.c3b.stream.CertifiedBundle;
-import dev.mallard.store.journal.Journal;
-import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
+import dev.mallard.picsou.internal.journal.Journal;
+import dev.mallard.picsou.internal.journal.StoreWrite;
 import dev.mallard.testnet.bench.cluster.Sink;
 import dev.mallard.testnet.sim.forward.ForwardingJournal;
 import java.util.List;

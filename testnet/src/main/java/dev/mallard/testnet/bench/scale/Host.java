@@ -1,15 +1,15 @@
 package dev.mallard.testnet.bench.scale;
 
 import dev.mallard.config.NodeConfig;
-import dev.mallard.net.connection.PeerTraffic;
 import dev.mallard.node.MallardNode;
-import dev.mallard.replica.destination.DestinationStatus;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.net.connection.PeerTraffic;
+import dev.mallard.picsou.internal.replica.destination.DestinationStatus;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.status.NodeView;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageStage;
-import dev.mallard.store.kv.StoreException;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

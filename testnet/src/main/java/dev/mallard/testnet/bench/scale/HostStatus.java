@@ -1,6 +1,6 @@
 package dev.mallard.testnet.bench.scale;
 
-import dev.mallard.net.connection.PeerTraffic;
+import dev.mallard.picsou.internal.net.connection.PeerTraffic;
 import java.util.List;
 
 /**

@@ -2,10 +2,10 @@ package dev.mallard.testnet.bench.scale;
 
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.keys.BridgeSigner;
-import dev.mallard.keys.SignatureScheme;
-import dev.mallard.net.PeerTransport;
 import dev.mallard.node.NodeEnvironment;
+import dev.mallard.picsou.internal.net.PeerTransport;
+import dev.mallard.picsou.internal.sign.BridgeSigner;
+import dev.mallard.picsou.internal.sign.SignatureScheme;
 import dev.mallard.testnet.sim.forward.ForwardingTransport;
 import java.util.function.BooleanSupplier;
 

@@ -1,12 +1,12 @@
 package dev.mallard.testnet.bench.scale;
 
-import dev.mallard.c3b.base.C3bParameters;
-import dev.mallard.certify.Protection;
 import dev.mallard.config.KeyLocation;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.SignatureScheme;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.c3b.base.C3bParameters;
+import dev.mallard.picsou.internal.certify.Protection;
+import dev.mallard.picsou.internal.sign.SignatureScheme;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.provider.LedgerChain;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.FaultModel;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.campaign.check;
 
-import dev.mallard.replica.BridgeReplica;
-import dev.mallard.replica.source.SourceStream;
+import dev.mallard.picsou.internal.replica.BridgeReplica;
+import dev.mallard.picsou.internal.replica.source.SourceStream;
 import dev.mallard.testnet.campaign.chain.ModelChain;
 import dev.mallard.testnet.campaign.chain.ModelState;
 import dev.mallard.testnet.campaign.check.Verdict.Property;

@@ -1,10 +1,10 @@
 package dev.mallard.testnet.campaign.check;
 
-import dev.mallard.bundle.BuiltBundle;
-import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.picsou.internal.bundle.BuiltBundle;
+import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
+import dev.mallard.picsou.internal.journal.StoreWrite;
 import dev.mallard.stake.Hash32;
-import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.testnet.campaign.chain.ModelBlock;
 import dev.mallard.testnet.campaign.chain.ModelChain;
 import dev.mallard.testnet.campaign.chain.ModelState;

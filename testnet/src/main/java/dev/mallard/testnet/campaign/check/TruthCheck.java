@@ -1,7 +1,7 @@
 package dev.mallard.testnet.campaign.check;
 
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.replica.BridgeReplica;
+import dev.mallard.picsou.internal.replica.BridgeReplica;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.HealthCode;

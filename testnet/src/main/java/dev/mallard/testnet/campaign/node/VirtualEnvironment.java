@@ -1,10 +1,10 @@
 package dev.mallard.testnet.campaign.node;
 
 import dev.mallard.chain.evm.RpcEnvironment;
-import dev.mallard.keys.SignerUnavailableException;
 import dev.mallard.node.health.NodeClock;
 import dev.mallard.node.watchdog.CallThreads;
-import dev.mallard.replica.port.Workers;
+import dev.mallard.picsou.internal.replica.port.Workers;
+import dev.mallard.picsou.internal.sign.SignerUnavailableException;
 import dev.mallard.stake.Hash32;
 import dev.mallard.testnet.campaign.chain.ModelChain;
 import dev.mallard.testnet.campaign.rpc.ModelEndpoint;

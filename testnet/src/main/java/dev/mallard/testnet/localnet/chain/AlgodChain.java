@@ -9,7 +9,7 @@ import dev.mallard.chain.http.TokenUrl;
 import dev.mallard.config.SecretFile;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import dev.mallard.testnet.localnet.process.FreePorts;

@@ -3,7 +3,7 @@ package dev.mallard.testnet.localnet.chain;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.family.model.validator.Authorization;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.util.Optional;

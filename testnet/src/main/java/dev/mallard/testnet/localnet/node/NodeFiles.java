@@ -1,6 +1,6 @@
 package dev.mallard.testnet.localnet.node;
 
-import dev.mallard.certify.Protection;
+import dev.mallard.picsou.internal.certify.Protection;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.localnet.state.NetworkState;

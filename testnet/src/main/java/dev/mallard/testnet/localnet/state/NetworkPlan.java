@@ -1,7 +1,7 @@
 package dev.mallard.testnet.localnet.state;
 
-import dev.mallard.certify.Protection;
 import dev.mallard.evm.deploy.Safeguards;
+import dev.mallard.picsou.internal.certify.Protection;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
 import java.time.Duration;

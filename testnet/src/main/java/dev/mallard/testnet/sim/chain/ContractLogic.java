@@ -1,7 +1,7 @@
 package dev.mallard.testnet.sim.chain;
 
-import dev.mallard.certify.CertificateVerifier;
 import dev.mallard.chain.Accumulator;
+import dev.mallard.picsou.internal.certify.CertificateVerifier;
 
 /**
  * The behaviour of a chain's contracts towards one remote chain. Mutants replace its parts.

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.sim.chain;
 
-import dev.mallard.c3b.stream.Certificate;
 import dev.mallard.chain.Delivery;
+import dev.mallard.picsou.internal.c3b.stream.Certificate;
 import dev.mallard.stake.Epoch;
 
 /**

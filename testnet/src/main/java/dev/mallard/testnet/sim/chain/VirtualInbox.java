@@ -1,8 +1,5 @@
 package dev.mallard.testnet.sim.chain;
 
-import dev.mallard.c3b.stream.Attestation;
-import dev.mallard.c3b.stream.Certificate;
-import dev.mallard.c3b.stream.Signature;
 import dev.mallard.chain.Accumulator;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
@@ -10,6 +7,9 @@ import dev.mallard.chain.Delivery;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.TableUpdate;
+import dev.mallard.picsou.internal.c3b.stream.Attestation;
+import dev.mallard.picsou.internal.c3b.stream.Certificate;
+import dev.mallard.picsou.internal.c3b.stream.Signature;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.EpochStart;
 import dev.mallard.stake.EpochTables;

@@ -1,11 +1,11 @@
 package dev.mallard.testnet.sim.check;
 
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.stake.HamiltonApportionment;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;
-import dev.mallard.wire.PeerMessage;
 
 /**
  * Checks that, in a fault-free run, every destination replica sends an ack to every source replica

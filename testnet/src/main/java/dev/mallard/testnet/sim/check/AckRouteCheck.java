@@ -1,12 +1,12 @@
 package dev.mallard.testnet.sim.check;
 
-import dev.mallard.replica.BridgeReplica;
+import dev.mallard.picsou.internal.replica.BridgeReplica;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.FinalizedBundles;
 import dev.mallard.testnet.sim.world.SimReplica;
-import dev.mallard.wire.PeerMessage;
 import java.util.BitSet;
 import java.util.stream.LongStream;
 

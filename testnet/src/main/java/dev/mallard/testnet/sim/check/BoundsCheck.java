@@ -1,11 +1,11 @@
 package dev.mallard.testnet.sim.check;
 
-import dev.mallard.c3b.StreamReceiver;
-import dev.mallard.c3b.StreamSender;
-import dev.mallard.replica.BridgeReplica;
-import dev.mallard.store.journal.RecoveredDestination;
-import dev.mallard.store.journal.RecoveredSource;
-import dev.mallard.store.kv.StoreException;
+import dev.mallard.picsou.internal.c3b.StreamReceiver;
+import dev.mallard.picsou.internal.c3b.StreamSender;
+import dev.mallard.picsou.internal.journal.RecoveredDestination;
+import dev.mallard.picsou.internal.journal.RecoveredSource;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.replica.BridgeReplica;
 import dev.mallard.testnet.sim.chain.RpcFault;
 import dev.mallard.testnet.sim.plan.Fault;
 import dev.mallard.testnet.sim.spec.Clause;

@@ -1,16 +1,16 @@
 package dev.mallard.testnet.sim.check;
 
-import dev.mallard.c3b.stream.Certificate;
-import dev.mallard.certify.CollectorOrder;
-import dev.mallard.certify.Collectors;
-import dev.mallard.replica.BridgeReplica;
-import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.picsou.internal.c3b.stream.Certificate;
+import dev.mallard.picsou.internal.certify.CollectorOrder;
+import dev.mallard.picsou.internal.certify.Collectors;
+import dev.mallard.picsou.internal.journal.StoreWrite;
+import dev.mallard.picsou.internal.replica.BridgeReplica;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.testnet.sim.plan.Misbehaviour;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;
-import dev.mallard.wire.PeerMessage;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,13 +1,13 @@
 package dev.mallard.testnet.sim.check;
 
-import dev.mallard.replica.BridgeReplica;
-import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.picsou.internal.journal.StoreWrite;
+import dev.mallard.picsou.internal.replica.BridgeReplica;
+import dev.mallard.picsou.internal.wire.MessageSize;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.FinalizedBundles;
 import dev.mallard.testnet.sim.world.SimReplica;
-import dev.mallard.wire.MessageSize;
-import dev.mallard.wire.PeerMessage;
 import java.util.Arrays;
 import java.util.BitSet;
 

@@ -1,11 +1,11 @@
 package dev.mallard.testnet.sim.check;
 
-import dev.mallard.c3b.schedule.SendPair;
-import dev.mallard.c3b.stream.BundleHeader;
+import dev.mallard.picsou.internal.c3b.schedule.SendPair;
+import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;
-import dev.mallard.wire.PeerMessage;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;

@@ -1,13 +1,13 @@
 package dev.mallard.testnet.sim.check;
 
-import dev.mallard.certify.EquivocationEvidence;
-import dev.mallard.certify.SignedAttestation;
-import dev.mallard.replica.BridgeReplica;
-import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.picsou.internal.certify.EquivocationEvidence;
+import dev.mallard.picsou.internal.certify.SignedAttestation;
+import dev.mallard.picsou.internal.journal.StoreWrite;
+import dev.mallard.picsou.internal.replica.BridgeReplica;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;
-import dev.mallard.wire.PeerMessage;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

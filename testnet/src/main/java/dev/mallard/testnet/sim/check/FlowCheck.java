@@ -1,15 +1,15 @@
 package dev.mallard.testnet.sim.check;
 
-import dev.mallard.c3b.StreamSender;
-import dev.mallard.c3b.base.C3bParameters;
-import dev.mallard.replica.BridgeReplica;
-import dev.mallard.store.journal.RecoveredDestination;
-import dev.mallard.store.journal.RecoveredSource;
-import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.picsou.internal.c3b.StreamSender;
+import dev.mallard.picsou.internal.c3b.base.C3bParameters;
+import dev.mallard.picsou.internal.journal.RecoveredDestination;
+import dev.mallard.picsou.internal.journal.RecoveredSource;
+import dev.mallard.picsou.internal.journal.StoreWrite;
+import dev.mallard.picsou.internal.replica.BridgeReplica;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;
-import dev.mallard.wire.PeerMessage;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dev.mallard.testnet.sim.check;
 
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.testnet.sim.plan.Fault;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;
-import dev.mallard.wire.PeerMessage;
 import java.util.Set;
 
 /**

@@ -1,13 +1,13 @@
 package dev.mallard.testnet.sim.check;
 
-import dev.mallard.c3b.StreamReceiver;
-import dev.mallard.c3b.receive.PendingBundle;
-import dev.mallard.certify.Certifier;
-import dev.mallard.replica.BridgeReplica;
-import dev.mallard.replica.destination.DestinationStream;
-import dev.mallard.replica.source.SourceStream;
-import dev.mallard.store.journal.CommitQueue;
-import dev.mallard.store.kv.StoreLimits;
+import dev.mallard.picsou.internal.c3b.StreamReceiver;
+import dev.mallard.picsou.internal.c3b.receive.PendingBundle;
+import dev.mallard.picsou.internal.certify.Certifier;
+import dev.mallard.picsou.internal.journal.CommitQueue;
+import dev.mallard.picsou.internal.kv.StoreLimits;
+import dev.mallard.picsou.internal.replica.BridgeReplica;
+import dev.mallard.picsou.internal.replica.destination.DestinationStream;
+import dev.mallard.picsou.internal.replica.source.SourceStream;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;

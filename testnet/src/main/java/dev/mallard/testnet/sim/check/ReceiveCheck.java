@@ -1,15 +1,15 @@
 package dev.mallard.testnet.sim.check;
 
-import dev.mallard.c3b.stream.BundleHeader;
-import dev.mallard.c3b.stream.CertifiedBundle;
-import dev.mallard.store.journal.RecoveredDestination;
-import dev.mallard.store.journal.RecoveredSource;
-import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
+import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
+import dev.mallard.picsou.internal.journal.RecoveredDestination;
+import dev.mallard.picsou.internal.journal.RecoveredSource;
+import dev.mallard.picsou.internal.journal.StoreWrite;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.trace.Trace;
 import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;
-import dev.mallard.wire.PeerMessage;
 import java.util.Arrays;
 import java.util.List;
 

@@ -1,16 +1,16 @@
 package dev.mallard.testnet.sim.check;
 
-import dev.mallard.c3b.stream.Attestation;
-import dev.mallard.certify.CollectorOrder;
-import dev.mallard.certify.Collectors;
-import dev.mallard.certify.SignedAttestation;
+import dev.mallard.picsou.internal.c3b.stream.Attestation;
+import dev.mallard.picsou.internal.certify.CollectorOrder;
+import dev.mallard.picsou.internal.certify.Collectors;
+import dev.mallard.picsou.internal.certify.SignedAttestation;
+import dev.mallard.picsou.internal.journal.StoreWrite;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.testnet.sim.plan.Misbehaviour;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;
-import dev.mallard.wire.PeerMessage;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

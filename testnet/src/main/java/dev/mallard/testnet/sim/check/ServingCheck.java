@@ -1,12 +1,12 @@
 package dev.mallard.testnet.sim.check;
 
-import dev.mallard.c3b.receive.ServeBudget;
-import dev.mallard.store.journal.RecoveredDestination;
-import dev.mallard.store.journal.RecoveredSource;
+import dev.mallard.picsou.internal.c3b.receive.ServeBudget;
+import dev.mallard.picsou.internal.journal.RecoveredDestination;
+import dev.mallard.picsou.internal.journal.RecoveredSource;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;
-import dev.mallard.wire.PeerMessage;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;

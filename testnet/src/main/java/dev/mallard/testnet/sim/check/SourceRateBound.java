@@ -1,7 +1,7 @@
 package dev.mallard.testnet.sim.check;
 
-import dev.mallard.c3b.base.C3bParameters;
-import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.picsou.internal.c3b.base.C3bParameters;
+import dev.mallard.picsou.internal.journal.StoreWrite;
 import java.util.ArrayDeque;
 
 /**

@@ -1,9 +1,9 @@
 package dev.mallard.testnet.sim.check;
 
 import dev.mallard.chain.Delivery;
-import dev.mallard.deliver.DeliveryLimits;
-import dev.mallard.store.journal.RecoveredDestination;
-import dev.mallard.store.journal.RecoveredSource;
+import dev.mallard.picsou.internal.deliver.DeliveryLimits;
+import dev.mallard.picsou.internal.journal.RecoveredDestination;
+import dev.mallard.picsou.internal.journal.RecoveredSource;
 import dev.mallard.testnet.sim.chain.BlockProduction;
 import dev.mallard.testnet.sim.chain.ChainProfile;
 import dev.mallard.testnet.sim.plan.Fault;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.check;
 
-import dev.mallard.c3b.schedule.SendPair;
+import dev.mallard.picsou.internal.c3b.schedule.SendPair;
 import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;
 import java.util.List;

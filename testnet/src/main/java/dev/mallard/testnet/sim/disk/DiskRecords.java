@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.disk;
 
-import dev.mallard.store.kv.Family;
+import dev.mallard.picsou.internal.kv.Family;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.sim.disk;
 
-import dev.mallard.store.kv.Family;
-import dev.mallard.store.kv.RecordBatch;
-import dev.mallard.store.kv.StoreException;
+import dev.mallard.picsou.internal.kv.Family;
+import dev.mallard.picsou.internal.kv.RecordBatch;
+import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.testnet.sim.disk.DiskRecords.Change;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;

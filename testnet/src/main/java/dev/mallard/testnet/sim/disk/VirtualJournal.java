@@ -1,15 +1,15 @@
 package dev.mallard.testnet.sim.disk;
 
-import dev.mallard.store.journal.CommitQueue;
-import dev.mallard.store.journal.JournalSteps;
-import dev.mallard.store.journal.QueuedCommit;
-import dev.mallard.store.journal.StoreIdentity;
-import dev.mallard.store.journal.StoreWrite;
-import dev.mallard.store.journal.StoredJournal;
-import dev.mallard.store.kv.RecordStore;
-import dev.mallard.store.kv.StoreException;
-import dev.mallard.store.kv.StoreLimits;
-import dev.mallard.store.kv.StoreMetrics;
+import dev.mallard.picsou.internal.journal.CommitQueue;
+import dev.mallard.picsou.internal.journal.JournalSteps;
+import dev.mallard.picsou.internal.journal.QueuedCommit;
+import dev.mallard.picsou.internal.journal.StoreIdentity;
+import dev.mallard.picsou.internal.journal.StoreWrite;
+import dev.mallard.picsou.internal.journal.StoredJournal;
+import dev.mallard.picsou.internal.kv.RecordStore;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.kv.StoreLimits;
+import dev.mallard.picsou.internal.kv.StoreMetrics;
 import dev.mallard.testnet.sim.time.Timeline;
 import java.util.List;
 import java.util.Optional;

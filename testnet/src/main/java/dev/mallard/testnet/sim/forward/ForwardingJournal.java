@@ -1,14 +1,14 @@
 package dev.mallard.testnet.sim.forward;
 
-import dev.mallard.c3b.stream.Attestation;
-import dev.mallard.c3b.stream.CertifiedBundle;
+import dev.mallard.picsou.internal.c3b.stream.Attestation;
+import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
+import dev.mallard.picsou.internal.journal.Journal;
+import dev.mallard.picsou.internal.journal.RecoveredDestination;
+import dev.mallard.picsou.internal.journal.RecoveredSource;
+import dev.mallard.picsou.internal.journal.StoreWrite;
+import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.stake.EpochStart;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.journal.Journal;
-import dev.mallard.store.journal.RecoveredDestination;
-import dev.mallard.store.journal.RecoveredSource;
-import dev.mallard.store.journal.StoreWrite;
-import dev.mallard.store.kv.StoreException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

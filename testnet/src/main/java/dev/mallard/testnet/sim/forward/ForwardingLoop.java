@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.forward;
 
-import dev.mallard.replica.port.StreamLoop;
+import dev.mallard.picsou.internal.replica.port.StreamLoop;
 
 /**
  * A stream loop that forwards calls to a delegate. Subclasses override the methods that they

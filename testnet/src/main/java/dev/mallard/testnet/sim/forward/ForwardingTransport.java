@@ -1,11 +1,11 @@
 package dev.mallard.testnet.sim.forward;
 
-import dev.mallard.c3b.base.PeerFault;
-import dev.mallard.net.PeerTransport;
-import dev.mallard.net.connection.PeerName;
+import dev.mallard.picsou.internal.c3b.base.PeerFault;
+import dev.mallard.picsou.internal.net.PeerTransport;
+import dev.mallard.picsou.internal.net.connection.PeerName;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
-import dev.mallard.wire.PeerMessage;
 import java.util.function.BiPredicate;
 
 /**

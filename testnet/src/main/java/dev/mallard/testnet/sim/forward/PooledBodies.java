@@ -1,14 +1,14 @@
 package dev.mallard.testnet.sim.forward;
 
-import dev.mallard.buffer.PooledBytes;
-import dev.mallard.c3b.stream.CertifiedBundle;
-import dev.mallard.c3b.stream.EncodedEntries;
-import dev.mallard.c3b.stream.OfferedBundle;
-import dev.mallard.net.PeerTransport;
-import dev.mallard.replica.port.ReplicaPorts;
-import dev.mallard.store.journal.Journal;
-import dev.mallard.store.journal.StoreWrite;
-import dev.mallard.wire.PeerMessage;
+import dev.mallard.picsou.internal.buffer.PooledBytes;
+import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
+import dev.mallard.picsou.internal.c3b.stream.EncodedEntries;
+import dev.mallard.picsou.internal.c3b.stream.OfferedBundle;
+import dev.mallard.picsou.internal.journal.Journal;
+import dev.mallard.picsou.internal.journal.StoreWrite;
+import dev.mallard.picsou.internal.net.PeerTransport;
+import dev.mallard.picsou.internal.replica.port.ReplicaPorts;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;

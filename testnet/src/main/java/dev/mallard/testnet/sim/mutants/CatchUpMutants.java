@@ -1,12 +1,12 @@
 package dev.mallard.testnet.sim.mutants;
 
-import dev.mallard.c3b.stream.CertifiedBundle;
-import dev.mallard.c3b.stream.OfferedBundle;
-import dev.mallard.replica.port.ReplicaPorts;
-import dev.mallard.store.kv.StoreException;
+import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
+import dev.mallard.picsou.internal.c3b.stream.OfferedBundle;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.replica.port.ReplicaPorts;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.testnet.sim.world.Mutant;
 import dev.mallard.testnet.sim.world.SimReplica;
-import dev.mallard.wire.PeerMessage;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.mallard.testnet.sim.mutants;
 
-import dev.mallard.c3b.stream.Certificate;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
@@ -10,6 +9,7 @@ import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.chain.Outcome;
+import dev.mallard.picsou.internal.c3b.stream.Certificate;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.sim.chain.ContractLogic;

@@ -1,17 +1,17 @@
 package dev.mallard.testnet.sim.mutants;
 
-import dev.mallard.certify.CertificateVerifier;
-import dev.mallard.certify.CollectorOrder;
-import dev.mallard.certify.Routing;
-import dev.mallard.keys.SignerRecovery;
-import dev.mallard.net.PeerTransport;
-import dev.mallard.replica.stream.ReplicaValues;
-import dev.mallard.replica.stream.StateMachines;
+import dev.mallard.picsou.internal.certify.CertificateVerifier;
+import dev.mallard.picsou.internal.certify.CollectorOrder;
+import dev.mallard.picsou.internal.certify.Routing;
+import dev.mallard.picsou.internal.net.PeerTransport;
+import dev.mallard.picsou.internal.replica.stream.ReplicaValues;
+import dev.mallard.picsou.internal.replica.stream.StateMachines;
+import dev.mallard.picsou.internal.sign.SignerRecovery;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.testnet.sim.world.Mutant;
 import dev.mallard.testnet.sim.world.SimReplica;
-import dev.mallard.wire.PeerMessage;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 

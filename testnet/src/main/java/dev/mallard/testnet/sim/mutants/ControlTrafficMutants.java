@@ -1,15 +1,15 @@
 package dev.mallard.testnet.sim.mutants;
 
-import dev.mallard.c3b.ack.PhiList;
-import dev.mallard.net.PeerTransport;
-import dev.mallard.replica.port.StreamLoop;
+import dev.mallard.picsou.internal.c3b.ack.PhiList;
+import dev.mallard.picsou.internal.net.PeerTransport;
+import dev.mallard.picsou.internal.replica.port.StreamLoop;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.testnet.sim.forward.ForwardingLoop;
 import dev.mallard.testnet.sim.forward.ForwardingTransport;
 import dev.mallard.testnet.sim.plan.Altered;
 import dev.mallard.testnet.sim.world.Mutant;
 import dev.mallard.testnet.sim.world.SimReplica;
-import dev.mallard.wire.PeerMessage;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Predicate;

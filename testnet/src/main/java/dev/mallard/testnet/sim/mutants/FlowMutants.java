@@ -1,8 +1,8 @@
 package dev.mallard.testnet.sim.mutants;
 
-import dev.mallard.c3b.StreamSender;
-import dev.mallard.c3b.base.FlowLimits;
-import dev.mallard.c3b.schedule.TransmissionSchedule;
+import dev.mallard.picsou.internal.c3b.StreamSender;
+import dev.mallard.picsou.internal.c3b.base.FlowLimits;
+import dev.mallard.picsou.internal.c3b.schedule.TransmissionSchedule;
 import dev.mallard.testnet.sim.plan.Altered;
 import dev.mallard.testnet.sim.world.Mutant;
 import java.util.List;

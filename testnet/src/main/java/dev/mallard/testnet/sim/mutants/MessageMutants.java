@@ -1,11 +1,12 @@
 package dev.mallard.testnet.sim.mutants;
 
-import dev.mallard.c3b.ack.PhiList;
-import dev.mallard.c3b.ack.SignedAck;
-import dev.mallard.c3b.stream.Signature;
-import dev.mallard.certify.AckDigest;
-import dev.mallard.keys.SignerRecovery;
-import dev.mallard.replica.stream.Topology;
+import dev.mallard.picsou.internal.c3b.ack.PhiList;
+import dev.mallard.picsou.internal.c3b.ack.SignedAck;
+import dev.mallard.picsou.internal.c3b.stream.Signature;
+import dev.mallard.picsou.internal.certify.AckDigest;
+import dev.mallard.picsou.internal.replica.stream.Topology;
+import dev.mallard.picsou.internal.sign.SignerRecovery;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
@@ -13,7 +14,6 @@ import dev.mallard.testnet.sim.forward.ForwardingTransport;
 import dev.mallard.testnet.sim.plan.Altered;
 import dev.mallard.testnet.sim.world.Mutant;
 import dev.mallard.testnet.sim.world.SimReplica;
-import dev.mallard.wire.PeerMessage;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.mallard.testnet.sim.mutants;
 
-import dev.mallard.certify.Collectors;
-import dev.mallard.certify.Routing;
-import dev.mallard.store.journal.StoreWrite;
-import dev.mallard.wire.PeerMessage;
+import dev.mallard.picsou.internal.certify.Collectors;
+import dev.mallard.picsou.internal.certify.Routing;
+import dev.mallard.picsou.internal.journal.StoreWrite;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import java.util.List;
 import java.util.stream.Stream;
 

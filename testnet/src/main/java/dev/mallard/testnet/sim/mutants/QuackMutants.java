@@ -1,16 +1,16 @@
 package dev.mallard.testnet.sim.mutants;
 
-import dev.mallard.c3b.ack.SignedAck;
-import dev.mallard.c3b.schedule.Schedule;
-import dev.mallard.c3b.schedule.SendPair;
-import dev.mallard.certify.AckDigest;
-import dev.mallard.certify.QuackCertificate;
-import dev.mallard.replica.stream.StateMachines;
+import dev.mallard.picsou.internal.c3b.ack.SignedAck;
+import dev.mallard.picsou.internal.c3b.schedule.Schedule;
+import dev.mallard.picsou.internal.c3b.schedule.SendPair;
+import dev.mallard.picsou.internal.certify.AckDigest;
+import dev.mallard.picsou.internal.certify.QuackCertificate;
+import dev.mallard.picsou.internal.replica.stream.StateMachines;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.testnet.sim.plan.Altered;
 import dev.mallard.testnet.sim.world.Mutant;
 import dev.mallard.testnet.sim.world.SimReplica;
-import dev.mallard.wire.PeerMessage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

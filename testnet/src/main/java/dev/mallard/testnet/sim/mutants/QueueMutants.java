@@ -1,7 +1,7 @@
 package dev.mallard.testnet.sim.mutants;
 
-import dev.mallard.c3b.base.C3bParameters;
-import dev.mallard.replica.port.StreamLoop;
+import dev.mallard.picsou.internal.c3b.base.C3bParameters;
+import dev.mallard.picsou.internal.replica.port.StreamLoop;
 import dev.mallard.testnet.sim.forward.ForwardingLoop;
 import dev.mallard.testnet.sim.plan.Altered;
 import dev.mallard.testnet.sim.world.Mutant;

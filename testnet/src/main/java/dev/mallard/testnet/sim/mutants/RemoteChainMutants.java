@@ -6,16 +6,16 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
+import dev.mallard.picsou.internal.journal.RecoveredSource;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.journal.RecoveredSource;
-import dev.mallard.store.kv.StoreException;
 import dev.mallard.testnet.sim.forward.ForwardingConnector;
 import dev.mallard.testnet.sim.forward.ForwardingJournal;
 import dev.mallard.testnet.sim.plan.Altered;
 import dev.mallard.testnet.sim.world.Mutant;
 import dev.mallard.testnet.sim.world.SimNode;
-import dev.mallard.wire.PeerMessage;
 
 /**
  * Mutants that confuse two remote chains. They behave correctly in a node with only one remote

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.plan;
 
-import dev.mallard.store.kv.StoreLimits;
+import dev.mallard.picsou.internal.kv.StoreLimits;
 
 /**
  * The speed of the simulated machines. Each operation takes a random time up to its bound; a bound

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.plan;
 
-import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.picsou.internal.c3b.base.C3bParameters;
 import java.util.Map;
 import java.util.Random;
 

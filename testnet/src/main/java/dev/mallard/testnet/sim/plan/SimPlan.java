@@ -1,6 +1,8 @@
 package dev.mallard.testnet.sim.plan;
 
-import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.picsou.internal.c3b.base.C3bParameters;
+import dev.mallard.picsou.internal.kv.StoreLimits;
+import dev.mallard.picsou.internal.wire.WireFormat;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.FaultModel;
 import dev.mallard.stake.ReplicaId;
@@ -8,9 +10,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.Validator;
-import dev.mallard.store.kv.StoreLimits;
 import dev.mallard.testnet.sim.chain.ChainProfile;
-import dev.mallard.wire.WireFormat;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.sim.plan;
 
-import dev.mallard.c3b.stream.Signature;
-import dev.mallard.keys.SignatureScheme;
+import dev.mallard.picsou.internal.c3b.stream.Signature;
+import dev.mallard.picsou.internal.sign.SignatureScheme;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.testnet.sim.chain.SeededRandom;

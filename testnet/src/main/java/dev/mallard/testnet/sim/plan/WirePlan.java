@@ -1,7 +1,7 @@
 package dev.mallard.testnet.sim.plan;
 
-import dev.mallard.certify.Routing;
-import dev.mallard.wire.WireFormat;
+import dev.mallard.picsou.internal.certify.Routing;
+import dev.mallard.picsou.internal.wire.WireFormat;
 
 /**
  * The wire versions of a run's replicas, and the threshold for using collectors.

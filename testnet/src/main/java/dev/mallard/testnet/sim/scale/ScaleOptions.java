@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.scale;
 
-import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.picsou.internal.c3b.base.C3bParameters;
 import dev.mallard.stake.FaultModel;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.testnet.sim.chain.ChainProfile;

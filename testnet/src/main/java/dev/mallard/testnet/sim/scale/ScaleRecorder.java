@@ -1,14 +1,14 @@
 package dev.mallard.testnet.sim.scale;
 
-import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.picsou.internal.journal.StoreWrite;
+import dev.mallard.picsou.internal.wire.MessageSize;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.trace.Trace;
 import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.Checker;
 import dev.mallard.testnet.sim.world.FinalizedBundles;
 import dev.mallard.testnet.sim.world.SimReplica;
-import dev.mallard.wire.MessageSize;
-import dev.mallard.wire.PeerMessage;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;

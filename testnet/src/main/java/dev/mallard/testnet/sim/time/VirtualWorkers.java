@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.time;
 
-import dev.mallard.replica.port.Workers;
+import dev.mallard.picsou.internal.replica.port.Workers;
 import dev.mallard.testnet.sim.spec.Violation;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;

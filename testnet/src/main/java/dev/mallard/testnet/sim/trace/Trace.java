@@ -1,8 +1,8 @@
 package dev.mallard.testnet.sim.trace;
 
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.time.Timeline;
-import dev.mallard.wire.PeerMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

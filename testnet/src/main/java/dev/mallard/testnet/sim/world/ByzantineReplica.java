@@ -1,17 +1,17 @@
 package dev.mallard.testnet.sim.world;
 
-import dev.mallard.c3b.ack.PhiList;
-import dev.mallard.c3b.receive.ServeBudget;
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.Submission;
-import dev.mallard.net.PeerTransport;
+import dev.mallard.picsou.internal.c3b.ack.PhiList;
+import dev.mallard.picsou.internal.c3b.receive.ServeBudget;
+import dev.mallard.picsou.internal.net.PeerTransport;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.sim.forward.ForwardingSubmitter;
 import dev.mallard.testnet.sim.forward.ForwardingTransport;
 import dev.mallard.testnet.sim.forward.StubSubmitter;
 import dev.mallard.testnet.sim.plan.Misbehaviour;
-import dev.mallard.wire.PeerMessage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,10 +1,11 @@
 package dev.mallard.testnet.sim.world;
 
-import dev.mallard.c3b.ack.SignedAck;
-import dev.mallard.c3b.schedule.TransmissionSchedule;
-import dev.mallard.certify.AckDigest;
-import dev.mallard.certify.CertificateVerifier;
-import dev.mallard.certify.SignedAttestation;
+import dev.mallard.picsou.internal.c3b.ack.SignedAck;
+import dev.mallard.picsou.internal.c3b.schedule.TransmissionSchedule;
+import dev.mallard.picsou.internal.certify.AckDigest;
+import dev.mallard.picsou.internal.certify.CertificateVerifier;
+import dev.mallard.picsou.internal.certify.SignedAttestation;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.ReplicaId;
@@ -20,7 +21,6 @@ import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.spec.Coverage;
 import dev.mallard.testnet.sim.time.Timeline;
 import dev.mallard.testnet.sim.trace.Trace;
-import dev.mallard.wire.PeerMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,12 +1,12 @@
 package dev.mallard.testnet.sim.world;
 
 import dev.mallard.chain.Delivery;
-import dev.mallard.replica.BridgeReplica;
-import dev.mallard.store.journal.RecoveredDestination;
-import dev.mallard.store.journal.RecoveredSource;
-import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.picsou.internal.journal.RecoveredDestination;
+import dev.mallard.picsou.internal.journal.RecoveredSource;
+import dev.mallard.picsou.internal.journal.StoreWrite;
+import dev.mallard.picsou.internal.replica.BridgeReplica;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.testnet.sim.spec.Violation;
-import dev.mallard.wire.PeerMessage;
 import java.util.List;
 
 /**

@@ -1,13 +1,13 @@
 package dev.mallard.testnet.sim.world;
 
-import dev.mallard.bundle.BuiltBundle;
-import dev.mallard.bundle.BundleBuilder;
-import dev.mallard.c3b.stream.Attestation;
-import dev.mallard.c3b.stream.BundleHeader;
-import dev.mallard.certify.Attestations;
 import dev.mallard.chain.Accumulator;
 import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.BundleLimits;
+import dev.mallard.picsou.internal.bundle.BuiltBundle;
+import dev.mallard.picsou.internal.bundle.BundleBuilder;
+import dev.mallard.picsou.internal.c3b.stream.Attestation;
+import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
+import dev.mallard.picsou.internal.certify.Attestations;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;

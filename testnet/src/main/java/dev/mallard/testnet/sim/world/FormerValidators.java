@@ -1,9 +1,9 @@
 package dev.mallard.testnet.sim.world;
 
-import dev.mallard.c3b.stream.Attestation;
-import dev.mallard.c3b.stream.Certificate;
-import dev.mallard.certify.AttestationDigest;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.picsou.internal.c3b.stream.Attestation;
+import dev.mallard.picsou.internal.c3b.stream.Certificate;
+import dev.mallard.picsou.internal.certify.AttestationDigest;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StakeTable;

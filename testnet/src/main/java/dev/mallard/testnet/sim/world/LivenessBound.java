@@ -1,8 +1,8 @@
 package dev.mallard.testnet.sim.world;
 
-import dev.mallard.c3b.base.C3bParameters;
-import dev.mallard.deliver.DeliveryLimits;
 import dev.mallard.follow.ChainFollower;
+import dev.mallard.picsou.internal.c3b.base.C3bParameters;
+import dev.mallard.picsou.internal.deliver.DeliveryLimits;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.testnet.sim.chain.ChainProfile;
 import dev.mallard.testnet.sim.plan.SimPlan;

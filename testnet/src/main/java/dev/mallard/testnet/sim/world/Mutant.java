@@ -1,12 +1,12 @@
 package dev.mallard.testnet.sim.world;
 
 import dev.mallard.chain.ChainConnector;
-import dev.mallard.replica.port.ReplicaPorts;
-import dev.mallard.replica.stream.ReplicaValues;
-import dev.mallard.replica.stream.StateMachines;
+import dev.mallard.picsou.internal.replica.port.ReplicaPorts;
+import dev.mallard.picsou.internal.replica.stream.ReplicaValues;
+import dev.mallard.picsou.internal.replica.stream.StateMachines;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.testnet.sim.chain.ContractLogic;
-import dev.mallard.wire.PeerMessage;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,10 +1,10 @@
 package dev.mallard.testnet.sim.world;
 
+import dev.mallard.picsou.internal.wire.MessageSize;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.testnet.sim.plan.Fault;
 import dev.mallard.testnet.sim.time.FairQueue;
 import dev.mallard.testnet.sim.time.Timeline;
-import dev.mallard.wire.MessageSize;
-import dev.mallard.wire.PeerMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

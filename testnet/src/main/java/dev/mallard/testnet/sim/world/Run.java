@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.world;
 
-import dev.mallard.replica.BridgeReplica;
+import dev.mallard.picsou.internal.replica.BridgeReplica;
 import dev.mallard.testnet.sim.chain.VirtualChain;
 import dev.mallard.testnet.sim.chain.VirtualOutbox;
 import dev.mallard.testnet.sim.disk.CrashOutcome;

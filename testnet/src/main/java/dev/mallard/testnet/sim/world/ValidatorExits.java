@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.world;
 
-import dev.mallard.replica.BridgeReplica;
+import dev.mallard.picsou.internal.replica.BridgeReplica;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.testnet.sim.spec.Clause;

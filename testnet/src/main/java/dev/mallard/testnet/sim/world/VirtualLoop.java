@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.world;
 
-import dev.mallard.replica.port.StreamLoop;
+import dev.mallard.picsou.internal.replica.port.StreamLoop;
 import dev.mallard.testnet.sim.chain.VirtualChain;
 import dev.mallard.testnet.sim.spec.Violation;
 import dev.mallard.testnet.sim.time.Timeline;

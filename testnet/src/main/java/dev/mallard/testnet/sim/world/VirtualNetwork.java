@@ -1,9 +1,9 @@
 package dev.mallard.testnet.sim.world;
 
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.testnet.sim.plan.NetPlan;
 import dev.mallard.testnet.sim.time.Timeline;
 import dev.mallard.testnet.sim.trace.Trace;
-import dev.mallard.wire.PeerMessage;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.IntStream;

@@ -1,11 +1,12 @@
 package dev.mallard.testnet.sim.world;
 
-import dev.mallard.certify.AckDigest;
-import dev.mallard.certify.AttestationDigest;
 import dev.mallard.chain.Accumulator;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.SignerCheck;
-import dev.mallard.replica.stream.StateMachines;
+import dev.mallard.picsou.internal.certify.AckDigest;
+import dev.mallard.picsou.internal.certify.AttestationDigest;
+import dev.mallard.picsou.internal.replica.stream.StateMachines;
+import dev.mallard.picsou.internal.sign.SignerCheck;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
@@ -17,7 +18,6 @@ import dev.mallard.testnet.sim.spec.Coverage;
 import dev.mallard.testnet.sim.spec.Violation;
 import dev.mallard.testnet.sim.time.Timeline;
 import dev.mallard.testnet.sim.trace.Trace;
-import dev.mallard.wire.PeerMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

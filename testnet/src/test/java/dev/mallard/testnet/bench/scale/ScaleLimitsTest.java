@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.net.PeerTransport;
-import dev.mallard.net.connection.PeerTraffic;
+import dev.mallard.picsou.internal.net.PeerTransport;
+import dev.mallard.picsou.internal.net.connection.PeerTraffic;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.stake.ReplicaId;
-import dev.mallard.wire.PeerMessage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.client.NodeFigures;
 import dev.mallard.fixture.Seeds;
+import dev.mallard.picsou.internal.journal.StoreIdentity;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.journal.StoreIdentity;
 import dev.mallard.testnet.demo.FinalizedInboxes;
 import dev.mallard.testnet.demo.KilledNodeStore;
 import dev.mallard.testnet.demo.NodeLogs;

@@ -31,7 +31,7 @@ import dev.mallard.evm.port.EvmPlanner;
 import dev.mallard.evm.validator.Registration;
 import dev.mallard.family.model.Plan;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.ReleasedContracts;

@@ -1,11 +1,11 @@
 package dev.mallard.testnet.sim.chain;
 
-import dev.mallard.c3b.stream.Attestation;
-import dev.mallard.c3b.stream.Signature;
-import dev.mallard.certify.AttestationDigest;
-import dev.mallard.certify.CertificateVerifier;
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.picsou.internal.c3b.stream.Attestation;
+import dev.mallard.picsou.internal.c3b.stream.Signature;
+import dev.mallard.picsou.internal.certify.AttestationDigest;
+import dev.mallard.picsou.internal.certify.CertificateVerifier;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.FaultModel;

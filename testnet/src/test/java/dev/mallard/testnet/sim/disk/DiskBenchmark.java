@@ -1,7 +1,7 @@
 package dev.mallard.testnet.sim.disk;
 
-import dev.mallard.store.journal.StoreWrite;
-import dev.mallard.store.kv.StoreLimits;
+import dev.mallard.picsou.internal.journal.StoreWrite;
+import dev.mallard.picsou.internal.kv.StoreLimits;
 import dev.mallard.testnet.sim.time.Timeline;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.mallard.c3b.stream.Signature;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.picsou.internal.c3b.stream.Signature;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.util.HashSet;

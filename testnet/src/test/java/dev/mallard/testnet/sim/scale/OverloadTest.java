@@ -3,7 +3,8 @@ package dev.mallard.testnet.sim.scale;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.replica.BridgeReplica;
+import dev.mallard.picsou.internal.replica.BridgeReplica;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.testnet.sim.Simulation;
 import dev.mallard.testnet.sim.plan.Fault;
 import dev.mallard.testnet.sim.plan.OverloadPlans;
@@ -12,7 +13,6 @@ import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.Checker;
 import dev.mallard.testnet.sim.world.FinalizedBundles;
 import dev.mallard.testnet.sim.world.SimReplica;
-import dev.mallard.wire.PeerMessage;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,0 +1,36 @@
+package dev.mallard.picsou.internal.replica.destination;
+
+import dev.mallard.chain.InboxState;
+import java.util.function.LongConsumer;
+
+/** Tells an application which bundles it may read from the journal. */
+final class ApplicationDeliveries implements Deliveries {
+  private final LongConsumer onHeld;
+  private long executed;
+  private long executedCount;
+
+  ApplicationDeliveries(LongConsumer onHeld) {
+    this.onHeld = onHeld;
+  }
+
+  @Override
+  public void onHeld(long sequence) {
+    onHeld.accept(sequence);
+  }
+
+  @Override
+  public void onInbox(InboxState latest) {
+    executed = latest.sequence();
+    executedCount = latest.count();
+  }
+
+  @Override
+  public long executed() {
+    return executed;
+  }
+
+  @Override
+  public long executedCount() {
+    return executedCount;
+  }
+}

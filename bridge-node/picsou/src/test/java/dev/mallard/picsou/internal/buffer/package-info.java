@@ -1,0 +1,4 @@
+@NullMarked
+package dev.mallard.picsou.internal.buffer;
+
+import org.jspecify.annotations.NullMarked;

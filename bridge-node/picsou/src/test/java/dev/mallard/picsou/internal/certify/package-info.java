@@ -1,0 +1,4 @@
+@NullMarked
+package dev.mallard.picsou.internal.certify;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.mallard.picsou.internal.deliver;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.mallard.picsou.internal.replica;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.mallard.picsou.internal.wire;
+
+import org.jspecify.annotations.NullMarked;

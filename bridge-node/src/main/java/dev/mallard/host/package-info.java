@@ -1,5 +1,0 @@
-/** Runs replicas in a real process: their threads, peer network and memory budget. */
-@NullMarked
-package dev.mallard.host;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Flow control for the peer network: queues, memory budgets, rate limits, admission and bans. */
-@NullMarked
-package dev.mallard.net.flow;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Wraps the internal API of Vert.x, which any Vert.x release may change. No other package uses that
- * API.
- */
-@NullMarked
-package dev.mallard.net.vertx;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,153 @@
+package dev.mallard.node.link;
+
+import dev.mallard.chain.EntryFact;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.Outcome;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.wire.PeerMessage.StatusResponse;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.index.IndexWriter;
+import dev.mallard.store.index.MessageIndex;
+import dev.mallard.store.index.MessageOutcome;
+import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.index.MessageStage;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Converts between the index's finalized facts of the local chain and status responses. */
+record LocalFacts(RsmId chain, MessageIndex index, LocalHistory history) {
+  /** Reads the response to a peer's request. Blocks on disk reads. */
+  StatusResponse read(MessageId id, boolean isForSibling, boolean predatesStart)
+      throws StoreException {
+    List<EntryFact> facts = index.facts(id.stream(), id.index());
+    boolean isIncoming = id.stream().destination().equals(chain);
+    if (facts.isEmpty()) {
+      return response(id, facts, isIncoming && history.isPending(id, predatesStart));
+    }
+    boolean hasNoGap =
+        history.eventsSince(id.stream(), millis(facts.getFirst())) == LocalHistory.Events.INDEXED;
+    // The facts are read again, because a gap may have been filled since the first read.
+    return isIncoming
+        ? response(id, index.facts(id.stream(), id.index()), hasNoGap)
+        : readOutgoing(id, facts.getFirst(), hasNoGap, isForSibling);
+  }
+
+  private StatusResponse readOutgoing(
+      MessageId id, EntryFact sent, boolean hasNoGap, boolean isForSibling) throws StoreException {
+    // A peer takes a receipt as proof that the sender has handled the response, and so of a refund.
+    // A gap may hide that this has failed, or that the refund is delayed.
+    MessageIndex.FinalReceipt receipt =
+        index
+            .finalReceipt(id.stream(), id.index())
+            .filter(known ->
+                hasNoGap
+                    || known.response().isPresent()
+                    || (!isForSibling
+                        && known.fact().outcome().equals(Optional.of(Outcome.EXECUTED))))
+            .orElse(null);
+    List<EntryFact> facts = List.of(sent);
+    long unhandledEntry = 0;
+    if (receipt != null) {
+      facts = isForSibling ? List.of(sent, receipt.fact()) : index.facts(id.stream(), id.index());
+      // The destination's nodes get the entry only in place of the withheld receipt.
+      unhandledEntry = isForSibling || facts.size() == 1 ? receipt.response().orElse(0) : 0;
+    }
+    return new StatusResponse(
+        id.stream(),
+        id.index(),
+        facts,
+        unhandledEntry,
+        index.refund(id.stream(), id.index()),
+        hasNoGap);
+  }
+
+  private static StatusResponse response(MessageId id, List<EntryFact> facts, boolean isComplete) {
+    return new StatusResponse(id.stream(), id.index(), facts, isComplete);
+  }
+
+  /** Returns whether blocks that this node cannot read may hold a fact about a message. */
+  boolean mayBeLost(MessageRecord message) {
+    MessageOutcome status = message.status();
+    boolean isOutgoing = message.stream().source().equals(chain);
+    if (isOutgoing && message.sourceTransaction().isEmpty()) {
+      return true;
+    }
+    boolean isOpen =
+        isOutgoing
+            ? !status.isBlockTime(MessageStage.RECEIPT)
+                || message.awaitsClaim()
+                || (message.isAnswered() && !status.isResponseHandled())
+            : !status.isBlockTime(MessageStage.EXECUTED) || message.isRetryable();
+    return (isOpen || message.delayedOn().equals(Optional.of(chain))) && hasLostEvents(message);
+  }
+
+  /** Returns whether an unreadable block may follow a message's first local event. */
+  boolean hasLostEvents(MessageRecord message) {
+    MessageOutcome status = message.status();
+    MessageStage first =
+        message.stream().source().equals(chain) ? MessageStage.SENT : MessageStage.EXECUTED;
+    long since = status.isBlockTime(first) ? status.times().getOrDefault(first, 0L) : 0;
+    return history.eventsSince(message.stream(), since) == LocalHistory.Events.LOST;
+  }
+
+  /** Returns whether a record includes the facts that {@link #store} writes for a response. */
+  boolean isShownBy(MessageRecord message, StatusResponse agreed) {
+    MessageOutcome status = message.status();
+    EntryFact last = agreed.facts().getLast();
+    if (message.stream().destination().equals(chain)) {
+      return status.outcome().equals(last.outcome())
+          && (!status.isExecuted() || status.delay().equals(last.delay()));
+    }
+    if (status.refund() != agreed.refund()) {
+      return false;
+    }
+    if (last.outcome().isEmpty()) {
+      return !status.has(MessageStage.RECEIPT);
+    }
+    return status.has(MessageStage.RECEIPT)
+        && status.untakenAnswer().map(MessageId::index).orElse(0L) == agreed.unhandledEntry()
+        && (status.isExecuted() || status.delay().equals(last.delay()));
+  }
+
+  /** Queues the facts on which siblings agree, and returns whether the index accepted them. */
+  boolean store(StatusResponse agreed) {
+    return index.offer(writer -> write(agreed, writer));
+  }
+
+  private void write(StatusResponse agreed, IndexWriter writer) {
+    StreamId stream = agreed.stream();
+    long entry = agreed.index();
+    boolean isOutgoing = stream.source().equals(chain);
+    if (isOutgoing) {
+      writer.onFact(stream, entry, MessageStage.SENT, agreed.facts().getFirst());
+      writer.onRefund(stream, entry, agreed.refund(), 0);
+    }
+    EntryFact last = agreed.facts().getLast();
+    if (last.outcome().isEmpty()) {
+      return;
+    }
+    last.delay().ifPresent(delay -> writer.onDelay(stream, entry, delay, /* isFinal= */ true));
+    if (!last.reason().isEmpty()) {
+      writer.onFailure(stream, entry, last.reason());
+    }
+    if (isOutgoing) {
+      writer.onAnswer(stream, entry, agreed.unhandledEntry());
+    } else if (last.outcome().get() == Outcome.EXECUTED) {
+      // The index keeps an entry's first outcome, so only a retry can supersede a stored failure.
+      writer.onRetried(stream, entry, last.transaction(), millis(last), /* isFinal= */ true);
+    }
+    writer.onFinal(
+        stream,
+        entry,
+        List.of(last.outcome().get()),
+        isOutgoing ? MessageStage.RECEIPT : MessageStage.EXECUTED,
+        last.transaction(),
+        millis(last));
+  }
+
+  private static long millis(EntryFact fact) {
+    return TimeUnit.SECONDS.toMillis(fact.seconds());
+  }
+}

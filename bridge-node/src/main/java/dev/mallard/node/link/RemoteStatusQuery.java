@@ -1,0 +1,402 @@
+package dev.mallard.node.link;
+
+import dev.mallard.chain.EntryFact;
+import dev.mallard.chain.EntryFact.Refund;
+import dev.mallard.chain.MessageId;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.net.PeerTransport;
+import dev.mallard.picsou.internal.replica.BridgeReplica;
+import dev.mallard.picsou.internal.replica.port.ReplicaPorts;
+import dev.mallard.picsou.internal.replica.port.StatusPort;
+import dev.mallard.picsou.internal.replica.port.Workers;
+import dev.mallard.picsou.internal.replica.source.SourceStream;
+import dev.mallard.picsou.internal.replica.stream.Topology;
+import dev.mallard.picsou.internal.wire.PeerMessage;
+import dev.mallard.picsou.internal.wire.PeerMessage.StatusRequest;
+import dev.mallard.picsou.internal.wire.PeerMessage.StatusResponse;
+import dev.mallard.picsou.internal.wire.WireFormat;
+import dev.mallard.stake.ReplicaId;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.index.MessageIndex;
+import dev.mallard.store.index.MessageOutcome;
+import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.index.MessageStage;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Asks other nodes for the part of a message's status that this node cannot read, when a client
+ * reads the message, and serves their requests in turn. The remote chain's nodes report that
+ * chain's facts. Siblings, the other nodes of the local chain, report the facts of pruned local
+ * blocks. {@link StatusRequests} decides which responses to accept. The result is for display only.
+ * Thread-safe.
+ */
+public final class RemoteStatusQuery implements StatusPort {
+  /**
+   * The maximum number of requests served per second for each replica. It exceeds the sending rate
+   * because delayed requests may arrive together.
+   */
+  static final int RESPONSES_PER_SECOND_MAX = 2 * StatusRequests.REQUESTS_PER_SECOND_MAX;
+
+  /** The end of the year 9999, in Unix seconds. */
+  private static final long SECONDS_MAX = 253_402_300_799L;
+
+  /**
+   * The stages of a message that the source chain's nodes report, in the order in which a status
+   * response lists them.
+   */
+  private static final List<MessageStage> AT_SOURCE =
+      List.of(MessageStage.SENT, MessageStage.RECEIPT);
+
+  private static final List<MessageStage> AT_DESTINATION = List.of(MessageStage.EXECUTED);
+
+  private final Topology topology;
+  private final MessageIndex index;
+  private final PeerTransport peers;
+  private final Workers workers;
+  private final LongSupplier quacked;
+  private final LongSupplier clockMillis;
+
+  private final StatusRequests remote;
+  private final StatusRequests siblings;
+  private final StatusQuota served = new StatusQuota();
+  private final Map<StreamId, Long> countsAtStart = new ConcurrentHashMap<>();
+
+  private volatile LocalFacts local;
+  private volatile long executedTo;
+  private volatile int answeredBytesMax = Integer.MAX_VALUE;
+
+  /**
+   * Creates the query service.
+   *
+   * @param quacked the highest quacked bundle of the outgoing stream
+   * @param clockMillis a monotonic clock
+   */
+  RemoteStatusQuery(
+      Topology topology,
+      MessageIndex index,
+      PeerTransport peers,
+      Workers workers,
+      LongSupplier quacked,
+      LongSupplier clockMillis) {
+    this.quacked = quacked;
+    this.topology = topology;
+    this.index = index;
+    this.peers = peers;
+    this.workers = workers;
+    this.clockMillis = clockMillis;
+    this.remote = new StatusRequests(topology.self(), topology::remoteTable, clockMillis);
+    this.siblings = new StatusRequests(topology.self(), topology::localTable, clockMillis);
+    this.local = new LocalFacts(topology.self().rsm(), index, LocalHistory.COMPLETE);
+  }
+
+  /** Creates the query service of a replica, and routes its peers' status messages to it. */
+  public static RemoteStatusQuery attach(
+      BridgeReplica replica, ReplicaPorts ports, MessageIndex index) {
+    SourceStream source = replica.source();
+    RemoteStatusQuery query =
+        new RemoteStatusQuery(
+            replica.topology(),
+            index,
+            ports.peers(),
+            ports.workers(),
+            () -> source.status().quacked(),
+            source.loop()::nowMillis);
+    replica.useStatus(query);
+    return query;
+  }
+
+  /** Sets the source of the index's gaps. Call it before any peer's message arrives. */
+  public void useHistory(LocalHistory history) {
+    local = new LocalFacts(topology.self().rsm(), index, history);
+  }
+
+  /** Sets the longest payload whose failure the local Inbox reports without a claim ([AVM-4]). */
+  public void setAnsweredBytesMax(int bytes) {
+    answeredBytesMax = bytes;
+  }
+
+  // --- Outgoing requests ---
+
+  /**
+   * Requests the status of a message that a client has read, if other nodes may know more about it.
+   * The message must belong to this pair of chains.
+   */
+  public void onRead(MessageRecord message) {
+    MessageId id = new MessageId(message.stream(), message.index());
+    boolean isKnownRemotely =
+        message.stream().destination().equals(local.chain())
+            || message.status().outcome().isPresent();
+    if (isIncomplete(message) && remote.add(id, isKnownRemotely || local.hasLostEvents(message))) {
+      send(id, topology.remoteTable().replicas());
+    }
+    if (local.mayBeLost(message) && siblings.add(id, /* needsResponse= */ false)) {
+      send(id, topology.localPeers());
+    }
+  }
+
+  /**
+   * Requests a message's status from the remote chain's nodes, as soon as the rate limit and the
+   * back-off allow.
+   */
+  public void request(MessageId message) {
+    if (remote.add(message, /* needsResponse= */ false)) {
+      send(message, topology.remoteTable().replicas());
+    }
+  }
+
+  /**
+   * Returns whether the remote chain's nodes were asked repeatedly, and have neither reported a
+   * message's current status nor confirmed that it is pending.
+   */
+  public boolean isUnanswered(MessageId message) {
+    return remote.isUnanswered(message, olderPeers()::contains);
+  }
+
+  /**
+   * Returns whether a message predates this node's start, and the remote chain's nodes have yet to
+   * say what became of it.
+   */
+  public boolean isAwaited(MessageRecord message) {
+    if (!predatesStart(message) || !isIncomplete(message)) {
+      return false;
+    }
+    boolean isOutgoing = message.stream().source().equals(local.chain());
+    MessageId id = new MessageId(message.stream(), message.index());
+    // The record may have been read before the response was written.
+    long knownFacts =
+        (isOutgoing ? AT_DESTINATION : AT_SOURCE).stream().filter(message.status()::has).count();
+    return !remote.wasAnswered(id, knownFacts) && !remote.hasTimedOut(id);
+  }
+
+  private boolean predatesStart(MessageRecord message) {
+    return message.index() <= countAtStart(message.stream());
+  }
+
+  /** Returns the first entry count that the local chain has reported; unlimited until then. */
+  private long countAtStart(StreamId stream) {
+    if (!countsAtStart.containsKey(stream)) {
+      local.history().count(stream).ifPresent(count -> countsAtStart.putIfAbsent(stream, count));
+    }
+    return countsAtStart.getOrDefault(stream, Long.MAX_VALUE);
+  }
+
+  private List<ReplicaId> olderPeers() {
+    return topology.remoteTable().replicas().stream()
+        .filter(peer -> peers.isConnected(peer) && !hasStatusMessages(peer))
+        .toList();
+  }
+
+  /**
+   * Returns whether siblings without gaps have recently reported the local facts that a record
+   * shows, so that this node's gaps hide nothing about the message.
+   */
+  public boolean isConfirmedBySiblings(MessageRecord message) {
+    // The record may have been read before the siblings' facts were written.
+    return siblings
+        .current(new MessageId(message.stream(), message.index()))
+        .filter(agreed -> local.isShownBy(message, agreed))
+        .isPresent();
+  }
+
+  /**
+   * Returns the newest outgoing entry that the remote chain's nodes have reported as executed, or 0
+   * if there is none.
+   */
+  public long executedTo() {
+    return executedTo;
+  }
+
+  private boolean isIncomplete(MessageRecord message) {
+    RsmId chain = topology.remoteTable().rsm();
+    MessageOutcome outcome = message.status();
+    boolean isChanging = message.delayedOn().equals(Optional.of(chain));
+    return message.stream().destination().equals(chain)
+        ? mayHaveArrived(message)
+            && (outcome.deliveryTransaction().isEmpty() || message.isRetryable() || isChanging)
+        : message.sourceTransaction().isEmpty()
+            || isChanging
+            || awaitsHolder(message)
+            || (outcome.has(MessageStage.EXECUTED)
+                && message.isAnswered()
+                && !outcome.has(MessageStage.RECEIPT));
+  }
+
+  /** Returns whether a retry or a claim on the source chain is outstanding. */
+  private boolean awaitsHolder(MessageRecord incoming) {
+    MessageOutcome outcome = incoming.status();
+    boolean isOversized =
+        incoming.transfer().isPresent()
+            && incoming.payloadBytes() > answeredBytesMax
+            && outcome.outcome().isPresent()
+            && !outcome.isExecuted();
+    return outcome.untakenAnswer().isPresent()
+        || incoming.awaitsClaim()
+        || (isOversized && outcome.refund() != Refund.PAID);
+  }
+
+  private boolean mayHaveArrived(MessageRecord outgoing) {
+    // A backfilled message lacks the stages that this node did not witness.
+    return outgoing.status().has(MessageStage.QUACKED)
+        || outgoing.status().has(MessageStage.RECEIPT)
+        || outgoing.sequence() <= quacked.getAsLong()
+        || predatesStart(outgoing);
+  }
+
+  /**
+   * Sends the queued requests that are due, because a client may be watching their messages. Call
+   * periodically.
+   */
+  public void retryDue() {
+    // Fix the counts as early as possible, so that new messages do not count as old.
+    StreamId outgoing = new StreamId(local.chain(), topology.remoteTable().rsm());
+    long _ = countAtStart(outgoing);
+    long _ = countAtStart(outgoing.reverse());
+    remote.takeDue().forEach(message -> send(message, topology.remoteTable().replicas()));
+    siblings.takeDue().forEach(message -> send(message, topology.localPeers()));
+  }
+
+  private void send(MessageId message, List<ReplicaId> replicas) {
+    for (ReplicaId peer : replicas) {
+      if (hasStatusMessages(peer)) {
+        peers.send(peer, new StatusRequest(message.stream(), message.index()));
+      } else if (!isSibling(peer)) {
+        peers.send(peer, new PeerMessage.AskMessage(message.stream(), message.index()));
+      }
+    }
+  }
+
+  private boolean hasStatusMessages(ReplicaId peer) {
+    return peers.wireVersion(peer) >= WireFormat.VERSION_STATUS;
+  }
+
+  private boolean isSibling(ReplicaId peer) {
+    return peer.rsm().equals(local.chain());
+  }
+
+  /** Records the response of an older node, which does not know its gaps. */
+  @Override
+  public void onResponse(ReplicaId from, PeerMessage.FactMessage response) {
+    count(
+        from,
+        new StatusResponse(
+            response.stream(), response.index(), response.facts(), !response.facts().isEmpty()),
+        /* reportsRefund= */ false);
+  }
+
+  /**
+   * Records a replica's report of a message's status, and writes the status to the message index
+   * once enough stake agrees on it. Ignores a malformed or unrequested response.
+   */
+  @Override
+  public void onResponse(ReplicaId from, StatusResponse response) {
+    count(from, response, /* reportsRefund= */ true);
+  }
+
+  private void count(ReplicaId from, StatusResponse response, boolean reportsRefund) {
+    List<MessageStage> stages =
+        response.stream().destination().equals(from.rsm()) ? AT_DESTINATION : AT_SOURCE;
+    if (!isWellFormed(response.facts(), stages, isSibling(from))) {
+      return;
+    }
+    if (isSibling(from)) {
+      siblings.onResponse(from, response, local::store);
+      return;
+    }
+    if (reportsRefund && stages.equals(AT_SOURCE)) {
+      remote.onRefundReport(from, response, this::storeRefund);
+    }
+    StatusResponse factsOnly =
+        new StatusResponse(
+            response.stream(), response.index(), response.facts(), response.isComplete());
+    remote.onResponse(from, factsOnly, agreed -> storeRemote(agreed, stages));
+  }
+
+  private boolean storeRefund(StatusResponse agreed) {
+    return index.offer(writer ->
+        writer.onRefund(agreed.stream(), agreed.index(), agreed.refund(), agreed.unhandledEntry()));
+  }
+
+  private boolean storeRemote(StatusResponse agreed, List<MessageStage> stages) {
+    if (stages.equals(AT_DESTINATION)) {
+      executedTo = Math.max(executedTo, agreed.index());
+    }
+    return index.offer(writer -> {
+      for (int i = 0; i < agreed.facts().size(); i++) {
+        writer.onFact(agreed.stream(), agreed.index(), stages.get(i), agreed.facts().get(i));
+      }
+    });
+  }
+
+  private static boolean isWellFormed(
+      List<EntryFact> facts, List<MessageStage> stages, boolean isFromSibling) {
+    if (facts.size() > stages.size()) {
+      return false;
+    }
+    for (int i = 0; i < facts.size(); i++) {
+      boolean hasOutcome =
+          stages.get(i) == MessageStage.EXECUTED
+              || (isFromSibling && stages.get(i) == MessageStage.RECEIPT);
+      if (facts.get(i).outcome().isPresent() != hasOutcome || !hasValidTimes(facts.get(i))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /**
+   * Returns whether the timestamps that a peer reported are no later than the year 9999, since not
+   * every client can format later years.
+   */
+  private static boolean hasValidTimes(EntryFact fact) {
+    long seconds =
+        fact.delay().map(delay -> TimeUnit.MILLISECONDS.toSeconds(delay.untilMillis())).orElse(0L);
+    return Math.max(fact.seconds(), seconds) <= SECONDS_MAX;
+  }
+
+  // --- Incoming requests ---
+
+  /** Serves an older node, which expects a response only if there are facts. */
+  @Override
+  public void onRequest(ReplicaId from, PeerMessage.AskMessage request) {
+    serve(
+        from,
+        new MessageId(request.stream(), request.index()),
+        status -> {
+          if (!status.facts().isEmpty()) {
+            peers.send(
+                from, new PeerMessage.FactMessage(status.stream(), status.index(), status.facts()));
+          }
+        });
+  }
+
+  /** Sends a peer the finalized status of a message, unless the peer exceeds the rate limit. */
+  @Override
+  public void onRequest(ReplicaId from, StatusRequest request) {
+    serve(
+        from, new MessageId(request.stream(), request.index()), status -> peers.send(from, status));
+  }
+
+  private synchronized void serve(
+      ReplicaId from, MessageId message, Consumer<StatusResponse> respond) {
+    if (!served.tryAcquire(from, RESPONSES_PER_SECOND_MAX, clockMillis.getAsLong())) {
+      return;
+    }
+    boolean _ =
+        workers.offer(() -> {
+          try {
+            boolean predatesStart = message.index() <= countAtStart(message.stream());
+            respond.accept(local.read(message, isSibling(from), predatesStart));
+          } catch (StoreException unreadable) {
+            // Safe to ignore: other replicas will respond to the peer, and the REST API reports
+            // disk errors when it reads the index.
+          }
+        });
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * The source side of a stream, which certifies and sends the local chain's bundles and collects
- * their acks.
- */
-@NullMarked
-package dev.mallard.replica.source;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The parts that the source and the destination side of a stream share. */
-@NullMarked
-package dev.mallard.replica.stream;
-
-import org.jspecify.annotations.NullMarked;

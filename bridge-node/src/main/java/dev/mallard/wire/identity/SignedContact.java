@@ -1,9 +1,0 @@
-package dev.mallard.wire.identity;
-
-import dev.mallard.c3b.stream.Signature;
-
-/**
- * A contact with an unverified signature. {@link ContactDigest} checks whether the named validator
- * signed it.
- */
-public record SignedContact(Contact contact, Signature signature) {}

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.mallard.buffer;
-
-import org.jspecify.annotations.NullMarked;

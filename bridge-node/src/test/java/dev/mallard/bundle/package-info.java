@@ -1,4 +1,0 @@
-@NullMarked
-package dev.mallard.bundle;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.mallard.c3b;
-
-import org.jspecify.annotations.NullMarked;

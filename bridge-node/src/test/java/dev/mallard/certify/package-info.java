@@ -1,4 +1,0 @@
-@NullMarked
-package dev.mallard.certify;
-
-import org.jspecify.annotations.NullMarked;

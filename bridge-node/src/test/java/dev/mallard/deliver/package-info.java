@@ -1,4 +1,0 @@
-@NullMarked
-package dev.mallard.deliver;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.mallard.net;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.mallard.replica;
-
-import org.jspecify.annotations.NullMarked;

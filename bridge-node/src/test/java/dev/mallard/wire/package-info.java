@@ -1,4 +1,0 @@
-@NullMarked
-package dev.mallard.wire;
-
-import org.jspecify.annotations.NullMarked;
