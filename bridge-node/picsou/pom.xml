@@ -136,6 +136,7 @@
           <testExcludes>
             <exclude>dev/mallard/chain/**</exclude>
             <exclude>dev/mallard/fixture/HttpWarmUp.java</exclude>
+            <exclude>dev/mallard/fixture/*Server.java</exclude>
           </testExcludes>
         </configuration>
       </plugin>

@@ -133,7 +133,7 @@ final class JavaSnapshot {
     } else {
       addProvidedKeys(keys, facts);
     }
-    Class<?> chainFile = type(keys.isEnum() ? "setup.ChainFile" : "evm.chainfile.ChainFile");
+    Class<?> chainFile = chainFileType();
     Field chainKeys = open(chainFile.getDeclaredField("KEYS"));
     ((Collection<?>) chainKeys.get(null)).forEach(key -> facts.add("chain.toml " + key));
     return facts;
@@ -164,6 +164,18 @@ final class JavaSnapshot {
       }
     }
     return classes;
+  }
+
+  /** Finds the class in this build, or where an earlier release has it. */
+  private static Class<?> chainFileType() throws ClassNotFoundException {
+    for (String name : List.of("bridge.evm.chainfile.ChainFile", "evm.chainfile.ChainFile")) {
+      try {
+        return type(name);
+      } catch (ClassNotFoundException elsewhere) {
+        // The next name is that of an older release.
+      }
+    }
+    return type("setup.ChainFile");
   }
 
   private static Class<?> type(String name) throws ClassNotFoundException {

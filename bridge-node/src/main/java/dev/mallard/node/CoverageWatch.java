@@ -1,9 +1,9 @@
 package dev.mallard.node;
 
-import dev.mallard.family.model.guide.StakeCoverage;
+import dev.mallard.bridge.family.model.guide.StakeCoverage;
+import dev.mallard.node.status.CoverageStatus;
+import dev.mallard.node.status.NodeStatus.Identity;
 import dev.mallard.stake.internal.Backoff;
-import dev.mallard.status.CoverageStatus;
-import dev.mallard.status.NodeStatus.Identity;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;

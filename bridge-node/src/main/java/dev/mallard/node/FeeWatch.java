@@ -1,10 +1,10 @@
 package dev.mallard.node;
 
-import dev.mallard.family.model.guide.FeeReport;
+import dev.mallard.bridge.family.model.guide.FeeReport;
+import dev.mallard.node.status.HealthCode;
+import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.StreamId;
-import dev.mallard.status.HealthCode;
-import dev.mallard.status.NodeStatus.Health;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package dev.mallard.node;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.family.model.guide.Governance;
+import dev.mallard.bridge.family.model.guide.Governance;
+import dev.mallard.node.status.GovernanceStatus;
+import dev.mallard.node.status.HealthCode;
+import dev.mallard.node.status.NodeStatus;
 import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
-import dev.mallard.status.GovernanceStatus;
-import dev.mallard.status.HealthCode;
-import dev.mallard.status.NodeStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

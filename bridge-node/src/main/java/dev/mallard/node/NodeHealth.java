@@ -1,10 +1,15 @@
 package dev.mallard.node;
 
+import dev.mallard.bridge.family.model.traits.BridgeTraits;
 import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.spi.Notation;
-import dev.mallard.family.model.traits.BridgeTraits;
 import dev.mallard.node.health.ChainStatus;
 import dev.mallard.node.health.RemoteInboxCheck;
+import dev.mallard.node.status.HealthCode;
+import dev.mallard.node.status.HealthId;
+import dev.mallard.node.status.NodeStatus.Health;
+import dev.mallard.node.status.StakeText;
+import dev.mallard.node.store.BridgeStore;
 import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.picsou.internal.net.connection.PeerStatus;
 import dev.mallard.stake.Quorum;
@@ -13,11 +18,6 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StakeTally;
-import dev.mallard.status.HealthCode;
-import dev.mallard.status.HealthId;
-import dev.mallard.status.NodeStatus.Health;
-import dev.mallard.status.StakeText;
-import dev.mallard.store.BridgeStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

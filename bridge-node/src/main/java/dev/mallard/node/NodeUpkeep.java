@@ -1,6 +1,6 @@
 package dev.mallard.node;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
@@ -8,11 +8,13 @@ import dev.mallard.chain.Mistake;
 import dev.mallard.chain.ValidatorDuties;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.follow.ReadPace;
+import dev.mallard.node.follow.ReadPace;
 import dev.mallard.node.health.ChainMonitor;
 import dev.mallard.node.health.ChainStatus;
 import dev.mallard.node.health.NodeClock;
 import dev.mallard.node.link.StoreRewinder;
+import dev.mallard.node.store.BridgeStore;
+import dev.mallard.node.store.FinalizedState;
 import dev.mallard.node.watchdog.Watchdog;
 import dev.mallard.picsou.internal.replica.source.SourceStream;
 import dev.mallard.picsou.internal.sign.BridgeSigner;
@@ -23,8 +25,6 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.internal.Backoff;
 import dev.mallard.stake.registry.Registry;
-import dev.mallard.store.BridgeStore;
-import dev.mallard.store.FinalizedState;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.time.InstantSource;

@@ -1,10 +1,10 @@
 package dev.mallard.node;
 
 import dev.mallard.chain.spi.NodeService;
-import dev.mallard.metrics.MetricSource;
-import dev.mallard.metrics.Samples;
-import dev.mallard.status.HealthCode;
-import dev.mallard.status.NodeStatus;
+import dev.mallard.node.metrics.MetricSource;
+import dev.mallard.node.metrics.Samples;
+import dev.mallard.node.status.HealthCode;
+import dev.mallard.node.status.NodeStatus;
 import java.util.List;
 
 /**

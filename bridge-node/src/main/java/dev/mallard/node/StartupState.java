@@ -1,6 +1,6 @@
 package dev.mallard.node;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ChainConnector;
@@ -9,13 +9,13 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.Continuity;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.node.health.PruningHealth;
+import dev.mallard.node.store.BridgeStore;
+import dev.mallard.node.store.FinalizedState;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Registry;
-import dev.mallard.store.BridgeStore;
-import dev.mallard.store.FinalizedState;
 import java.io.IOException;
 import java.util.Optional;
 import org.slf4j.Logger;

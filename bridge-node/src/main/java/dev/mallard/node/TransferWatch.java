@@ -1,18 +1,18 @@
 package dev.mallard.node;
 
-import dev.mallard.bridge.node.WatchedChain;
+import dev.mallard.bridge.family.model.transfer.TransferRecord;
+import dev.mallard.bridge.flow.node.WatchedChain;
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TransferDelay;
-import dev.mallard.family.model.transfer.TransferRecord;
+import dev.mallard.node.store.index.MessageIndex;
+import dev.mallard.node.store.index.MessageRecord;
+import dev.mallard.node.store.index.coverage.Ranges;
 import dev.mallard.picsou.internal.limit.BoundedMap;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.index.MessageIndex;
-import dev.mallard.store.index.MessageRecord;
-import dev.mallard.store.index.coverage.Ranges;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

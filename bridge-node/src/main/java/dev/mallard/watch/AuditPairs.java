@@ -1,6 +1,6 @@
 package dev.mallard.watch;
 
-import dev.mallard.family.model.audit.AuditReport;
+import dev.mallard.bridge.family.model.audit.AuditReport;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

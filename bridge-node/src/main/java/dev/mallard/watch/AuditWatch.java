@@ -1,8 +1,8 @@
 package dev.mallard.watch;
 
+import dev.mallard.bridge.family.model.audit.AuditReport;
+import dev.mallard.bridge.family.model.guide.Governance;
 import dev.mallard.chain.Printable;
-import dev.mallard.family.model.audit.AuditReport;
-import dev.mallard.family.model.guide.Governance;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,14 +1,14 @@
 package dev.mallard.watch;
 
-import dev.mallard.bridge.audit.Audit;
-import dev.mallard.bridge.audit.BundleCount;
-import dev.mallard.bridge.audit.SnapshotSeries;
-import dev.mallard.family.Chains;
-import dev.mallard.family.Deployment;
-import dev.mallard.family.Snapshot;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.model.audit.AuditReport;
-import dev.mallard.family.model.stream.BundleEnd;
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.Snapshot;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.audit.AuditReport;
+import dev.mallard.bridge.family.model.stream.BundleEnd;
+import dev.mallard.bridge.flow.audit.Audit;
+import dev.mallard.bridge.flow.audit.BundleCount;
+import dev.mallard.bridge.flow.audit.SnapshotSeries;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

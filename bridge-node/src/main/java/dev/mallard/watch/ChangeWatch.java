@@ -1,8 +1,8 @@
 package dev.mallard.watch;
 
-import dev.mallard.bridge.register.TokenSetup;
-import dev.mallard.family.model.audit.AuditReport;
-import dev.mallard.family.model.token.RateLimit;
+import dev.mallard.bridge.family.model.audit.AuditReport;
+import dev.mallard.bridge.family.model.token.RateLimit;
+import dev.mallard.bridge.flow.register.TokenSetup;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,13 +1,13 @@
 package dev.mallard.watch;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.bridge.recover.Runbook;
-import dev.mallard.bridge.recover.StepText;
-import dev.mallard.family.model.recover.RecoveryFacts;
-import dev.mallard.family.model.recover.RecoveryStep;
-import dev.mallard.family.model.recover.RecoveryStep.Action;
-import dev.mallard.family.model.stream.StandingProof;
+import dev.mallard.bridge.family.model.recover.RecoveryFacts;
+import dev.mallard.bridge.family.model.recover.RecoveryStep;
+import dev.mallard.bridge.family.model.recover.RecoveryStep.Action;
+import dev.mallard.bridge.family.model.stream.StandingProof;
+import dev.mallard.bridge.flow.recover.Runbook;
+import dev.mallard.bridge.flow.recover.StepText;
 import dev.mallard.stake.RsmId;
 import dev.mallard.watch.view.ChainView;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.mallard.watch;
 
-import dev.mallard.family.model.stream.RawDelivery;
+import dev.mallard.bridge.family.model.stream.RawDelivery;
 import dev.mallard.watch.evidence.Evidence;
 import dev.mallard.watch.evidence.Proof;
 import dev.mallard.watch.view.ChainView;

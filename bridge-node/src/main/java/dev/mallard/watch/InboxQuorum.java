@@ -1,6 +1,6 @@
 package dev.mallard.watch;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.stake.StreamId;
 import dev.mallard.watch.evidence.Proof;

@@ -1,14 +1,14 @@
 package dev.mallard.watch;
 
-import dev.mallard.bridge.send.Invocation;
-import dev.mallard.bridge.send.Runner;
-import dev.mallard.bridge.send.StuckNonceCheck;
-import dev.mallard.family.Access;
-import dev.mallard.family.Chains;
-import dev.mallard.family.Deployment;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.model.Plan;
-import dev.mallard.family.model.pause.Part;
+import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.pause.Part;
+import dev.mallard.bridge.flow.send.Invocation;
+import dev.mallard.bridge.flow.send.Runner;
+import dev.mallard.bridge.flow.send.StuckNonceCheck;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.RekeyedAccount;
 import dev.mallard.keys.RemoteKey;

@@ -1,10 +1,10 @@
 package dev.mallard.watch;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.bridge.family.model.pause.CooldownException;
+import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.chain.Printable;
-import dev.mallard.family.model.pause.CooldownException;
-import dev.mallard.family.model.pause.Part;
 import dev.mallard.stake.RsmId;
 import dev.mallard.watch.WatchedStream.Guardian;
 import java.io.IOException;

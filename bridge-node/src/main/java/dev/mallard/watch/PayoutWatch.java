@@ -1,6 +1,6 @@
 package dev.mallard.watch;
 
-import dev.mallard.family.model.audit.WaitingPayout;
+import dev.mallard.bridge.family.model.audit.WaitingPayout;
 import dev.mallard.stake.Hash32;
 import dev.mallard.watch.view.ChainView;
 import java.time.Duration;

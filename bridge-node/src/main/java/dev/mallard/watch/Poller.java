@@ -1,7 +1,7 @@
 package dev.mallard.watch;
 
+import dev.mallard.bridge.family.model.IoFunction;
 import dev.mallard.chain.Printable;
-import dev.mallard.family.model.IoFunction;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.mallard.watch;
 
-import dev.mallard.bridge.audit.SourceCheck;
+import dev.mallard.bridge.flow.audit.SourceCheck;
 import dev.mallard.watch.evidence.Proof;
 import dev.mallard.watch.evidence.Sighting;
 import dev.mallard.watch.view.ChainView;

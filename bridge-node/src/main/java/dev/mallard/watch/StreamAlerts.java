@@ -1,8 +1,8 @@
 package dev.mallard.watch;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.family.model.audit.WaitingPayout;
+import dev.mallard.bridge.family.model.audit.WaitingPayout;
 import dev.mallard.text.ShellWord;
 import java.nio.file.Path;
 import java.time.Instant;

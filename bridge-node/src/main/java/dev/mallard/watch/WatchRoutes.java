@@ -1,10 +1,10 @@
 package dev.mallard.watch;
 
-import dev.mallard.api.http.Exchange;
-import dev.mallard.api.http.Operation;
-import dev.mallard.api.http.Problem;
-import dev.mallard.api.route.NodeRoutes;
-import dev.mallard.metrics.Samples;
+import dev.mallard.node.api.http.Exchange;
+import dev.mallard.node.api.http.Operation;
+import dev.mallard.node.api.http.Problem;
+import dev.mallard.node.api.route.NodeRoutes;
+import dev.mallard.node.metrics.Samples;
 import dev.mallard.picsou.internal.wire.Release;
 import java.time.Instant;
 import java.util.List;

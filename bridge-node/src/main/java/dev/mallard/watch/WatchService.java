@@ -1,12 +1,12 @@
 package dev.mallard.watch;
 
-import dev.mallard.api.http.ApiLimits;
-import dev.mallard.api.http.HttpListener;
-import dev.mallard.api.http.InternalErrorLog;
-import dev.mallard.api.http.WebUi;
+import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.Chains;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.family.Access;
-import dev.mallard.family.Chains;
+import dev.mallard.node.api.http.ApiLimits;
+import dev.mallard.node.api.http.HttpListener;
+import dev.mallard.node.api.http.InternalErrorLog;
+import dev.mallard.node.api.http.WebUi;
 import dev.mallard.watch.webhook.Receiver;
 import java.io.IOException;
 import java.nio.file.Path;

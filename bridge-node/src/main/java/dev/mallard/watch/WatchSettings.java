@@ -1,6 +1,6 @@
 package dev.mallard.watch;
 
-import dev.mallard.family.model.audit.Acknowledgement;
+import dev.mallard.bridge.family.model.audit.Acknowledgement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

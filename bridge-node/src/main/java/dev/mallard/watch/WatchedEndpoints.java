@@ -1,7 +1,7 @@
 package dev.mallard.watch;
 
-import dev.mallard.family.Chains;
-import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;

@@ -1,7 +1,7 @@
 package dev.mallard.watch;
 
-import dev.mallard.family.model.pause.CooldownException;
-import dev.mallard.family.model.pause.Part;
+import dev.mallard.bridge.family.model.pause.CooldownException;
+import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.stake.StreamId;
 import dev.mallard.watch.view.ChainView;
 import java.io.IOException;

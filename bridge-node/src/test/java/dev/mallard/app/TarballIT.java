@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.fixture.LinkChecker;
 import dev.mallard.fixture.TestPorts;
 import dev.mallard.stake.BridgeAddress;

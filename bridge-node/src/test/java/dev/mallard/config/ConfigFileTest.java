@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.evm.EvmChain;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.DeliveryCost;
 import dev.mallard.chain.cometbft.LightClientOptions;
 import dev.mallard.picsou.internal.c3b.base.C3bParameters;
 import dev.mallard.picsou.internal.sign.SigningDomain;
-import dev.mallard.provider.EvmChain;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -14,7 +14,7 @@ import dev.mallard.chain.spi.ConfiguredChain;
 import dev.mallard.chain.spi.ConnectorProvider;
 import dev.mallard.chain.spi.LedgerProvider;
 import dev.mallard.chain.spi.NodeContext;
-import dev.mallard.provider.Ledgers;
+import dev.mallard.node.provider.Ledgers;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URL;

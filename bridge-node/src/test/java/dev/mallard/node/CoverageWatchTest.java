@@ -2,14 +2,14 @@ package dev.mallard.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.family.model.guide.StakeCoverage;
-import dev.mallard.family.model.guide.StakeSource;
+import dev.mallard.bridge.family.model.guide.StakeCoverage;
+import dev.mallard.bridge.family.model.guide.StakeSource;
+import dev.mallard.node.status.CoverageStatus;
+import dev.mallard.node.status.NodeStatus.Identity;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
-import dev.mallard.status.CoverageStatus;
-import dev.mallard.status.NodeStatus.Identity;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;

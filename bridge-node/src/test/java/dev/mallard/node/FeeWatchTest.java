@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.family.model.guide.FeeReport;
+import dev.mallard.bridge.family.model.guide.FeeReport;
+import dev.mallard.node.status.HealthCode;
+import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
-import dev.mallard.status.HealthCode;
-import dev.mallard.status.NodeStatus.Health;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,6 +4,7 @@ import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.chain.LieReport;
+import dev.mallard.node.store.BridgeStore;
 import dev.mallard.picsou.internal.bundle.Blocks;
 import dev.mallard.picsou.internal.c3b.stream.Attestation;
 import dev.mallard.picsou.internal.certify.Attestations;
@@ -14,7 +15,6 @@ import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.picsou.internal.kv.StoreLimits;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.BridgeStore;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.mallard.watch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.recover.Incident;
-import dev.mallard.family.model.trust.InboxTrust;
+import dev.mallard.bridge.family.model.trust.InboxTrust;
+import dev.mallard.bridge.flow.recover.Incident;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

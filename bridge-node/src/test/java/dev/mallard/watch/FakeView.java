@@ -1,13 +1,13 @@
 package dev.mallard.watch;
 
-import dev.mallard.bridge.audit.SourceCheck;
-import dev.mallard.bridge.audit.SourceCheck.Outcome;
-import dev.mallard.family.model.audit.WaitingPayout;
-import dev.mallard.family.model.recover.RecoveryFacts;
-import dev.mallard.family.model.stream.RawDelivery;
-import dev.mallard.family.model.stream.StandingProof;
-import dev.mallard.family.model.stream.StreamPosition;
-import dev.mallard.family.model.trust.InboxTrust;
+import dev.mallard.bridge.family.model.audit.WaitingPayout;
+import dev.mallard.bridge.family.model.recover.RecoveryFacts;
+import dev.mallard.bridge.family.model.stream.RawDelivery;
+import dev.mallard.bridge.family.model.stream.StandingProof;
+import dev.mallard.bridge.family.model.stream.StreamPosition;
+import dev.mallard.bridge.family.model.trust.InboxTrust;
+import dev.mallard.bridge.flow.audit.SourceCheck;
+import dev.mallard.bridge.flow.audit.SourceCheck.Outcome;
 import dev.mallard.stake.Hash32;
 import dev.mallard.watch.evidence.Proof;
 import dev.mallard.watch.view.ChainView;

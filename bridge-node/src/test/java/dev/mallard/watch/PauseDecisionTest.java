@@ -9,8 +9,8 @@ import static dev.mallard.watch.FakeView.genuine;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.family.model.pause.Part;
-import dev.mallard.family.model.trust.InboxTrust;
+import dev.mallard.bridge.family.model.pause.Part;
+import dev.mallard.bridge.family.model.trust.InboxTrust;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;

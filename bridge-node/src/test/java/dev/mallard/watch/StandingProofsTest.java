@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.family.model.trust.InboxTrust;
+import dev.mallard.bridge.family.model.trust.InboxTrust;
 import dev.mallard.stake.StreamId;
 import dev.mallard.watch.evidence.Evidence;
 import java.io.IOException;

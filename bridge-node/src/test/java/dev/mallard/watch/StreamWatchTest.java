@@ -12,8 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.family.model.audit.WaitingPayout;
-import dev.mallard.family.model.trust.InboxTrust;
+import dev.mallard.bridge.family.model.audit.WaitingPayout;
+import dev.mallard.bridge.family.model.trust.InboxTrust;
 import dev.mallard.picsou.internal.net.LogLines;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;

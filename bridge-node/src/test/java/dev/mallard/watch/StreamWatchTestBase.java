@@ -3,9 +3,9 @@ package dev.mallard.watch;
 import static dev.mallard.watch.FakeView.forged;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.family.model.audit.WaitingPayout;
-import dev.mallard.family.model.pause.CooldownException;
-import dev.mallard.family.model.pause.Part;
+import dev.mallard.bridge.family.model.audit.WaitingPayout;
+import dev.mallard.bridge.family.model.pause.CooldownException;
+import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.watch.WatchedStream.Guardian;

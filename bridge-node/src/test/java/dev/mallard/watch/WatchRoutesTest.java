@@ -2,8 +2,8 @@ package dev.mallard.watch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.api.http.Operation;
-import dev.mallard.api.route.NodeRoutes;
+import dev.mallard.node.api.http.Operation;
+import dev.mallard.node.api.route.NodeRoutes;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.send.StuckNonceCheck;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Wallet;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.flow.send.StuckNonceCheck;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.RsmId;

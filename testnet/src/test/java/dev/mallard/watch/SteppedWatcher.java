@@ -1,6 +1,6 @@
 package dev.mallard.watch;
 
-import dev.mallard.family.Chains;
+import dev.mallard.bridge.family.Chains;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

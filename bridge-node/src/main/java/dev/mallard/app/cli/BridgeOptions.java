@@ -1,11 +1,11 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TextFile;
 import dev.mallard.chain.http.TokenUrl;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.family.Families;
-import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;

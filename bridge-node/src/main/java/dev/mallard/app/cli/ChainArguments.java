@@ -1,10 +1,10 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.family.Families;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.chain.ChainFileUrl;
-import dev.mallard.family.chain.Fingerprint;
-import dev.mallard.setup.LedgerFile;
+import dev.mallard.app.setup.LedgerFile;
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.chain.ChainFileUrl;
+import dev.mallard.bridge.family.chain.Fingerprint;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.app.setup.LedgerFile;
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.chain.Fingerprint;
+import dev.mallard.bridge.family.chain.PrivateRpcFile;
 import dev.mallard.config.SecretFile;
-import dev.mallard.family.Families;
-import dev.mallard.family.chain.Fingerprint;
-import dev.mallard.family.chain.PrivateRpcFile;
-import dev.mallard.setup.LedgerFile;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.nio.file.Files;

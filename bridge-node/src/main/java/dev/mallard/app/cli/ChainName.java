@@ -1,7 +1,7 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.config.input.PastedText;
-import dev.mallard.family.chain.ChainDescriptor;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.family.Families;
-import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

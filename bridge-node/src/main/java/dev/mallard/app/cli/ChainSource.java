@@ -1,6 +1,6 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.family.chain.ChainFileUrl;
+import dev.mallard.bridge.family.chain.ChainFileUrl;
 import java.nio.file.Path;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;

@@ -1,7 +1,7 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.family.Access;
-import dev.mallard.family.Chains;
+import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.Chains;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

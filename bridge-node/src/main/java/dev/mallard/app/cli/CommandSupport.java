@@ -1,9 +1,9 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.bridge.family.Chains;
 import dev.mallard.chain.MessageId;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.config.input.PastedText;
-import dev.mallard.family.Chains;
 import dev.mallard.stake.BridgeAddress;
 import java.io.PrintWriter;
 import java.math.BigInteger;

@@ -1,11 +1,11 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.bridge.family.ConfiguredChains;
 import dev.mallard.chain.Mistake;
 import dev.mallard.chain.http.ServerTrust;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.family.ConfiguredChains;
 import dev.mallard.text.Plural;
 import java.io.PrintWriter;
 import java.nio.file.Path;

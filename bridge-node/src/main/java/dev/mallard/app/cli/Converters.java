@@ -1,12 +1,12 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.chain.ChainListing;
+import dev.mallard.bridge.family.model.account.AccountAddress;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.config.input.PrivateKeys;
 import dev.mallard.config.input.Urls;
-import dev.mallard.family.Families;
-import dev.mallard.family.chain.ChainListing;
-import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.keys.AlgorandMnemonic;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigDecimal;

@@ -1,13 +1,13 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.app.cli.NodeUrlOptions.Node;
+import dev.mallard.app.client.NodeApi;
+import dev.mallard.app.client.OlderNodes;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.IoFuture;
+import dev.mallard.bridge.family.model.audit.StreamFault;
+import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.chain.Printable;
-import dev.mallard.client.NodeApi;
-import dev.mallard.client.OlderNodes;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.model.IoFuture;
-import dev.mallard.family.model.audit.StreamFault;
-import dev.mallard.family.model.guide.Quote.Warning;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.io.InterruptedIOException;

@@ -1,6 +1,6 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.api.json.Json;
+import dev.mallard.node.api.json.Json;
 import java.io.PrintWriter;
 import java.io.Writer;
 import picocli.CommandLine.Model.CommandSpec;

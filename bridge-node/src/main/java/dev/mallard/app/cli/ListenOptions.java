@@ -1,7 +1,7 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.app.setup.NodeFolder;
 import dev.mallard.config.input.PastedText;
-import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.registry.Endpoint;
 import java.nio.file.Path;
 import java.security.SecureRandom;

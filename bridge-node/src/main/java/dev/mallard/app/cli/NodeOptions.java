@@ -1,10 +1,10 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.client.NodeApi;
+import dev.mallard.app.client.NodeApi;
+import dev.mallard.bridge.family.ConfiguredChains;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.family.ConfiguredChains;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.client.NodeApi;
+import dev.mallard.app.client.NodeApi;
 import dev.mallard.config.NodeConfig;
 import java.io.IOException;
 import java.net.URI;

@@ -1,9 +1,9 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.bridge.token.TokenCatalog;
-import dev.mallard.bridge.token.TokenText;
-import dev.mallard.family.Deployment;
-import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.flow.token.TokenCatalog;
+import dev.mallard.bridge.flow.token.TokenText;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

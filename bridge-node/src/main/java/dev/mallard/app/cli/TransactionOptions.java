@@ -1,17 +1,17 @@
 package dev.mallard.app.cli;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.app.cli.signing.ExportOptions;
 import dev.mallard.app.cli.signing.SignerOptions;
-import dev.mallard.bridge.send.ExportRequest;
-import dev.mallard.bridge.send.Runner;
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.chain.Currency;
+import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.account.AccountAddress;
+import dev.mallard.bridge.flow.send.ExportRequest;
+import dev.mallard.bridge.flow.send.Runner;
 import dev.mallard.chain.Printable;
-import dev.mallard.family.Families;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.chain.Currency;
-import dev.mallard.family.model.Plan;
-import dev.mallard.family.model.account.AccountAddress;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;

@@ -2,7 +2,7 @@ package dev.mallard.node.health;
 
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainUnavailableException;
-import dev.mallard.follow.ReadPace;
+import dev.mallard.node.follow.ReadPace;
 import dev.mallard.picsou.internal.replica.source.SourceStream;
 import dev.mallard.stake.BridgeAddress;
 import java.util.List;

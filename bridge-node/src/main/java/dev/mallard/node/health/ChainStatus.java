@@ -1,22 +1,22 @@
 package dev.mallard.node.health;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.Funds;
-import dev.mallard.family.model.traits.ChainTraits;
+import dev.mallard.node.status.HealthCode;
+import dev.mallard.node.status.HealthId;
+import dev.mallard.node.status.NodeStatus;
+import dev.mallard.node.status.NodeStatus.Health;
+import dev.mallard.node.status.Overdue.Cause;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
-import dev.mallard.status.HealthCode;
-import dev.mallard.status.HealthId;
-import dev.mallard.status.NodeStatus;
-import dev.mallard.status.NodeStatus.Health;
-import dev.mallard.status.Overdue.Cause;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,8 +1,8 @@
 package dev.mallard.node.health;
 
+import dev.mallard.node.status.HealthCode;
+import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.stake.StreamId;
-import dev.mallard.status.HealthCode;
-import dev.mallard.status.NodeStatus.Health;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,6 @@
 package dev.mallard.node.health;
 
-import dev.mallard.status.NodeStatus;
+import dev.mallard.node.status.NodeStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

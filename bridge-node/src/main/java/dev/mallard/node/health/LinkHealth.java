@@ -1,13 +1,13 @@
 package dev.mallard.node.health;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.node.status.HealthCode;
+import dev.mallard.node.status.NodeStatus.Health;
+import dev.mallard.node.status.NodeView;
 import dev.mallard.picsou.internal.replica.destination.DestinationStatus;
 import dev.mallard.picsou.internal.replica.source.SourceStatus;
 import dev.mallard.stake.StreamId;
-import dev.mallard.status.HealthCode;
-import dev.mallard.status.NodeStatus.Health;
-import dev.mallard.status.NodeView;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package dev.mallard.node.health;
 
 import dev.mallard.chain.SendingProblem;
+import dev.mallard.node.status.NodeStatus.Health;
+import dev.mallard.node.status.Overdue;
+import dev.mallard.node.status.Overdue.Cause;
 import dev.mallard.picsou.internal.replica.destination.DestinationStatus;
 import dev.mallard.picsou.internal.replica.source.SourceStatus;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
-import dev.mallard.status.NodeStatus.Health;
-import dev.mallard.status.Overdue;
-import dev.mallard.status.Overdue.Cause;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package dev.mallard.node.health;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.family.model.traits.ChainTraits;
+import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.node.link.CheckpointSync;
+import dev.mallard.node.status.HealthCode;
+import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.stake.StreamId;
-import dev.mallard.status.HealthCode;
-import dev.mallard.status.NodeStatus.Health;
 import java.util.Optional;
 
 /**

@@ -1,8 +1,10 @@
 package dev.mallard.node.health;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.spi.Notation;
+import dev.mallard.node.status.HealthCode;
+import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.picsou.internal.certify.Protection;
 import dev.mallard.picsou.internal.net.connection.PeerStatus;
 import dev.mallard.picsou.internal.sign.SigningDomain;
@@ -11,8 +13,6 @@ import dev.mallard.stake.Quorum;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StakeTally;
-import dev.mallard.status.HealthCode;
-import dev.mallard.status.NodeStatus.Health;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.mallard.node.health;
 
+import dev.mallard.node.status.HealthCode;
+import dev.mallard.node.status.HealthId;
+import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.stake.RsmId;
-import dev.mallard.status.HealthCode;
-import dev.mallard.status.HealthId;
-import dev.mallard.status.NodeStatus.Health;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.ValidatorList;
-import dev.mallard.follow.OutboxRecovery;
+import dev.mallard.node.follow.OutboxRecovery;
 import dev.mallard.picsou.internal.replica.BridgeReplica;
 import dev.mallard.picsou.internal.replica.CheckpointExchange;
 import dev.mallard.picsou.internal.replica.port.StreamLoop;

@@ -1,8 +1,8 @@
 package dev.mallard.node.thread;
 
 import dev.mallard.chain.ChainConnector;
-import dev.mallard.follow.ChainFollower;
-import dev.mallard.follow.ChainListener;
+import dev.mallard.node.follow.ChainFollower;
+import dev.mallard.node.follow.ChainListener;
 import dev.mallard.picsou.internal.limit.LogThrottle;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;

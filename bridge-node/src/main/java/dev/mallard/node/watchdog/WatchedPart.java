@@ -2,8 +2,8 @@ package dev.mallard.node.watchdog;
 
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.Fence;
-import dev.mallard.status.HealthId;
-import dev.mallard.status.NodeStatus.Health;
+import dev.mallard.node.status.HealthId;
+import dev.mallard.node.status.NodeStatus.Health;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

@@ -2,10 +2,10 @@ package dev.mallard.watch.evidence;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.config.FileErrors;
 import dev.mallard.config.SecretFile;
-import dev.mallard.family.Deployment;
-import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;

@@ -1,6 +1,6 @@
 package dev.mallard.watch.evidence;
 
-import dev.mallard.family.model.stream.RawDelivery;
+import dev.mallard.bridge.family.model.stream.RawDelivery;
 import java.util.List;
 
 /**

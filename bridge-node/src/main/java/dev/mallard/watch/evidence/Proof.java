@@ -1,12 +1,12 @@
 package dev.mallard.watch.evidence;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.bridge.audit.SourceCheck;
-import dev.mallard.family.Deployment;
-import dev.mallard.family.Snapshot;
-import dev.mallard.family.model.stream.StandingProof;
-import dev.mallard.family.model.trust.InboxTrust;
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.Snapshot;
+import dev.mallard.bridge.family.model.stream.StandingProof;
+import dev.mallard.bridge.family.model.trust.InboxTrust;
+import dev.mallard.bridge.flow.audit.SourceCheck;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.mallard.watch.evidence;
 
-import dev.mallard.family.model.stream.StreamPosition;
-import dev.mallard.family.model.trust.InboxTrust;
+import dev.mallard.bridge.family.model.stream.StreamPosition;
+import dev.mallard.bridge.family.model.trust.InboxTrust;
 import java.time.Duration;
 import java.time.Instant;
 

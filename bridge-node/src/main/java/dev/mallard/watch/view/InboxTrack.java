@@ -1,7 +1,7 @@
 package dev.mallard.watch.view;
 
-import dev.mallard.bridge.audit.SourceCheck;
-import dev.mallard.family.model.stream.StreamPosition;
+import dev.mallard.bridge.family.model.stream.StreamPosition;
+import dev.mallard.bridge.flow.audit.SourceCheck;
 import dev.mallard.watch.evidence.Sighting;
 import java.time.Instant;
 import java.util.List;

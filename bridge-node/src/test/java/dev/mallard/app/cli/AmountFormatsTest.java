@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.register.FakePlan;
+import dev.mallard.bridge.family.chain.Currency;
+import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.Step;
+import dev.mallard.bridge.family.model.token.TokenMetadata;
+import dev.mallard.bridge.flow.register.FakePlan;
 import dev.mallard.config.input.Amounts;
-import dev.mallard.family.chain.Currency;
-import dev.mallard.family.model.Plan;
-import dev.mallard.family.model.Step;
-import dev.mallard.family.model.token.TokenMetadata;
 import dev.mallard.fixture.RawAmounts;
 import dev.mallard.text.Percent;
 import java.io.IOException;

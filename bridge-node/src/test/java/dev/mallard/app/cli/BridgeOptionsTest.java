@@ -2,10 +2,10 @@ package dev.mallard.app.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.bridge.algorand.client.AlgorandChainFile;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.chain.ChainListing;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.chain.ChainListing;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.net.URI;

@@ -3,12 +3,12 @@ package dev.mallard.app.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.api.ApiServer;
-import dev.mallard.api.FakeGuide;
-import dev.mallard.api.FakeNodeView;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.family.model.audit.StreamFault;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.family.model.audit.StreamFault;
+import dev.mallard.node.api.ApiServer;
+import dev.mallard.node.api.FakeGuide;
+import dev.mallard.node.api.FakeNodeView;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.api.ApiServer;
-import dev.mallard.api.FakeNodeView;
 import dev.mallard.app.cli.node.DoctorCommand;
 import dev.mallard.app.cli.node.StatusCommand;
-import dev.mallard.bridge.guide.ChainGuide;
+import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.config.ConfigFolder;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.node.api.ApiServer;
+import dev.mallard.node.api.FakeNodeView;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,13 +2,13 @@ package dev.mallard.node.health;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.algorand.AlgorandFamily;
+import dev.mallard.bridge.algorand.AlgorandFamily;
+import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.chain.Funds;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
-import dev.mallard.family.model.traits.ChainTraits;
+import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import dev.mallard.status.NodeStatus.Health;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;

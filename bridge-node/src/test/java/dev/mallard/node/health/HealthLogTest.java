@@ -3,8 +3,8 @@ package dev.mallard.node.health;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.node.status.HealthCode;
 import dev.mallard.picsou.internal.net.LogLines;
-import dev.mallard.status.HealthCode;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

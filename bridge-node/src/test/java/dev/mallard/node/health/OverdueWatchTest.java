@@ -3,12 +3,12 @@ package dev.mallard.node.health;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.chain.MessageId;
+import dev.mallard.node.status.Overdue;
 import dev.mallard.picsou.internal.bundle.Blocks;
 import dev.mallard.picsou.internal.replica.destination.DestinationStatus;
 import dev.mallard.picsou.internal.replica.source.SourceStatus;
 import dev.mallard.picsou.internal.replica.stream.Wait;
 import dev.mallard.stake.StreamId;
-import dev.mallard.status.Overdue;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.spi.Notation;
+import dev.mallard.node.status.NodeStatus;
 import dev.mallard.picsou.internal.bundle.Blocks;
 import dev.mallard.picsou.internal.net.connection.PeerStatus;
 import dev.mallard.picsou.internal.sign.SigningDomain;
@@ -15,7 +16,6 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.Validator;
-import dev.mallard.status.NodeStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -3,6 +3,7 @@ package dev.mallard.node.link;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.node.store.BridgeStore;
 import dev.mallard.picsou.internal.bundle.Blocks;
 import dev.mallard.picsou.internal.bundle.BuiltBundle;
 import dev.mallard.picsou.internal.c3b.stream.Attestation;
@@ -15,7 +16,6 @@ import dev.mallard.picsou.internal.kv.StoreLimits;
 import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.BridgeStore;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;

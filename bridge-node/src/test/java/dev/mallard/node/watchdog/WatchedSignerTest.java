@@ -11,11 +11,11 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.picsou.internal.c3b.stream.Signature;
 import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.picsou.internal.sign.SignerUnavailableException;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.status.NodeStatus.Health;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

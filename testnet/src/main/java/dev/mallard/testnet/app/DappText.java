@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.evm.client.Wallet;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.testnet.localnet.chain.AlgodChain;
 import dev.mallard.testnet.localnet.state.NetworkPlan;
 import dev.mallard.testnet.localnet.state.NetworkState;

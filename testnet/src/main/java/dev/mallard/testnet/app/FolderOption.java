@@ -2,8 +2,8 @@ package dev.mallard.testnet.app;
 
 import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ChainName;
-import dev.mallard.family.Families;
-import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import java.io.IOException;

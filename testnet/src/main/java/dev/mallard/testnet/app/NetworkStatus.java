@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.client.NodeFigures;
+import dev.mallard.app.client.NodeFigures;
 import dev.mallard.testnet.demo.monitor.NodeMonitor;
 import dev.mallard.testnet.demo.monitor.ProcessUsage;
 import dev.mallard.testnet.localnet.ChainNodeStatus;

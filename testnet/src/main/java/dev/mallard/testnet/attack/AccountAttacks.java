@@ -1,11 +1,11 @@
 package dev.mallard.testnet.attack;
 
-import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
 
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.attack.Attack.Attacker;
 import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;

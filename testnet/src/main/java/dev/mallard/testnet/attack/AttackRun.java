@@ -1,10 +1,10 @@
 package dev.mallard.testnet.attack;
 
-import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
 
-import dev.mallard.client.NodeFigures;
+import dev.mallard.app.client.NodeFigures;
+import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.contracts.StakeRegistry;
-import dev.mallard.evm.client.ChainClient;
 import dev.mallard.testnet.attack.Attack.Attacker;
 import dev.mallard.testnet.demo.fault.Victims;
 import dev.mallard.testnet.demo.monitor.NodeMonitor;

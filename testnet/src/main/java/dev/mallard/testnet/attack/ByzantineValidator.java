@@ -1,11 +1,11 @@
 package dev.mallard.testnet.attack;
 
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
-import static dev.mallard.evm.client.ContractViews.callView;
 
+import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.evm.client.ChainClient;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.picsou.internal.c3b.ack.SignedAck;

@@ -1,16 +1,16 @@
 package dev.mallard.testnet.epochs;
 
+import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.Planner;
+import dev.mallard.bridge.family.RegistryPlanner;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.validator.EpochOutlook;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.tx.Signer;
-import dev.mallard.family.Access;
-import dev.mallard.family.Deployment;
-import dev.mallard.family.Families;
-import dev.mallard.family.Planner;
-import dev.mallard.family.RegistryPlanner;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.model.Plan;
-import dev.mallard.family.model.validator.EpochOutlook;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.AlgorandSetup;

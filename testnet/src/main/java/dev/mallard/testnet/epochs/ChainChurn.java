@@ -1,7 +1,7 @@
 package dev.mallard.testnet.epochs;
 
-import dev.mallard.family.model.validator.EpochOutlook;
-import dev.mallard.family.model.validator.EpochOutlook.Member;
+import dev.mallard.bridge.family.model.validator.EpochOutlook;
+import dev.mallard.bridge.family.model.validator.EpochOutlook.Member;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.localnet.state.NetworkState.Node;
 import dev.mallard.testnet.localnet.state.NetworkState.Side;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.epochs;
 
-import dev.mallard.family.model.validator.EpochOutlook;
+import dev.mallard.bridge.family.model.validator.EpochOutlook;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.state.NetworkFolder;

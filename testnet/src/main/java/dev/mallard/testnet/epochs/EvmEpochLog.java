@@ -1,10 +1,10 @@
 package dev.mallard.testnet.epochs;
 
-import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
 
+import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.StakeRegistry;
-import dev.mallard.evm.client.ChainClient;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.state.NetworkState.Side;

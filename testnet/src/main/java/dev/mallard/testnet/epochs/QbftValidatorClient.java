@@ -1,9 +1,9 @@
 package dev.mallard.testnet.epochs;
 
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.validator.AuthorizedOperator;
+import dev.mallard.bridge.family.model.validator.Authorization;
 import dev.mallard.chain.evm.EvmNode;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.validator.AuthorizedOperator;
-import dev.mallard.family.model.validator.Authorization;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.chain.QbftNodeKey;

@@ -1,15 +1,15 @@
 package dev.mallard.testnet.epochs;
 
-import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
 
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.validator.Operator;
+import dev.mallard.bridge.evm.validator.OutlookReader;
+import dev.mallard.bridge.evm.validator.Registration;
+import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.validator.EpochOutlook;
 import dev.mallard.contracts.StakeRegistry;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.validator.Operator;
-import dev.mallard.evm.validator.OutlookReader;
-import dev.mallard.evm.validator.Registration;
-import dev.mallard.family.model.Plan;
-import dev.mallard.family.model.validator.EpochOutlook;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.chain.StakingModule;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;

@@ -1,12 +1,12 @@
 package dev.mallard.testnet.etcd;
 
+import dev.mallard.app.client.NodeFigures;
 import dev.mallard.chain.etcd.EtcdClient;
 import dev.mallard.chain.etcd.EtcdException;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.KeyValue;
 import dev.mallard.chain.etcd.Transaction;
-import dev.mallard.client.NodeFigures;
 import dev.mallard.picsou.internal.certify.Protection;
 import dev.mallard.stake.Epoch;
 import dev.mallard.testnet.demo.report.ProgressView;

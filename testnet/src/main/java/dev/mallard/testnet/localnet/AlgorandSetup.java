@@ -1,7 +1,7 @@
 package dev.mallard.testnet.localnet;
 
-import dev.mallard.algorand.client.AlgorandChainFile;
-import dev.mallard.algorand.deploy.AppDeployment;
+import dev.mallard.bridge.algorand.client.AlgorandChainFile;
+import dev.mallard.bridge.algorand.deploy.AppDeployment;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.Deployer;
 import dev.mallard.chain.algorand.internal.app.RegistryRules;

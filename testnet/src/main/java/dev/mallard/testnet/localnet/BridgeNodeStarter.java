@@ -1,6 +1,6 @@
 package dev.mallard.testnet.localnet;
 
-import dev.mallard.client.NodeApi;
+import dev.mallard.app.client.NodeApi;
 import dev.mallard.testnet.localnet.node.JvmOptions;
 import dev.mallard.testnet.localnet.node.NodeProgram;
 import dev.mallard.testnet.localnet.process.Await;

@@ -1,12 +1,12 @@
 package dev.mallard.testnet.localnet;
 
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.stake.CosmosSource;
-import dev.mallard.evm.stake.Source;
-import dev.mallard.evm.stake.Sources;
-import dev.mallard.evm.validator.AuthorizedOperator;
-import dev.mallard.evm.validator.Operator;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.stake.CosmosSource;
+import dev.mallard.bridge.evm.stake.Source;
+import dev.mallard.bridge.evm.stake.Sources;
+import dev.mallard.bridge.evm.validator.AuthorizedOperator;
+import dev.mallard.bridge.evm.validator.Operator;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.chain.BesuChain;

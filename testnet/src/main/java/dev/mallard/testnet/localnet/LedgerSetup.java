@@ -1,13 +1,13 @@
 package dev.mallard.testnet.localnet;
 
-import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
 
+import dev.mallard.app.setup.LedgerFile;
+import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.setup.LedgerFile;
 import dev.mallard.testnet.localnet.chain.CometChain;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import dev.mallard.testnet.localnet.state.NetworkState;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.localnet;
 
+import dev.mallard.app.client.NodeApi;
 import dev.mallard.chain.ledger.LedgerDesk;
-import dev.mallard.client.NodeApi;
 import dev.mallard.picsou.internal.certify.Protection;
 import dev.mallard.testnet.localnet.chain.BesuChain;
 import dev.mallard.testnet.localnet.chain.BftChain;

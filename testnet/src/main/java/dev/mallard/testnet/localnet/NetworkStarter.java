@@ -1,6 +1,6 @@
 package dev.mallard.testnet.localnet;
 
-import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.chain.AlgodChain;
 import dev.mallard.testnet.localnet.chain.BesuChain;

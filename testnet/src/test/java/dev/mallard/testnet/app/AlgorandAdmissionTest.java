@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.mallard.app.cli.Terminal;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.Planner;
+import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
-import dev.mallard.family.Access;
-import dev.mallard.family.Deployment;
-import dev.mallard.family.Families;
-import dev.mallard.family.Planner;
-import dev.mallard.family.model.Plan;
 import dev.mallard.keys.BridgeKey;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -1,9 +1,11 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.algorand.client.AlgorandChain;
-import dev.mallard.algorand.client.AlgorandChainFile;
-import dev.mallard.algorand.client.AlgorandWallet;
-import dev.mallard.algorand.port.AlgorandDeployment;
+import dev.mallard.bridge.algorand.client.AlgorandChain;
+import dev.mallard.bridge.algorand.client.AlgorandChainFile;
+import dev.mallard.bridge.algorand.client.AlgorandWallet;
+import dev.mallard.bridge.algorand.port.AlgorandDeployment;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.family.chain.ChainListing;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
@@ -15,8 +17,6 @@ import dev.mallard.chain.algorand.internal.app.RegistryRules;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.http.TokenUrl;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.family.chain.ChainListing;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;

@@ -1,10 +1,10 @@
 package dev.mallard.testnet.app;
 
+import dev.mallard.app.client.NodeApi;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.token.Origin;
 import dev.mallard.chain.algorand.internal.token.TestAsset;
-import dev.mallard.client.NodeApi;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.fixture.Waiter;

@@ -3,12 +3,12 @@ package dev.mallard.testnet.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.family.model.guide.Quote;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.Origin;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.family.model.guide.Quote;
 import dev.mallard.fixture.Waiter;
 import dev.mallard.node.MallardNode;
 import dev.mallard.stake.BridgeAddress;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.mallard.app.cli.ChainArguments;
 import dev.mallard.app.cli.Terminal;
+import dev.mallard.bridge.family.chain.Fingerprint;
 import dev.mallard.chain.TextFile;
-import dev.mallard.family.chain.Fingerprint;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.testnet.mirror.CertificateAuthority;
 import java.io.IOException;

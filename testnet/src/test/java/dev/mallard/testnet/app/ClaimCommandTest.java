@@ -8,13 +8,13 @@ import static dev.mallard.testnet.app.HolderChains.tokens;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.bridge.algorand.client.AlgorandChainFile;
+import dev.mallard.bridge.family.chain.ChainListing;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.family.chain.ChainListing;
 import dev.mallard.picsou.internal.bundle.EntriesCodec;
 import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
 import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;

@@ -9,10 +9,10 @@ import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.mallard.bridge.evm.deploy.DeploymentCheck;
+import dev.mallard.bridge.evm.stake.StakeModule;
+import dev.mallard.bridge.family.model.guide.StakeSource;
 import dev.mallard.contracts.SonicStake;
-import dev.mallard.evm.deploy.DeploymentCheck;
-import dev.mallard.evm.stake.StakeModule;
-import dev.mallard.family.model.guide.StakeSource;
 import dev.mallard.testnet.app.BareDeployment.Home;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import java.io.IOException;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.connect.Comparison;
-import dev.mallard.evm.port.EvmDeployment;
-import dev.mallard.family.model.Severity;
+import dev.mallard.bridge.evm.port.EvmDeployment;
+import dev.mallard.bridge.family.model.Severity;
+import dev.mallard.bridge.flow.connect.Comparison;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

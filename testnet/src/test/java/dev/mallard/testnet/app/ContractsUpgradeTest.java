@@ -11,11 +11,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.deploy.DeploymentCheck;
 import dev.mallard.contracts.Migrator;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.testnet.app.HolderBridge.Side;
 import dev.mallard.testnet.app.HolderChains.Result;
 import dev.mallard.testnet.localnet.ReleasedContracts;

@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.evm.admin.CouncilClient;
+import dev.mallard.bridge.evm.admin.FirstEpoch;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.admin.CouncilClient;
-import dev.mallard.evm.admin.FirstEpoch;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.validator.Registration;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.registry.Endpoint;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.client.NodeApi;
+import dev.mallard.app.client.NodeApi;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.demo.workload.TokenBridgeClient;
 import dev.mallard.testnet.localnet.LocalNetwork;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.evm.admin.FirstEpoch;
+import dev.mallard.bridge.evm.admin.FirstEpoch;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,11 +5,11 @@ import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.mallard.api.json.Json;
-import dev.mallard.bridge.guide.ChainGuide;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.family.model.guide.EscrowCover;
-import dev.mallard.family.model.guide.EscrowCover.Basis;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.family.model.guide.EscrowCover;
+import dev.mallard.bridge.family.model.guide.EscrowCover.Basis;
+import dev.mallard.bridge.flow.guide.ChainGuide;
+import dev.mallard.node.api.json.Json;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

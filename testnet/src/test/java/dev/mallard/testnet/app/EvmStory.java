@@ -4,13 +4,13 @@ import static dev.mallard.testnet.app.HolderChains.ADMIN;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.app.HolderChains.address;
 
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.TestToken;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.validator.Registration;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.registry.Endpoint;

@@ -1,9 +1,14 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.api.ApiServer;
-import dev.mallard.bridge.guide.ChainGuide;
+import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.node.api.ApiServer;
+import dev.mallard.node.status.GovernanceStatus;
+import dev.mallard.node.status.NodeStatus;
+import dev.mallard.node.status.NodeView;
+import dev.mallard.node.store.index.MessageIndex;
+import dev.mallard.node.store.index.NoOpIndex;
 import dev.mallard.picsou.internal.replica.source.SourceStatus;
 import dev.mallard.picsou.internal.replica.stream.Wait;
 import dev.mallard.stake.BridgeAddress;
@@ -11,11 +16,6 @@ import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StreamId;
-import dev.mallard.status.GovernanceStatus;
-import dev.mallard.status.NodeStatus;
-import dev.mallard.status.NodeView;
-import dev.mallard.store.index.MessageIndex;
-import dev.mallard.store.index.NoOpIndex;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

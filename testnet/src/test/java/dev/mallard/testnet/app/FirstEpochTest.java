@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.evm.admin.FirstEpoch;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.validator.Registration;
-import dev.mallard.family.model.Plan;
-import dev.mallard.family.model.Step;
+import dev.mallard.bridge.evm.admin.FirstEpoch;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.validator.Registration;
+import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.Step;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import java.io.IOException;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.mallard.client.NodeApi;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Wallet;
+import dev.mallard.app.client.NodeApi;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.demo.evidence.StreamEvidence;
 import dev.mallard.testnet.demo.evidence.SupplyEvidence;

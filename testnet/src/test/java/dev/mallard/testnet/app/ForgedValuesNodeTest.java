@@ -4,12 +4,12 @@ import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.app.client.NodeApi;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.Chains;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.client.NodeApi;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.family.Access;
-import dev.mallard.family.Chains;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkStarter;

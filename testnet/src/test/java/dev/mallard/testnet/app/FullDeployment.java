@@ -2,14 +2,14 @@ package dev.mallard.testnet.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.code.Compilation;
+import dev.mallard.bridge.evm.code.ContractBuild;
+import dev.mallard.bridge.evm.validator.AuthorizedOperator;
+import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.contracts.SonicStake;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.code.Compilation;
-import dev.mallard.evm.code.ContractBuild;
-import dev.mallard.evm.validator.AuthorizedOperator;
-import dev.mallard.evm.validator.Registration;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;

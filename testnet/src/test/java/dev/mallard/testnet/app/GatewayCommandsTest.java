@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.evm.admin.FirstEpoch;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.gateway.GatewayContract;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.GatewayInstaller;
-import dev.mallard.evm.admin.FirstEpoch;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.gateway.GatewayContract;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import io.vertx.core.json.JsonObject;

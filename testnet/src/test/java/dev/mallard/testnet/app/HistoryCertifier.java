@@ -1,9 +1,9 @@
 package dev.mallard.testnet.app;
 
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.claim.LoggedEntry;
 import dev.mallard.chain.AttestationText;
-import dev.mallard.family.Deployment;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.model.claim.LoggedEntry;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.picsou.internal.bundle.BundlePage;
 import dev.mallard.picsou.internal.bundle.BundleSource;

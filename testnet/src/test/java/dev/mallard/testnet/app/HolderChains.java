@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.Mallard;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.TestToken;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Wallet;
 import dev.mallard.fixture.RawAmounts;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.chain.AnvilChain;

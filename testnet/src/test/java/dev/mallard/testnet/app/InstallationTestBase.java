@@ -5,7 +5,7 @@ import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.client.NodeApi;
+import dev.mallard.app.client.NodeApi;
 import dev.mallard.testnet.localnet.chain.AnvilProcess;
 import dev.mallard.testnet.localnet.process.Checkout;
 import dev.mallard.testnet.localnet.process.ChildProcess;

@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.TimedWait;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.localnet.node.JavaCommand;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.Interrupter.Point;

@@ -6,10 +6,10 @@ import static dev.mallard.testnet.app.HolderChains.tokens;
 import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.contracts.StakeRegistry;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.validator.Registration;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.registry.Endpoint;

@@ -10,10 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.connect.SetVerdict;
-import dev.mallard.evm.deploy.DeploymentCheck;
-import dev.mallard.evm.port.EvmDeployment;
-import dev.mallard.family.model.Finding;
+import dev.mallard.bridge.evm.deploy.DeploymentCheck;
+import dev.mallard.bridge.evm.port.EvmDeployment;
+import dev.mallard.bridge.family.model.Finding;
+import dev.mallard.bridge.flow.connect.SetVerdict;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -8,10 +8,10 @@ import static dev.mallard.testnet.app.HolderChains.address;
 import static dev.mallard.testnet.app.HolderChains.tokens;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.contracts.Migrator;
 import dev.mallard.contracts.TestToken;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.app.HolderChains.Result;
 import java.math.BigInteger;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package dev.mallard.testnet.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
-import dev.mallard.family.Families;
-import dev.mallard.family.chain.ChainDescriptor;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -8,12 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.evm.admin.CouncilCall;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.Inbox;
-import dev.mallard.evm.admin.CouncilCall;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.validator.Registration;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;

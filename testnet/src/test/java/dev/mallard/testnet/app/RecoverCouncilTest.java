@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.contracts.Council;
-import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.localnet.NodelessNetwork;
 import java.io.IOException;
 import java.math.BigInteger;

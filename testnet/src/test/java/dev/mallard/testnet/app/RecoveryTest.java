@@ -7,8 +7,8 @@ import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkStarter;
 import dev.mallard.testnet.localnet.process.ChildProcess;

@@ -1,16 +1,16 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.localnet.state.NetworkPlan;

@@ -9,9 +9,9 @@ import static dev.mallard.testnet.app.HolderChains.tokens;
 import static dev.mallard.testnet.app.JsonReport.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.fixture.RawAmounts;
 import dev.mallard.testnet.app.HolderBridge.Side;
 import dev.mallard.testnet.app.HolderChains.Result;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import dev.mallard.bridge.audit.StreamCheck;
-import dev.mallard.evm.port.EvmDeployment;
-import dev.mallard.family.Access;
+import dev.mallard.bridge.evm.port.EvmDeployment;
+import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.flow.audit.StreamCheck;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.stake.Epoch;
 import io.vertx.core.json.JsonObject;

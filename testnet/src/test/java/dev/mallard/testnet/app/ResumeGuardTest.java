@@ -8,12 +8,12 @@ import static java.math.BigInteger.TWO;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.audit.SourceCheck;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.family.model.stream.StreamPosition;
+import dev.mallard.bridge.family.model.trust.InboxTrust;
+import dev.mallard.bridge.flow.audit.SourceCheck;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Inbox;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.family.model.stream.StreamPosition;
-import dev.mallard.family.model.trust.InboxTrust;
 import dev.mallard.stake.Hash32;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import dev.mallard.watch.evidence.DataFolder;

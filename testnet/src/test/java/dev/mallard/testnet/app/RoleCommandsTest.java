@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.mallard.bridge.evm.admin.CouncilClient;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.port.EvmPlanner;
+import dev.mallard.bridge.family.Planner;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.admin.CouncilClient;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.port.EvmPlanner;
-import dev.mallard.family.Planner;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;

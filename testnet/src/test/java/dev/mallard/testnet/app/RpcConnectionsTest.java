@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.Mallard;
+import dev.mallard.app.client.NodeApi;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.http.CaFile;
-import dev.mallard.client.NodeApi;
-import dev.mallard.evm.client.Wallet;
 import dev.mallard.fixture.ScriptedServer;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.FreePorts;

@@ -1,18 +1,18 @@
 package dev.mallard.testnet.app;
 
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.client.WritableChain;
+import dev.mallard.bridge.evm.deploy.ContractDeployment;
+import dev.mallard.bridge.evm.deploy.RegistryRules;
+import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.client.WritableChain;
-import dev.mallard.evm.deploy.ContractDeployment;
-import dev.mallard.evm.deploy.RegistryRules;
-import dev.mallard.evm.validator.Registration;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.Hash32;

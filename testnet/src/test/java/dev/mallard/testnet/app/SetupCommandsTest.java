@@ -4,14 +4,14 @@ import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
 import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.client.NodeApi;
+import dev.mallard.app.client.NodeApi;
+import dev.mallard.app.setup.NodeFolder;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.node.MallardNode;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
-import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.chain.AnvilChain;

@@ -3,8 +3,8 @@ package dev.mallard.testnet.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.evm.code.Compilation;
-import dev.mallard.evm.code.ContractBuild;
+import dev.mallard.bridge.evm.code.Compilation;
+import dev.mallard.bridge.evm.code.ContractBuild;
 import dev.mallard.testnet.localnet.process.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -14,8 +14,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.mallard.evm.deploy.DeploymentCheck;
-import dev.mallard.evm.validator.Registration;
+import dev.mallard.bridge.evm.deploy.DeploymentCheck;
+import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.stake.registry.Endpoint;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

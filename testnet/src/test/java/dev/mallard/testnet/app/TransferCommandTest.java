@@ -11,11 +11,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.app.HolderBridge.Side;
 import dev.mallard.testnet.app.HolderChains.Result;
 import io.vertx.core.json.JsonArray;

@@ -2,18 +2,18 @@ package dev.mallard.testnet.app;
 
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.mallard.app.setup.NodeFolder;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.RegistryPlanner;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.family.Access;
-import dev.mallard.family.Deployment;
-import dev.mallard.family.Families;
-import dev.mallard.family.RegistryPlanner;
-import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
-import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.ChainTime;
+import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.chain.http.HttpEndpoint;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainTime;
-import dev.mallard.family.Access;
-import dev.mallard.family.Chains;
-import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.fixture.Seeds;
 import dev.mallard.testnet.app.ReplayedRpc.Fault;
 import dev.mallard.watch.SteppedWatcher;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.cli.governance.EvidenceOptions;
-import dev.mallard.family.Access;
-import dev.mallard.family.Chains;
-import dev.mallard.family.model.stream.StandingProof;
+import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.model.stream.StandingProof;
 import dev.mallard.watch.SteppedWatcher;
 import dev.mallard.watch.evidence.DataFolder;
 import io.vertx.core.json.JsonObject;

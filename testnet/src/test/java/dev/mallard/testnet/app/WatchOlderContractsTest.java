@@ -3,9 +3,9 @@ package dev.mallard.testnet.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.family.Access;
-import dev.mallard.family.Chains;
-import dev.mallard.family.model.pause.Part;
+import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.watch.SteppedWatcher;
 import java.nio.file.Path;
 import java.time.Duration;

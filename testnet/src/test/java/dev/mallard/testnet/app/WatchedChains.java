@@ -1,12 +1,12 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.bridge.node.NodeChain;
-import dev.mallard.bridge.node.WatchedChain;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.chain.ChainListing;
+import dev.mallard.bridge.family.model.guide.Governance;
+import dev.mallard.bridge.flow.node.NodeChain;
+import dev.mallard.bridge.flow.node.WatchedChain;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.chain.ChainListing;
-import dev.mallard.family.model.guide.Governance;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.net.URI;

@@ -10,12 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.SentSearch.Sent;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.algorand.internal.app.AppEvent;
 import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.SentSearch.Sent;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.clients.Correspondent.Received;
 import dev.mallard.testnet.clients.Correspondent.Reported;

@@ -5,15 +5,15 @@ import static dev.mallard.testnet.clients.ManualTokens.ALGO;
 import static dev.mallard.testnet.clients.ManualTokens.ETHER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.family.model.audit.AuditReport.InFlight;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.Origin;
 import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.TestToken;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.family.model.audit.AuditReport.InFlight;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import java.io.IOException;

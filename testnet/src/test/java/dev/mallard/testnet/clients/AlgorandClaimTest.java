@@ -4,10 +4,10 @@ import static dev.mallard.stake.BridgeAddress.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.app.cli.ExitCode;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.SentSearch.Sent;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.SentSearch.Sent;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -9,13 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.Snapshot;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.AlgorandConnector;
 import dev.mallard.chain.algorand.AlgorandOptions;
-import dev.mallard.family.Deployment;
-import dev.mallard.family.Snapshot;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;

@@ -3,7 +3,7 @@ package dev.mallard.testnet.clients;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.bridge.algorand.client.AlgorandWallet;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.algorand.client.AlgorandWallet;
-import dev.mallard.algorand.port.AlgorandDeployment;
+import dev.mallard.bridge.algorand.client.AlgorandWallet;
+import dev.mallard.bridge.algorand.port.AlgorandDeployment;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.stake.BridgeAddress;
 import io.vertx.core.json.JsonObject;

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.algorand.client.AlgorandWallet;
-import dev.mallard.algorand.port.AlgorandDeployment;
-import dev.mallard.bridge.audit.Audit;
+import dev.mallard.bridge.algorand.client.AlgorandWallet;
+import dev.mallard.bridge.algorand.port.AlgorandDeployment;
+import dev.mallard.bridge.evm.port.EvmDeployment;
+import dev.mallard.bridge.family.model.audit.AuditReport;
+import dev.mallard.bridge.flow.audit.Audit;
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
-import dev.mallard.evm.port.EvmDeployment;
-import dev.mallard.family.model.audit.AuditReport;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import dev.mallard.testnet.upgrade.ReleasedProgram;
 import java.io.IOException;

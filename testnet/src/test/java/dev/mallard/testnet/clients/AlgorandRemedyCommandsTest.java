@@ -5,7 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.mallard.algorand.message.EventSearch;
+import dev.mallard.bridge.algorand.message.EventSearch;
+import dev.mallard.bridge.evm.client.SentSearch.Sent;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.app.OutboxClient;
@@ -14,7 +15,6 @@ import dev.mallard.chain.algorand.internal.app.SourceBox;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.TestAsset;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
-import dev.mallard.evm.client.SentSearch.Sent;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;

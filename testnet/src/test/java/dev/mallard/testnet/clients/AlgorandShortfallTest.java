@@ -5,10 +5,10 @@ import static dev.mallard.testnet.clients.ManualTokens.ETHER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.mallard.bridge.audit.ForgeryLoss;
+import dev.mallard.bridge.family.model.audit.AuditReport;
+import dev.mallard.bridge.flow.audit.ForgeryLoss;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.token.TestAsset;
-import dev.mallard.family.model.audit.AuditReport;
 import java.io.IOException;
 import java.math.BigInteger;
 import org.junit.jupiter.api.Tag;

@@ -2,6 +2,7 @@ package dev.mallard.testnet.clients;
 
 import static dev.mallard.testnet.clients.AlgorandNetwork.FAUCET;
 
+import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.algorand.internal.abi.AbiMethod;
@@ -24,7 +25,6 @@ import dev.mallard.chain.algorand.internal.app.SourceBox;
 import dev.mallard.chain.algorand.internal.app.StoredTable;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
-import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;

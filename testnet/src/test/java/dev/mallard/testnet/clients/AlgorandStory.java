@@ -1,15 +1,15 @@
 package dev.mallard.testnet.clients;
 
-import dev.mallard.algorand.client.AlgorandChain;
-import dev.mallard.algorand.client.AlgorandChainFile;
-import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.bridge.algorand.client.AlgorandChain;
+import dev.mallard.bridge.algorand.client.AlgorandChainFile;
+import dev.mallard.bridge.algorand.client.AlgorandWallet;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.family.Families;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.config.SecretFile;
 import dev.mallard.contracts.TestToken;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.family.Families;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.repeat.Interrupter;

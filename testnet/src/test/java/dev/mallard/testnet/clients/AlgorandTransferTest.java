@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
-import dev.mallard.algorand.account.AlgorandAccounts;
-import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.bridge.algorand.account.AlgorandAccounts;
+import dev.mallard.bridge.algorand.client.AlgorandWallet;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.TestAsset;
 import dev.mallard.chain.algorand.internal.token.Tickets;

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.algorand.message.EventSearch;
+import dev.mallard.bridge.algorand.message.EventSearch;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.app.Generation;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.model.pause.Part;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.demo.forgery.WatcherProcess;
 import dev.mallard.testnet.localnet.chain.AnvilChain;

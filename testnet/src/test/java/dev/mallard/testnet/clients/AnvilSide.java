@@ -1,24 +1,24 @@
 package dev.mallard.testnet.clients;
 
-import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
 
+import dev.mallard.bridge.evm.admin.FirstEpoch;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.EntryProof;
+import dev.mallard.bridge.evm.client.SentSearch;
+import dev.mallard.bridge.evm.client.SentSearch.Sent;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.client.WritableChain;
+import dev.mallard.bridge.evm.deploy.ContractDeployment;
+import dev.mallard.bridge.evm.deploy.RegistryRules;
+import dev.mallard.bridge.evm.deploy.Safeguards;
+import dev.mallard.bridge.evm.validator.Registration;
+import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.evm.admin.FirstEpoch;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.EntryProof;
-import dev.mallard.evm.client.SentSearch;
-import dev.mallard.evm.client.SentSearch.Sent;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.client.WritableChain;
-import dev.mallard.evm.deploy.ContractDeployment;
-import dev.mallard.evm.deploy.RegistryRules;
-import dev.mallard.evm.deploy.Safeguards;
-import dev.mallard.evm.validator.Registration;
-import dev.mallard.family.model.Plan;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

@@ -3,10 +3,10 @@ package dev.mallard.testnet.clients;
 import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.evm.client.SentSearch;
+import dev.mallard.bridge.evm.client.SentSearch.Sent;
+import dev.mallard.bridge.evm.client.WritableChain;
 import dev.mallard.chain.Outcome;
-import dev.mallard.evm.client.SentSearch;
-import dev.mallard.evm.client.SentSearch.Sent;
-import dev.mallard.evm.client.WritableChain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.process.Checkout;

@@ -2,11 +2,11 @@ package dev.mallard.testnet.clients;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.bridge.algorand.client.AlgorandChainFile;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.family.chain.ChainListing;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.family.chain.ChainListing;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.process.FreePorts;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.Mallard;
-import dev.mallard.evm.client.Wallet;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.fixture.RawAmounts;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;

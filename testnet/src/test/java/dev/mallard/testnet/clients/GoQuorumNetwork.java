@@ -1,9 +1,9 @@
 package dev.mallard.testnet.clients;
 
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.code.ContractBuild;
 import dev.mallard.chain.evm.EvmVersion;
 import dev.mallard.contracts.TestValidatorList;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.code.ContractBuild;
 import dev.mallard.testnet.localnet.chain.QbftGenesis;
 import dev.mallard.testnet.localnet.chain.QbftNodeKey;
 import dev.mallard.testnet.localnet.process.CommandResult;

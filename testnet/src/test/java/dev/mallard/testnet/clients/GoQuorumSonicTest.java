@@ -1,6 +1,6 @@
 package dev.mallard.testnet.clients;
 
-import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
 import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.clients.BridgeSide.ADMIN;
@@ -11,11 +11,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.client.SentSearch;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.code.ContractBuild;
 import dev.mallard.contracts.QbftHeaderStake;
-import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.SentSearch;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.code.ContractBuild;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.clients.GoQuorumNetwork.ValidatorList;
 import dev.mallard.testnet.localnet.process.Parallel;

@@ -1,12 +1,19 @@
 package dev.mallard.testnet.clients;
 
-import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.algorand.client.AlgorandChain;
-import dev.mallard.algorand.client.AlgorandChainFile;
-import dev.mallard.algorand.client.AlgorandWallet;
-import dev.mallard.algorand.message.EventSearch;
+import dev.mallard.bridge.algorand.client.AlgorandChain;
+import dev.mallard.bridge.algorand.client.AlgorandChainFile;
+import dev.mallard.bridge.algorand.client.AlgorandWallet;
+import dev.mallard.bridge.algorand.message.EventSearch;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.SentSearch.Sent;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.client.WritableChain;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.chain.ChainListing;
 import dev.mallard.chain.AttestationText;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.Delivery;
@@ -27,13 +34,6 @@ import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.chain.http.TokenUrl;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.SentSearch.Sent;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.client.WritableChain;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.chain.ChainListing;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;

@@ -1,12 +1,12 @@
 package dev.mallard.testnet.clients;
 
-import dev.mallard.algorand.message.EventSearch;
+import dev.mallard.bridge.algorand.message.EventSearch;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.chain.AttestationText;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.TableUpdate;
 import dev.mallard.chain.algorand.internal.app.AppEvent;
-import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.picsou.internal.bundle.EntriesCodec;
 import dev.mallard.picsou.internal.c3b.stream.Attestation;

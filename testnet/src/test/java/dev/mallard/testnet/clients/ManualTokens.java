@@ -1,10 +1,11 @@
 package dev.mallard.testnet.clients;
 
-import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static dev.mallard.testnet.clients.ManualBridge.ALGORAND;
 import static dev.mallard.testnet.clients.ManualBridge.EVM;
 
-import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.bridge.algorand.client.AlgorandWallet;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;
@@ -13,7 +14,6 @@ import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.client.Wallet;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;

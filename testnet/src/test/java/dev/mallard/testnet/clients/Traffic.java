@@ -2,13 +2,13 @@ package dev.mallard.testnet.clients;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.client.WritableChain;
-import dev.mallard.evm.transfer.TokenSender;
-import dev.mallard.family.model.account.AccountAddress;
-import dev.mallard.family.model.guide.TransferRequest;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.client.WritableChain;
+import dev.mallard.bridge.evm.transfer.TokenSender;
+import dev.mallard.bridge.family.model.account.AccountAddress;
+import dev.mallard.bridge.family.model.guide.TransferRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.process.Parallel;
 import java.io.IOException;

@@ -1,7 +1,8 @@
 package dev.mallard.testnet.convergence;
 
-import dev.mallard.algorand.client.AlgorandChain;
-import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.bridge.algorand.client.AlgorandChain;
+import dev.mallard.bridge.algorand.client.AlgorandChainFile;
+import dev.mallard.bridge.family.Families;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
@@ -14,7 +15,6 @@ import dev.mallard.chain.algorand.internal.token.TokenEvent;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.config.SecretFile;
-import dev.mallard.family.Families;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;

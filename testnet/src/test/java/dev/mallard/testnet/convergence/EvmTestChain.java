@@ -1,5 +1,10 @@
 package dev.mallard.testnet.convergence;
 
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.ContractViews;
+import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
@@ -7,11 +12,6 @@ import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ContractViews;
-import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.Wallet;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.app.DialectProxy;

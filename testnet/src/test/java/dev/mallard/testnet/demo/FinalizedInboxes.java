@@ -1,7 +1,7 @@
 package dev.mallard.testnet.demo;
 
+import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.contracts.Inbox;
-import dev.mallard.evm.client.ChainClient;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;

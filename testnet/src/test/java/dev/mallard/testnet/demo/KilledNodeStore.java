@@ -2,6 +2,7 @@ package dev.mallard.testnet.demo;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.mallard.node.store.BridgeStore;
 import dev.mallard.picsou.internal.c3b.stream.Attestation;
 import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
 import dev.mallard.picsou.internal.journal.JournalColumns;
@@ -13,7 +14,6 @@ import dev.mallard.picsou.internal.kv.StoreDatabase.Mode;
 import dev.mallard.picsou.internal.kv.StoreKeys;
 import dev.mallard.picsou.internal.kv.StoreLimits;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.BridgeStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.mallard.testnet.demo;
 import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.client.NodeFigures;
+import dev.mallard.app.client.NodeFigures;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StreamId;

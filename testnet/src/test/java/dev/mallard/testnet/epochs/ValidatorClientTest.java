@@ -2,7 +2,7 @@ package dev.mallard.testnet.epochs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.family.model.validator.EpochOutlook;
+import dev.mallard.bridge.family.model.validator.EpochOutlook;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NodelessNetwork;
 import dev.mallard.testnet.localnet.state.NetworkState.Node;

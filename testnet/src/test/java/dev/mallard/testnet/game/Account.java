@@ -1,6 +1,6 @@
 package dev.mallard.testnet.game;
 
-import dev.mallard.evm.client.Wallet;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.family.Access;
-import dev.mallard.family.Chains;
+import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.Chains;
 import dev.mallard.watch.SteppedWatcher;
 import dev.mallard.watch.WatchedEndpoints;
 import java.io.IOException;

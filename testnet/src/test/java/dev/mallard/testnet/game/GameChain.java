@@ -3,6 +3,8 @@ package dev.mallard.testnet.game;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.Inbox;
@@ -10,8 +12,6 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainClient;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.game;
 
+import dev.mallard.bridge.evm.client.SentSearch;
 import dev.mallard.chain.AttestationText;
 import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.BlockHead;
@@ -11,7 +12,6 @@ import dev.mallard.chain.TableUpdate;
 import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.evm.client.SentSearch;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.picsou.internal.bundle.BuiltBundle;
 import dev.mallard.picsou.internal.bundle.BundleBuilder;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.game;
 
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.validator.Registration;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.picsou.internal.bundle.BuiltBundle;
 import dev.mallard.picsou.internal.c3b.stream.BundleHeader;

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.ledger;
 
+import dev.mallard.app.setup.NodeFolder;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.ledger.Ledger;
@@ -12,13 +13,12 @@ import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.node.MallardNode;
 import dev.mallard.node.NodeEnvironment;
+import dev.mallard.node.status.NodeView;
 import dev.mallard.picsou.internal.certify.Protection;
 import dev.mallard.picsou.internal.sign.BridgeSigner;
-import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
-import dev.mallard.status.NodeView;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.mallard.testnet.localnet;
 import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.demo.evidence.DemoTransfer.Asset;
 import dev.mallard.testnet.demo.evidence.SupplyEvidence;

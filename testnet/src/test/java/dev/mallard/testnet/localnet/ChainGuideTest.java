@@ -7,24 +7,24 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.guide.ChainGuide;
-import dev.mallard.bridge.guide.TransferQuote;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.deploy.Safeguards;
+import dev.mallard.bridge.evm.transfer.TokenSender;
+import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.model.account.AccountAddress;
+import dev.mallard.bridge.family.model.guide.BridgeDirectory.Token;
+import dev.mallard.bridge.family.model.guide.MessageDetails;
+import dev.mallard.bridge.family.model.guide.Quote;
+import dev.mallard.bridge.family.model.guide.QuoteRequest;
+import dev.mallard.bridge.family.model.guide.TransferRequest;
+import dev.mallard.bridge.family.model.transfer.SentTransfer;
+import dev.mallard.bridge.flow.guide.ChainGuide;
+import dev.mallard.bridge.flow.guide.TransferQuote;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.deploy.Safeguards;
-import dev.mallard.evm.transfer.TokenSender;
-import dev.mallard.family.Access;
-import dev.mallard.family.Chains;
-import dev.mallard.family.model.account.AccountAddress;
-import dev.mallard.family.model.guide.BridgeDirectory.Token;
-import dev.mallard.family.model.guide.MessageDetails;
-import dev.mallard.family.model.guide.Quote;
-import dev.mallard.family.model.guide.QuoteRequest;
-import dev.mallard.family.model.guide.TransferRequest;
-import dev.mallard.family.model.transfer.SentTransfer;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -140,7 +140,7 @@ final class ChainGuideTest {
         Duration.ofMinutes(1),
         EXPENSIVE_POLL_INTERVAL,
         () -> service.deployment().isComplete());
-    dev.mallard.family.model.guide.BridgeDirectory deployment = service.deployment();
+    dev.mallard.bridge.family.model.guide.BridgeDirectory deployment = service.deployment();
     assertEquals(
         List.of("C81", "T81", "C82", "T82"),
         deployment.tokens().stream().map(Token::symbol).toList());
@@ -242,7 +242,7 @@ final class ChainGuideTest {
     try (ChainGuide service = ChainGuide.open(List.of(source, unreachable))) {
       assertThrows(
           IOException.class, () -> service.quote(message(Optional.empty(), Optional.empty())));
-      dev.mallard.family.model.guide.BridgeDirectory deployment = service.deployment();
+      dev.mallard.bridge.family.model.guide.BridgeDirectory deployment = service.deployment();
       assertFalse(deployment.isComplete());
       assertEquals(2, deployment.chains().size());
       assertEquals(

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.Mistake;
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainClient;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.localnet.chain.HardforkChain;
 import java.io.IOException;

@@ -4,8 +4,8 @@ import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.app.client.NodeApi;
 import dev.mallard.chain.evm.EvmNode;
-import dev.mallard.client.NodeApi;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.demo.workload.TokenBridgeClient;
 import dev.mallard.testnet.localnet.chain.BftChainTest;

@@ -1,13 +1,13 @@
 package dev.mallard.testnet.localnet;
 
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.ContractViews;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.deploy.Safeguards;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ContractViews;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.chain.AnvilChain;

@@ -1,14 +1,14 @@
 package dev.mallard.testnet.localnet;
 
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.deploy.RegistryRules;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.testnet.localnet.process.Checkout;
 import java.io.IOException;
 import java.nio.file.FileSystem;

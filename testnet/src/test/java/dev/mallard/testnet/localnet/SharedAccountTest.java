@@ -3,9 +3,9 @@ package dev.mallard.testnet.localnet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.evm.NonceTakenException;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.localnet.chain.AnvilProcess;
 import java.math.BigInteger;
 import java.nio.file.Path;

@@ -4,11 +4,11 @@ import static dev.mallard.testnet.mirror.Operator.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.app.client.NodeApi;
 import dev.mallard.chain.etcd.EtcdClient;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.KeyValue;
-import dev.mallard.client.NodeApi;
 import dev.mallard.testnet.localnet.chain.EtcdChain;
 import dev.mallard.testnet.localnet.node.NodeLauncher;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;

@@ -3,11 +3,11 @@ package dev.mallard.testnet.repeat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.bridge.algorand.client.AlgorandWallet;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.config.SecretFile;
-import dev.mallard.evm.client.Wallet;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.testnet.repeat.Interrupter.Point;

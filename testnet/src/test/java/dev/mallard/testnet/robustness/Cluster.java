@@ -1,5 +1,6 @@
 package dev.mallard.testnet.robustness;
 
+import dev.mallard.app.setup.NodeFolder;
 import dev.mallard.chain.etcd.EtcdClient;
 import dev.mallard.chain.etcd.EtcdLedger;
 import dev.mallard.chain.etcd.Key;
@@ -10,7 +11,6 @@ import dev.mallard.chain.etcd.share.Sharing;
 import dev.mallard.chain.etcd.share.SharingStatus;
 import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.picsou.internal.certify.Protection;
-import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.chain.EtcdChain;
 import dev.mallard.testnet.localnet.process.FreePorts;

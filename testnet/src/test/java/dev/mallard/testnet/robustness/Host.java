@@ -1,9 +1,9 @@
 package dev.mallard.testnet.robustness;
 
+import dev.mallard.app.setup.NodeFolder;
 import dev.mallard.chain.etcd.EtcdClient;
 import dev.mallard.chain.etcd.EtcdLedger;
 import dev.mallard.picsou.internal.certify.Protection;
-import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.chain.EtcdChain;

@@ -51,10 +51,10 @@ final class ArchitectureTest {
 
   private static final String EVM_INTERNALS = "dev.mallard.chain.evm.internal..";
   private static final String[] EVM = {
-    "dev.mallard.evm..", "dev.mallard.chain.evm..", "dev.mallard.contracts.."
+    "dev.mallard.bridge.evm..", "dev.mallard.chain.evm..", "dev.mallard.contracts.."
   };
   private static final String[] ALGORAND = {
-    "dev.mallard.algorand..", "dev.mallard.chain.algorand.."
+    "dev.mallard.bridge.algorand..", "dev.mallard.chain.algorand.."
   };
   private static final int PACKAGE_FILES_MAX = 30;
 
@@ -134,7 +134,7 @@ final class ArchitectureTest {
   void aReplicaHasNoThreadClockOrRandomnessOfItsOwn() {
     noClasses()
         .that()
-        .resideInAnyPackage("dev.mallard.picsou.internal.replica..", "dev.mallard.follow..")
+        .resideInAnyPackage("dev.mallard.picsou.internal.replica..", "dev.mallard.node.follow..")
         .should()
         .dependOnClassesThat()
         .haveFullyQualifiedName("java.lang.Thread")
@@ -164,7 +164,7 @@ final class ArchitectureTest {
                 resideInAnyPackage(
                     "dev.mallard.picsou.internal.net..",
                     "dev.mallard.chain.http..",
-                    "dev.mallard.api.http",
+                    "dev.mallard.node.api.http",
                     "dev.mallard.app..",
                     "dev.mallard.node..",
                     "dev.mallard.testnet.bench..")))
@@ -300,7 +300,7 @@ final class ArchitectureTest {
   @Test
   void rocksDbStaysInTheStore() {
     noClasses()
-        .that(not(resideInAnyPackage("dev.mallard.store..")))
+        .that(not(resideInAnyPackage("dev.mallard.node.store..")))
         .should()
         .dependOnClassesThat()
         .resideInAPackage("org.rocksdb..")
@@ -316,11 +316,11 @@ final class ArchitectureTest {
   void theMessageIndexCannotReachTheJournal() {
     noClasses()
         .that()
-        .resideInAnyPackage("dev.mallard.store.index")
+        .resideInAnyPackage("dev.mallard.node.store.index")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(
-            "dev.mallard.store", "dev.mallard.picsou.internal.journal", "org.rocksdb..")
+            "dev.mallard.node.store", "dev.mallard.picsou.internal.journal", "org.rocksdb..")
         .orShould()
         .callMethodWhere(target(nameMatching("open|openReadOnly")))
         .check(all);
@@ -333,7 +333,7 @@ final class ArchitectureTest {
         .resideInAnyPackage("dev.mallard.picsou.internal.journal", "dev.mallard.picsou.internal.kv")
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage("dev.mallard.store", "dev.mallard.store.index")
+        .resideInAnyPackage("dev.mallard.node.store", "dev.mallard.node.store.index")
         .check(all);
   }
 
@@ -346,7 +346,7 @@ final class ArchitectureTest {
                     "dev.mallard.chain.evm..",
                     "dev.mallard.contracts..",
                     "dev.mallard.keys",
-                    "dev.mallard.evm..",
+                    "dev.mallard.bridge.evm..",
                     "dev.mallard.testnet..")))
         .should()
         .dependOnClassesThat()
@@ -363,11 +363,11 @@ final class ArchitectureTest {
             "dev.mallard.picsou.internal.bundle..",
             "dev.mallard.picsou.internal.certify..",
             "dev.mallard.picsou.internal.deliver..",
-            "dev.mallard.follow..",
+            "dev.mallard.node.follow..",
             "dev.mallard.keys..",
             "dev.mallard.picsou.internal.net..",
             "dev.mallard.picsou.internal.replica..",
-            "dev.mallard.store..",
+            "dev.mallard.node.store..",
             "dev.mallard.picsou.internal.wire..")
         .should()
         .dependOnClassesThat()
@@ -386,19 +386,19 @@ final class ArchitectureTest {
         .resideInAnyPackage(
             "dev.mallard.node..",
             "dev.mallard.config..",
-            "dev.mallard.api..",
-            "dev.mallard.client..",
-            "dev.mallard.metrics..",
-            "dev.mallard.status..")
+            "dev.mallard.node.api..",
+            "dev.mallard.app.client..",
+            "dev.mallard.node.metrics..",
+            "dev.mallard.node.status..")
         .should()
         .dependOnClassesThat(
             resideInAnyPackage(
                     "dev.mallard.chain.*..",
                     "dev.mallard.contracts..",
-                    "dev.mallard.evm..",
-                    "dev.mallard.algorand..",
-                    "dev.mallard.provider..",
-                    "dev.mallard.setup..")
+                    "dev.mallard.bridge.evm..",
+                    "dev.mallard.bridge.algorand..",
+                    "dev.mallard.node.provider..",
+                    "dev.mallard.app.setup..")
                 .and(not(resideInAnyPackage("dev.mallard.chain.spi", "dev.mallard.chain.http.."))))
         .check(all);
   }
@@ -408,9 +408,9 @@ final class ArchitectureTest {
     noClasses()
         .that()
         .resideInAnyPackage(
-            "dev.mallard.family..",
-            "dev.mallard.bridge..",
-            "dev.mallard.setup..",
+            "dev.mallard.bridge.family..",
+            "dev.mallard.bridge.flow..",
+            "dev.mallard.app.setup..",
             "dev.mallard.watch..",
             "dev.mallard.app.cli.audit",
             "dev.mallard.app.cli.check",
@@ -423,7 +423,7 @@ final class ArchitectureTest {
         .or()
         .haveNameMatching(".*[.](Claim|Release|Deliver|Retry|RoleSet|RoleShow)Command([$].*)?")
         .or()
-        .resideInAPackage("dev.mallard.algorand..")
+        .resideInAPackage("dev.mallard.bridge.algorand..")
         .or()
         .haveNameMatching(".*[.](PauseOptions|PauseCommand|ResumeCommand)([$].*)?")
         .or()

@@ -2,8 +2,8 @@ package dev.mallard.testnet.rules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.family.model.Finding;
-import dev.mallard.status.HealthCode;
+import dev.mallard.bridge.family.model.Finding;
+import dev.mallard.node.status.HealthCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

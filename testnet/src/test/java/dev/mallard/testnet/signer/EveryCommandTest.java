@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.bridge.algorand.client.AlgorandWallet;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.family.Families;
 import dev.mallard.chain.algorand.internal.codec.MsgpackValue;
 import dev.mallard.chain.algorand.internal.tx.Signer;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.family.Families;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;

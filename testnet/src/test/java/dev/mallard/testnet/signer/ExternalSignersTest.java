@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.deploy.ContractDeployment;
-import dev.mallard.family.model.validator.Authorization;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.deploy.ContractDeployment;
+import dev.mallard.bridge.family.model.validator.Authorization;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.fixture.Waiter;
 import dev.mallard.keys.BridgeKey;

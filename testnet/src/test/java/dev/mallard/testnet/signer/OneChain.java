@@ -3,7 +3,7 @@ package dev.mallard.testnet.signer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.repeat.Interrupter;

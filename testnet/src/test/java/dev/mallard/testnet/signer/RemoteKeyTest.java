@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.config.KeyLocation;
-import dev.mallard.evm.client.Wallet;
 import dev.mallard.keys.RemoteKey;
 import dev.mallard.picsou.internal.certify.AckDigest;
 import dev.mallard.picsou.internal.sign.SignatureScheme;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import dev.mallard.evm.client.Wallet;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.testnet.repeat.Story;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.signer;
 
-import dev.mallard.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.fixture.StubHttpServer;
 import java.io.IOException;
 import java.math.BigInteger;

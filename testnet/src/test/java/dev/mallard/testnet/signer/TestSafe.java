@@ -2,8 +2,8 @@ package dev.mallard.testnet.signer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Wallet;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.Wallet;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.fixture.Seeds;
+import dev.mallard.node.store.BridgeStore;
+import dev.mallard.node.store.index.MessageIndex;
+import dev.mallard.node.store.index.MessageQuery;
 import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.BridgeStore;
-import dev.mallard.store.index.MessageIndex;
-import dev.mallard.store.index.MessageQuery;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.mallard.app.cli.admin;
 
 import dev.mallard.app.cli.TransactionOptions;
-import dev.mallard.bridge.connect.Dialog;
-import dev.mallard.family.model.Plan;
-import dev.mallard.family.model.Refusal;
+import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.Refusal;
+import dev.mallard.bridge.flow.connect.Dialog;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package dev.mallard.app.cli.admin;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
-import static dev.mallard.family.chain.ChainNames.nameOrId;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+import static dev.mallard.bridge.family.chain.ChainNames.nameOrId;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
@@ -11,13 +11,13 @@ import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.gateway.GatewayContract;
+import dev.mallard.bridge.evm.gateway.GatewayLink;
+import dev.mallard.bridge.evm.gateway.GatewayMessages;
+import dev.mallard.bridge.evm.port.EvmDeployment;
 import dev.mallard.config.input.Eip55;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.gateway.GatewayContract;
-import dev.mallard.evm.gateway.GatewayLink;
-import dev.mallard.evm.gateway.GatewayMessages;
-import dev.mallard.evm.port.EvmDeployment;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;

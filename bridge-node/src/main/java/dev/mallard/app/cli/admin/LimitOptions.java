@@ -2,9 +2,9 @@ package dev.mallard.app.cli.admin;
 
 import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.app.cli.TokenChoice;
-import dev.mallard.bridge.register.BridgedAsset;
-import dev.mallard.bridge.register.LimitChoice;
-import dev.mallard.bridge.register.LimitChoices;
+import dev.mallard.bridge.flow.register.BridgedAsset;
+import dev.mallard.bridge.flow.register.LimitChoice;
+import dev.mallard.bridge.flow.register.LimitChoices;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;

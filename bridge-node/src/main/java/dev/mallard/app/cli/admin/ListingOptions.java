@@ -1,7 +1,7 @@
 package dev.mallard.app.cli.admin;
 
 import dev.mallard.app.cli.Converters;
-import dev.mallard.family.chain.ChainListing;
+import dev.mallard.bridge.family.chain.ChainListing;
 import java.net.URI;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,12 @@
 package dev.mallard.app.cli.admin;
 
 import dev.mallard.app.cli.CommandSupport;
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.role.Nominee;
+import dev.mallard.bridge.family.model.role.Nominee.Evidence;
+import dev.mallard.bridge.family.model.role.Role;
 import dev.mallard.config.input.PastedText;
-import dev.mallard.family.Families;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.model.role.Nominee;
-import dev.mallard.family.model.role.Nominee.Evidence;
-import dev.mallard.family.model.role.Role;
 import java.io.IOException;
 import java.util.Optional;
 import picocli.CommandLine.Option;

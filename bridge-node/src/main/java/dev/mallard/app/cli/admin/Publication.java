@@ -1,13 +1,13 @@
 package dev.mallard.app.cli.admin;
 
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.chain.ChainFileUrl;
+import dev.mallard.bridge.family.chain.Fingerprint;
+import dev.mallard.bridge.family.chain.PrivateRpcFile;
+import dev.mallard.bridge.family.model.deploy.DeployDraft;
+import dev.mallard.bridge.family.model.deploy.DeployRequest;
 import dev.mallard.config.input.Urls;
-import dev.mallard.family.Families;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.chain.ChainFileUrl;
-import dev.mallard.family.chain.Fingerprint;
-import dev.mallard.family.chain.PrivateRpcFile;
-import dev.mallard.family.model.deploy.DeployDraft;
-import dev.mallard.family.model.deploy.DeployRequest;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;

@@ -2,8 +2,8 @@ package dev.mallard.app.cli.admin;
 
 import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.app.cli.Converters;
-import dev.mallard.family.model.deploy.StakeChoice;
-import dev.mallard.family.model.deploy.StakeChoice.Place;
+import dev.mallard.bridge.family.model.deploy.StakeChoice;
+import dev.mallard.bridge.family.model.deploy.StakeChoice.Place;
 import dev.mallard.stake.BridgeAddress;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.mallard.app.cli.admin;
 
 import dev.mallard.app.cli.Converters;
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.Family;
 import dev.mallard.chain.spi.Notation;
-import dev.mallard.family.Families;
-import dev.mallard.family.Family;
 import dev.mallard.stake.BridgeAddress;
 import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;

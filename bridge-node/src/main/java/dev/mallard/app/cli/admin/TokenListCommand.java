@@ -1,7 +1,7 @@
 package dev.mallard.app.cli.admin;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
-import static dev.mallard.family.chain.ChainNames.nameOrId;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+import static dev.mallard.bridge.family.chain.ChainNames.nameOrId;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
@@ -11,15 +11,15 @@ import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TokenChoice;
-import dev.mallard.bridge.register.TokenSetup;
-import dev.mallard.bridge.token.Slots;
-import dev.mallard.bridge.token.TokenCatalog;
-import dev.mallard.bridge.token.TokenCatalog.Entry;
-import dev.mallard.bridge.token.TokenCatalog.Wrapped;
-import dev.mallard.bridge.token.TokenText;
-import dev.mallard.family.Deployment;
-import dev.mallard.family.model.token.RateLimit;
-import dev.mallard.family.model.token.TokenMetadata;
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.model.token.RateLimit;
+import dev.mallard.bridge.family.model.token.TokenMetadata;
+import dev.mallard.bridge.flow.register.TokenSetup;
+import dev.mallard.bridge.flow.token.Slots;
+import dev.mallard.bridge.flow.token.TokenCatalog;
+import dev.mallard.bridge.flow.token.TokenCatalog.Entry;
+import dev.mallard.bridge.flow.token.TokenCatalog.Wrapped;
+import dev.mallard.bridge.flow.token.TokenText;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

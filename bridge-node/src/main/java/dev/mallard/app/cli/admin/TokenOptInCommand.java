@@ -1,19 +1,19 @@
 package dev.mallard.app.cli.admin;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.app.cli.TransactionOptions;
-import dev.mallard.bridge.token.TokenCatalog;
-import dev.mallard.bridge.token.TokenText;
-import dev.mallard.family.Deployment;
-import dev.mallard.family.Families;
-import dev.mallard.family.Family;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.model.token.LocalToken;
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.Family;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.token.LocalToken;
+import dev.mallard.bridge.flow.token.TokenCatalog;
+import dev.mallard.bridge.flow.token.TokenText;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package dev.mallard.app.cli.audit;
 
-import dev.mallard.api.json.GovernanceJson;
-import dev.mallard.bridge.audit.Exposure;
-import dev.mallard.bridge.audit.ForgeryLoss;
-import dev.mallard.family.model.audit.AuditReport;
-import dev.mallard.family.model.audit.CodeCheck;
-import dev.mallard.family.model.audit.Shortfall;
-import dev.mallard.family.model.audit.StreamProgress;
-import dev.mallard.family.model.guide.EscrowCover;
+import dev.mallard.bridge.family.model.audit.AuditReport;
+import dev.mallard.bridge.family.model.audit.CodeCheck;
+import dev.mallard.bridge.family.model.audit.Shortfall;
+import dev.mallard.bridge.family.model.audit.StreamProgress;
+import dev.mallard.bridge.family.model.guide.EscrowCover;
+import dev.mallard.bridge.flow.audit.Exposure;
+import dev.mallard.bridge.flow.audit.ForgeryLoss;
+import dev.mallard.node.api.json.GovernanceJson;
 import dev.mallard.stake.RsmId;
 import java.math.BigDecimal;
 import java.math.BigInteger;

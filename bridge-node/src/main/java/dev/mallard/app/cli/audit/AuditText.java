@@ -1,19 +1,19 @@
 package dev.mallard.app.cli.audit;
 
+import static dev.mallard.bridge.family.chain.ChainNames.nameOrId;
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
-import static dev.mallard.family.chain.ChainNames.nameOrId;
 
-import dev.mallard.bridge.audit.ForgeryLoss;
-import dev.mallard.bridge.register.TokenSetup;
+import dev.mallard.bridge.family.model.audit.Acknowledgement;
+import dev.mallard.bridge.family.model.audit.AuditReport;
+import dev.mallard.bridge.family.model.audit.AuditReport.InFlight;
+import dev.mallard.bridge.family.model.audit.AuditReport.Token;
+import dev.mallard.bridge.family.model.audit.Shortfall;
+import dev.mallard.bridge.family.model.audit.StreamProgress;
+import dev.mallard.bridge.family.model.guide.Governance;
+import dev.mallard.bridge.family.model.token.RateLimit;
+import dev.mallard.bridge.flow.audit.ForgeryLoss;
+import dev.mallard.bridge.flow.register.TokenSetup;
 import dev.mallard.config.input.Amounts;
-import dev.mallard.family.model.audit.Acknowledgement;
-import dev.mallard.family.model.audit.AuditReport;
-import dev.mallard.family.model.audit.AuditReport.InFlight;
-import dev.mallard.family.model.audit.AuditReport.Token;
-import dev.mallard.family.model.audit.Shortfall;
-import dev.mallard.family.model.audit.StreamProgress;
-import dev.mallard.family.model.guide.Governance;
-import dev.mallard.family.model.token.RateLimit;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.TextTable;

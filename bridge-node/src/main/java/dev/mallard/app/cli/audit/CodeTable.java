@@ -1,6 +1,6 @@
 package dev.mallard.app.cli.audit;
 
-import dev.mallard.family.model.audit.CodeCheck;
+import dev.mallard.bridge.family.model.audit.CodeCheck;
 import dev.mallard.text.TextTable;
 import java.util.List;
 

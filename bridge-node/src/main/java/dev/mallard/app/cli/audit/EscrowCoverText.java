@@ -1,8 +1,8 @@
 package dev.mallard.app.cli.audit;
 
-import dev.mallard.bridge.audit.Exposure;
-import dev.mallard.family.model.audit.AuditReport;
-import dev.mallard.family.model.guide.EscrowCover;
+import dev.mallard.bridge.family.model.audit.AuditReport;
+import dev.mallard.bridge.family.model.guide.EscrowCover;
+import dev.mallard.bridge.flow.audit.Exposure;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import java.util.ArrayList;

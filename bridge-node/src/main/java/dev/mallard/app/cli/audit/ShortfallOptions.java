@@ -1,10 +1,10 @@
 package dev.mallard.app.cli.audit;
 
 import dev.mallard.app.cli.CommandSupport;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.audit.Acknowledgement;
+import dev.mallard.bridge.family.model.token.TokenId;
 import dev.mallard.config.input.PastedText;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.model.audit.Acknowledgement;
-import dev.mallard.family.model.token.TokenId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.mallard.app.cli.check;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.mallard.family.model.Finding;
-import dev.mallard.family.model.Finding.Code;
+import dev.mallard.bridge.family.model.Finding;
+import dev.mallard.bridge.family.model.Finding.Code;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,17 +1,17 @@
 package dev.mallard.app.cli.check;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.chain.Currency;
+import dev.mallard.bridge.family.model.Finding.Code;
+import dev.mallard.bridge.family.model.traits.FamilyTexts;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.Funds;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.Mistake;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.family.Families;
-import dev.mallard.family.chain.Currency;
-import dev.mallard.family.model.Finding.Code;
-import dev.mallard.family.model.traits.FamilyTexts;
 import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

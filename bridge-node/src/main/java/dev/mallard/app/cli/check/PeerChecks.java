@@ -1,9 +1,9 @@
 package dev.mallard.app.cli.check;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.family.chain.ChainNames;
-import dev.mallard.family.model.Finding.Code;
+import dev.mallard.bridge.family.chain.ChainNames;
+import dev.mallard.bridge.family.model.Finding.Code;
 import dev.mallard.picsou.internal.net.PeerProbe;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

@@ -1,14 +1,14 @@
 package dev.mallard.app.cli.check;
 
-import dev.mallard.bridge.connect.Comparison;
-import dev.mallard.bridge.node.NodeChain;
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.Finding.Code;
+import dev.mallard.bridge.flow.connect.Comparison;
+import dev.mallard.bridge.flow.node.NodeChain;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.input.Amounts;
-import dev.mallard.family.Chains;
-import dev.mallard.family.Deployment;
-import dev.mallard.family.Families;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.model.Finding.Code;
 import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package dev.mallard.app.cli.check;
 
-import dev.mallard.api.json.Json;
+import dev.mallard.app.client.OlderNodes;
+import dev.mallard.bridge.family.model.Finding.Code;
 import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.Printable;
-import dev.mallard.client.OlderNodes;
-import dev.mallard.family.model.Finding.Code;
+import dev.mallard.node.api.json.Json;
+import dev.mallard.node.status.HealthCode;
+import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.stake.RsmId;
-import dev.mallard.status.HealthCode;
-import dev.mallard.status.NodeStatus.Health;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package dev.mallard.app.cli.governance;
 
-import dev.mallard.family.model.recover.RecoveryStep.Action;
+import dev.mallard.bridge.family.model.recover.RecoveryStep.Action;
 import java.util.Locale;
 import java.util.Optional;
 

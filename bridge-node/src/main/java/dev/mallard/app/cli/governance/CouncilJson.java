@@ -2,10 +2,10 @@ package dev.mallard.app.cli.governance;
 
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.mallard.evm.admin.CouncilCall;
-import dev.mallard.evm.admin.CouncilClient.Proposal;
-import dev.mallard.evm.admin.CouncilClient.Share;
-import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.admin.CouncilCall;
+import dev.mallard.bridge.evm.admin.CouncilClient.Proposal;
+import dev.mallard.bridge.evm.admin.CouncilClient.Share;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.stake.RsmId;
 import java.math.BigDecimal;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.mallard.app.cli.governance;
 
-import dev.mallard.family.Deployment;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.model.stream.StandingProof;
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.stream.StandingProof;
 import dev.mallard.stake.StreamId;
 import dev.mallard.watch.evidence.DataFolder;
 import dev.mallard.watch.evidence.Evidence;

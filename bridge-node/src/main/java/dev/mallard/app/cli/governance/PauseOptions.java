@@ -1,23 +1,23 @@
 package dev.mallard.app.cli.governance;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
-import dev.mallard.bridge.send.Exported;
-import dev.mallard.bridge.send.Runner;
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.Planner;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.bridge.family.model.pause.NotGuardianException;
+import dev.mallard.bridge.family.model.pause.Part;
+import dev.mallard.bridge.flow.send.Exported;
+import dev.mallard.bridge.flow.send.Runner;
 import dev.mallard.config.input.PastedText;
-import dev.mallard.family.Deployment;
-import dev.mallard.family.Families;
-import dev.mallard.family.Planner;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.model.Plan;
-import dev.mallard.family.model.claim.Payout;
-import dev.mallard.family.model.pause.NotGuardianException;
-import dev.mallard.family.model.pause.Part;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.Plural;

@@ -1,10 +1,10 @@
 package dev.mallard.app.cli.governance;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.family.Deployment;
-import dev.mallard.family.model.pause.Part;
-import dev.mallard.family.model.pause.Pause;
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.model.pause.Part;
+import dev.mallard.bridge.family.model.pause.Pause;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;

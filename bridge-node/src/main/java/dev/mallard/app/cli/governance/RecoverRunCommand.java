@@ -6,7 +6,7 @@ import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.NodeUrlOptions;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.app.cli.governance.StreamOptions.Route;
-import dev.mallard.client.NodeApi;
+import dev.mallard.app.client.NodeApi;
 import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,13 +1,13 @@
 package dev.mallard.app.cli.governance;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.app.cli.CommandSupport;
-import dev.mallard.bridge.audit.Containment;
-import dev.mallard.family.Deployment;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.model.pause.Part;
-import dev.mallard.family.model.stream.StandingProof;
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.pause.Part;
+import dev.mallard.bridge.family.model.stream.StandingProof;
+import dev.mallard.bridge.flow.audit.Containment;
 import dev.mallard.stake.RsmId;
 import dev.mallard.watch.evidence.DataFolder;
 import java.io.IOException;

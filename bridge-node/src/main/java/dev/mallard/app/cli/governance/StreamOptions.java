@@ -1,11 +1,11 @@
 package dev.mallard.app.cli.governance;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ChainName;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.nio.file.Path;

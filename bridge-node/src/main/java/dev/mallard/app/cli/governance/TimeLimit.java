@@ -1,6 +1,6 @@
 package dev.mallard.app.cli.governance;
 
-import dev.mallard.family.chain.ChainNames;
+import dev.mallard.bridge.family.chain.ChainNames;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;

@@ -1,16 +1,16 @@
 package dev.mallard.app.cli.holder;
 
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.History;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.message.Arrival;
+import dev.mallard.bridge.family.model.message.Lookup;
+import dev.mallard.bridge.family.model.transfer.PayoutStatus;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TimedWait;
-import dev.mallard.family.Chains;
-import dev.mallard.family.Families;
-import dev.mallard.family.History;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.model.message.Arrival;
-import dev.mallard.family.model.message.Lookup;
-import dev.mallard.family.model.transfer.PayoutStatus;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -1,17 +1,17 @@
 package dev.mallard.app.cli.holder;
 
+import dev.mallard.bridge.family.model.message.Arrival;
+import dev.mallard.bridge.family.model.message.Lookup;
+import dev.mallard.bridge.family.model.transfer.PayoutStatus;
 import dev.mallard.chain.Outcome;
-import dev.mallard.family.model.message.Arrival;
-import dev.mallard.family.model.message.Lookup;
-import dev.mallard.family.model.transfer.PayoutStatus;
-import dev.mallard.status.IndexStatus;
-import dev.mallard.status.MessageFacts;
-import dev.mallard.status.MessageFacts.Delay;
-import dev.mallard.status.MessageFacts.Flag;
-import dev.mallard.status.MessageGaps;
-import dev.mallard.status.MessageVerdict;
-import dev.mallard.status.Unknown;
-import dev.mallard.store.index.MessageStage;
+import dev.mallard.node.status.IndexStatus;
+import dev.mallard.node.status.MessageFacts;
+import dev.mallard.node.status.MessageFacts.Delay;
+import dev.mallard.node.status.MessageFacts.Flag;
+import dev.mallard.node.status.MessageGaps;
+import dev.mallard.node.status.MessageVerdict;
+import dev.mallard.node.status.Unknown;
+import dev.mallard.node.store.index.MessageStage;
 import java.util.Optional;
 import java.util.Set;
 

@@ -1,13 +1,13 @@
 package dev.mallard.app.cli.holder;
 
-import dev.mallard.bridge.send.Runner;
-import dev.mallard.bridge.send.TransactionRecord;
-import dev.mallard.family.Chains;
-import dev.mallard.family.Family;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.model.Plan;
-import dev.mallard.family.model.message.Lookup;
-import dev.mallard.family.model.transfer.SentTransfer;
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.Family;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.message.Lookup;
+import dev.mallard.bridge.family.model.transfer.SentTransfer;
+import dev.mallard.bridge.flow.send.Runner;
+import dev.mallard.bridge.flow.send.TransactionRecord;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

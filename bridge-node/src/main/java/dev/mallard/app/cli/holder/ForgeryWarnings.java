@@ -1,10 +1,10 @@
 package dev.mallard.app.cli.holder;
 
-import dev.mallard.bridge.audit.StreamCheck;
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.audit.StreamFault;
+import dev.mallard.bridge.flow.audit.StreamCheck;
 import dev.mallard.chain.MessageId;
-import dev.mallard.family.Chains;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.model.audit.StreamFault;
 import dev.mallard.stake.StreamId;
 import java.io.InterruptedIOException;
 import java.time.Duration;

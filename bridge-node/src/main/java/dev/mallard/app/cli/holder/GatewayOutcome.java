@@ -1,12 +1,12 @@
 package dev.mallard.app.cli.holder;
 
+import dev.mallard.app.client.MessageLifecycle;
+import dev.mallard.app.client.NodeApi;
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Printable;
-import dev.mallard.client.MessageLifecycle;
-import dev.mallard.client.NodeApi;
-import dev.mallard.family.Chains;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.status.MessageStatus;
+import dev.mallard.node.status.MessageStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,14 +1,14 @@
 package dev.mallard.app.cli.holder;
 
+import dev.mallard.app.client.MessageLifecycle;
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.Family;
+import dev.mallard.bridge.family.History;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.message.ClaimState;
+import dev.mallard.bridge.family.model.traits.Capabilities;
 import dev.mallard.chain.MessageId;
-import dev.mallard.client.MessageLifecycle;
-import dev.mallard.family.Chains;
-import dev.mallard.family.Families;
-import dev.mallard.family.Family;
-import dev.mallard.family.History;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.model.message.ClaimState;
-import dev.mallard.family.model.traits.Capabilities;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

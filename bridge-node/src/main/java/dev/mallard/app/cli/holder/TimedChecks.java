@@ -1,7 +1,7 @@
 package dev.mallard.app.cli.holder;
 
+import dev.mallard.bridge.family.chain.ChainNames;
 import dev.mallard.chain.Printable;
-import dev.mallard.family.chain.ChainNames;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.io.InterruptedIOException;

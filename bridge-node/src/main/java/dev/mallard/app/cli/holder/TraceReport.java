@@ -1,21 +1,21 @@
 package dev.mallard.app.cli.holder;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.mallard.bridge.message.MessageTrace;
+import dev.mallard.app.client.MessageLifecycle;
+import dev.mallard.bridge.family.model.message.Arrival;
+import dev.mallard.bridge.family.model.message.ChainLocation;
+import dev.mallard.bridge.flow.message.MessageTrace;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.spi.Notation;
-import dev.mallard.client.MessageLifecycle;
-import dev.mallard.family.model.message.Arrival;
-import dev.mallard.family.model.message.ChainLocation;
+import dev.mallard.node.status.MessageState;
+import dev.mallard.node.status.MessageVerdict;
+import dev.mallard.node.status.Unknown;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
-import dev.mallard.status.MessageState;
-import dev.mallard.status.MessageVerdict;
-import dev.mallard.status.Unknown;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

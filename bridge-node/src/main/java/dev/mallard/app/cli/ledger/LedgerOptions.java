@@ -4,7 +4,7 @@ import dev.mallard.app.cli.ChainName;
 import dev.mallard.chain.etcd.EtcdLedger;
 import dev.mallard.chain.etcd.share.Sharing;
 import dev.mallard.chain.ledger.LedgerDesk;
-import dev.mallard.provider.Ledgers;
+import dev.mallard.node.provider.Ledgers;
 import java.io.IOException;
 import java.net.URI;
 import java.time.InstantSource;

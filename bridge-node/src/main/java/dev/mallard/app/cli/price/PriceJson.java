@@ -1,15 +1,15 @@
 package dev.mallard.app.cli.price;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.mallard.api.json.GovernanceJson;
-import dev.mallard.bridge.price.Coverage;
-import dev.mallard.bridge.price.PriceChange;
-import dev.mallard.bridge.price.StreamPrice;
-import dev.mallard.family.model.Change;
-import dev.mallard.family.model.price.DeliveryTotals;
-import dev.mallard.family.model.price.Price;
-import dev.mallard.family.model.price.PriceRange;
-import dev.mallard.family.model.price.PriceSchedule;
+import dev.mallard.bridge.family.model.Change;
+import dev.mallard.bridge.family.model.price.DeliveryTotals;
+import dev.mallard.bridge.family.model.price.Price;
+import dev.mallard.bridge.family.model.price.PriceRange;
+import dev.mallard.bridge.family.model.price.PriceSchedule;
+import dev.mallard.bridge.flow.price.Coverage;
+import dev.mallard.bridge.flow.price.PriceChange;
+import dev.mallard.bridge.flow.price.StreamPrice;
+import dev.mallard.node.api.json.GovernanceJson;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.math.BigDecimal;

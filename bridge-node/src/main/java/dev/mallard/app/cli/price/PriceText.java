@@ -1,15 +1,15 @@
 package dev.mallard.app.cli.price;
 
-import dev.mallard.bridge.connect.MessagePrice;
-import dev.mallard.bridge.price.Coverage;
-import dev.mallard.bridge.price.PriceChange;
-import dev.mallard.bridge.price.StreamPrice;
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.chain.Currency;
+import dev.mallard.bridge.family.model.price.DeliveryTotals;
+import dev.mallard.bridge.family.model.price.PriceRange;
+import dev.mallard.bridge.family.model.price.PriceSchedule;
+import dev.mallard.bridge.flow.connect.MessagePrice;
+import dev.mallard.bridge.flow.price.Coverage;
+import dev.mallard.bridge.flow.price.PriceChange;
+import dev.mallard.bridge.flow.price.StreamPrice;
 import dev.mallard.config.input.Amounts;
-import dev.mallard.family.Deployment;
-import dev.mallard.family.chain.Currency;
-import dev.mallard.family.model.price.DeliveryTotals;
-import dev.mallard.family.model.price.PriceRange;
-import dev.mallard.family.model.price.PriceSchedule;
 import dev.mallard.text.Plural;
 import dev.mallard.text.TextTable;
 import java.math.BigDecimal;

@@ -1,6 +1,6 @@
 package dev.mallard.app.cli.signing;
 
-import dev.mallard.bridge.send.ExportRequest;
+import dev.mallard.bridge.flow.send.ExportRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

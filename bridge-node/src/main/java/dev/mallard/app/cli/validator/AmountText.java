@@ -1,7 +1,7 @@
 package dev.mallard.app.cli.validator;
 
+import dev.mallard.bridge.family.chain.Currency;
 import dev.mallard.config.input.Amounts;
-import dev.mallard.family.chain.Currency;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;

@@ -1,7 +1,7 @@
 package dev.mallard.app.cli.validator;
 
 import dev.mallard.app.cli.CommandSupport;
-import dev.mallard.family.model.validator.Authorization;
+import dev.mallard.bridge.family.model.validator.Authorization;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.mallard.app.cli.validator;
 
-import dev.mallard.family.chain.Currency;
+import dev.mallard.bridge.family.chain.Currency;
 import java.util.Optional;
 
 /** The token in whose smallest unit a JSON report gives its amounts. */

@@ -1,7 +1,7 @@
 package dev.mallard.app.cli.validator;
 
-import dev.mallard.family.chain.Currency;
-import dev.mallard.family.model.validator.EpochFees;
+import dev.mallard.bridge.family.chain.Currency;
+import dev.mallard.bridge.family.model.validator.EpochFees;
 import dev.mallard.text.TextTable;
 import java.math.BigInteger;
 import java.util.List;

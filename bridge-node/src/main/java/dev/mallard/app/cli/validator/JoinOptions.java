@@ -2,10 +2,10 @@ package dev.mallard.app.cli.validator;
 
 import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.app.cli.Converters;
+import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.validator.BondPlan;
+import dev.mallard.bridge.family.model.validator.EpochOutlook;
 import dev.mallard.config.input.Amounts;
-import dev.mallard.family.model.Plan;
-import dev.mallard.family.model.validator.BondPlan;
-import dev.mallard.family.model.validator.EpochOutlook;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.math.BigDecimal;

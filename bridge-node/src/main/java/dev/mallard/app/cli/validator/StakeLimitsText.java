@@ -1,10 +1,10 @@
 package dev.mallard.app.cli.validator;
 
-import dev.mallard.family.chain.Currency;
-import dev.mallard.family.model.validator.BondPlan;
-import dev.mallard.family.model.validator.EpochOutlook;
-import dev.mallard.family.model.validator.EpochOutlook.Member;
-import dev.mallard.family.model.validator.StakeLimits;
+import dev.mallard.bridge.family.chain.Currency;
+import dev.mallard.bridge.family.model.validator.BondPlan;
+import dev.mallard.bridge.family.model.validator.EpochOutlook;
+import dev.mallard.bridge.family.model.validator.EpochOutlook.Member;
+import dev.mallard.bridge.family.model.validator.StakeLimits;
 import dev.mallard.text.Plural;
 import java.io.IOException;
 import java.math.BigInteger;

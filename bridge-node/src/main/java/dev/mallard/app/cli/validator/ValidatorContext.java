@@ -1,17 +1,17 @@
 package dev.mallard.app.cli.validator;
 
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.Family;
+import dev.mallard.bridge.family.Planner;
+import dev.mallard.bridge.family.RegistryPlanner;
+import dev.mallard.bridge.family.chain.Currency;
+import dev.mallard.bridge.family.model.account.AccountAddress;
+import dev.mallard.bridge.family.model.account.KeyBalance;
+import dev.mallard.bridge.family.model.traits.FamilyTexts.Feature;
+import dev.mallard.bridge.family.model.validator.EpochOutlook;
+import dev.mallard.bridge.family.model.validator.KeyStatus;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.input.Amounts;
-import dev.mallard.family.Deployment;
-import dev.mallard.family.Family;
-import dev.mallard.family.Planner;
-import dev.mallard.family.RegistryPlanner;
-import dev.mallard.family.chain.Currency;
-import dev.mallard.family.model.account.AccountAddress;
-import dev.mallard.family.model.account.KeyBalance;
-import dev.mallard.family.model.traits.FamilyTexts.Feature;
-import dev.mallard.family.model.validator.EpochOutlook;
-import dev.mallard.family.model.validator.KeyStatus;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.stake.BridgeAddress;

@@ -1,7 +1,7 @@
 package dev.mallard.app.cli.validator;
 
-import static dev.mallard.family.chain.ChainNames.chainLabel;
-import static dev.mallard.family.chain.ChainNames.chainTitle;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+import static dev.mallard.bridge.family.chain.ChainNames.chainTitle;
 
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
@@ -10,16 +10,16 @@ import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TransactionOptions;
-import dev.mallard.bridge.node.NodeChain;
+import dev.mallard.bridge.family.ConfiguredChains;
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.Family;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.chain.Currency;
+import dev.mallard.bridge.family.model.traits.FamilyTexts.Feature;
+import dev.mallard.bridge.family.model.validator.Earnings;
+import dev.mallard.bridge.family.model.validator.EpochFees;
+import dev.mallard.bridge.flow.node.NodeChain;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.family.ConfiguredChains;
-import dev.mallard.family.Deployment;
-import dev.mallard.family.Family;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.chain.Currency;
-import dev.mallard.family.model.traits.FamilyTexts.Feature;
-import dev.mallard.family.model.validator.Earnings;
-import dev.mallard.family.model.validator.EpochFees;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;

@@ -2,9 +2,9 @@ package dev.mallard.app.cli.validator;
 
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.mallard.family.model.validator.EpochOutlook;
-import dev.mallard.family.model.validator.EpochOutlook.Member;
-import dev.mallard.family.model.validator.StakeLimits;
+import dev.mallard.bridge.family.model.validator.EpochOutlook;
+import dev.mallard.bridge.family.model.validator.EpochOutlook.Member;
+import dev.mallard.bridge.family.model.validator.StakeLimits;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package dev.mallard.app.cli.validator;
 
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.chain.Currency;
-import dev.mallard.family.model.validator.EpochOutlook;
-import dev.mallard.family.model.validator.EpochOutlook.Member;
-import dev.mallard.family.model.validator.KeyStatus;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.chain.Currency;
+import dev.mallard.bridge.family.model.validator.EpochOutlook;
+import dev.mallard.bridge.family.model.validator.EpochOutlook.Member;
+import dev.mallard.bridge.family.model.validator.KeyStatus;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.text.Percent;
 import dev.mallard.text.TextTable;

@@ -2,9 +2,9 @@ package dev.mallard.app.cli.watch;
 
 import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.CommandSupport;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.chain.internal.QuorumSetting;
 import dev.mallard.config.input.Urls;
-import dev.mallard.family.chain.ChainDescriptor;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.mallard.app.cli.audit;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.family.model.audit.AuditReport;
-import dev.mallard.family.model.guide.Governance;
-import dev.mallard.family.model.guide.StakeCoverage;
-import dev.mallard.family.model.guide.StakeSource;
+import dev.mallard.bridge.family.model.audit.AuditReport;
+import dev.mallard.bridge.family.model.guide.Governance;
+import dev.mallard.bridge.family.model.guide.StakeCoverage;
+import dev.mallard.bridge.family.model.guide.StakeSource;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
 import java.time.Instant;

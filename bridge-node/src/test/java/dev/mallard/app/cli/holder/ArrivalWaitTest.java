@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.Chains;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.contracts.Inbox;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.family.Access;
-import dev.mallard.family.Chains;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

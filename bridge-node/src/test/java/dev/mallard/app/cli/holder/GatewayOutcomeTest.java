@@ -3,12 +3,12 @@ package dev.mallard.app.cli.holder;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.api.json.Json;
 import dev.mallard.app.cli.FakeRpc;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.Chains;
 import dev.mallard.chain.MessageId;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.family.Access;
-import dev.mallard.family.Chains;
+import dev.mallard.node.api.json.Json;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import io.vertx.core.json.JsonObject;

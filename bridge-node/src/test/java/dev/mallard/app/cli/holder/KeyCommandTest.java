@@ -11,7 +11,7 @@ import dev.mallard.app.Mallard;
 import dev.mallard.app.cli.CommandRun;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.Terminal;
-import dev.mallard.evm.client.Wallet;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import io.vertx.core.json.JsonObject;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.cli.HaltReports;
 import dev.mallard.app.cli.holder.StreamWarnings.Checks;
-import dev.mallard.family.model.audit.StreamFault;
-import dev.mallard.family.model.guide.Quote.Warning;
+import dev.mallard.bridge.family.model.audit.StreamFault;
+import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.bench.chains;
 
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.evm.TransactionTemplate;
-import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.demo.monitor.Route;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.process.ChildProcess;

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.bench.chains;
 
+import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.chain.http.HttpEndpoint;
-import dev.mallard.evm.client.ChainClient;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.state.NetworkState;

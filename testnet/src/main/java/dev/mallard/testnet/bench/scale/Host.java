@@ -2,14 +2,14 @@ package dev.mallard.testnet.bench.scale;
 
 import dev.mallard.config.NodeConfig;
 import dev.mallard.node.MallardNode;
+import dev.mallard.node.status.NodeStatus;
+import dev.mallard.node.status.NodeView;
+import dev.mallard.node.store.index.MessageIndex;
+import dev.mallard.node.store.index.MessageStage;
 import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.picsou.internal.net.connection.PeerTraffic;
 import dev.mallard.picsou.internal.replica.destination.DestinationStatus;
 import dev.mallard.stake.StreamId;
-import dev.mallard.status.NodeStatus;
-import dev.mallard.status.NodeView;
-import dev.mallard.store.index.MessageIndex;
-import dev.mallard.store.index.MessageStage;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.bench.soak;
 
-import dev.mallard.store.FamilySize;
+import dev.mallard.node.store.FamilySize;
 import dev.mallard.testnet.demo.monitor.ProcessUsage;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.CommandResult;

@@ -1,9 +1,9 @@
 package dev.mallard.testnet.bench.soak;
 
 import dev.mallard.chain.BundleLimits;
+import dev.mallard.node.store.FamilySize;
 import dev.mallard.picsou.internal.c3b.base.C3bParameters;
 import dev.mallard.picsou.internal.kv.StoreLimits;
-import dev.mallard.store.FamilySize;
 import dev.mallard.testnet.bench.report.Spread;
 import dev.mallard.testnet.demo.report.Scorecard;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.mallard.testnet.campaign.check;
 
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.node.status.HealthCode;
+import dev.mallard.node.status.NodeStatus.Health;
+import dev.mallard.node.status.Overdue;
 import dev.mallard.picsou.internal.replica.BridgeReplica;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
-import dev.mallard.status.HealthCode;
-import dev.mallard.status.NodeStatus.Health;
-import dev.mallard.status.Overdue;
 import dev.mallard.testnet.campaign.chain.ModelChain;
 import dev.mallard.testnet.campaign.check.Verdict.Property;
 import dev.mallard.testnet.campaign.node.CampaignNode;

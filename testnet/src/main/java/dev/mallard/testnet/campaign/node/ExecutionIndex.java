@@ -2,10 +2,10 @@ package dev.mallard.testnet.campaign.node;
 
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.Outcome;
+import dev.mallard.node.store.index.MessageStage;
+import dev.mallard.node.store.index.NoOpIndex;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.index.MessageStage;
-import dev.mallard.store.index.NoOpIndex;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;

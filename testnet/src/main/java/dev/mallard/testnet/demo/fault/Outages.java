@@ -1,6 +1,6 @@
 package dev.mallard.testnet.demo.fault;
 
-import dev.mallard.client.NodeFigures;
+import dev.mallard.app.client.NodeFigures;
 import dev.mallard.testnet.demo.evidence.DemoEvidence.FaultWindow;
 import dev.mallard.testnet.demo.monitor.NodeMonitor;
 import dev.mallard.testnet.demo.report.ProgressView;

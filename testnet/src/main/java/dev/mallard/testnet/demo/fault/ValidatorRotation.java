@@ -1,6 +1,6 @@
 package dev.mallard.testnet.demo.fault;
 
-import dev.mallard.family.model.validator.EpochOutlook;
+import dev.mallard.bridge.family.model.validator.EpochOutlook;
 import dev.mallard.testnet.demo.evidence.ValidatorChange;
 import dev.mallard.testnet.epochs.ChainValidators;
 import dev.mallard.testnet.epochs.EpochChange;

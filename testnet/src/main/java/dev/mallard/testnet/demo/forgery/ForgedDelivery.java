@@ -1,15 +1,15 @@
 package dev.mallard.testnet.demo.forgery;
 
-import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
 
+import dev.mallard.bridge.evm.port.EvmDeployment;
+import dev.mallard.bridge.family.Snapshot;
+import dev.mallard.bridge.family.model.stream.BundleEnd;
+import dev.mallard.bridge.family.model.trust.TrustedSet;
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.InboxCalls;
-import dev.mallard.evm.port.EvmDeployment;
-import dev.mallard.family.Snapshot;
-import dev.mallard.family.model.stream.BundleEnd;
-import dev.mallard.family.model.trust.TrustedSet;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;

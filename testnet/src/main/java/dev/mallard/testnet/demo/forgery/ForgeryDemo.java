@@ -1,15 +1,15 @@
 package dev.mallard.testnet.demo.forgery;
 
-import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
 
+import dev.mallard.bridge.evm.admin.CouncilClient;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.port.EvmDeployment;
+import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.Chains;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.admin.CouncilClient;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.port.EvmDeployment;
-import dev.mallard.family.Access;
-import dev.mallard.family.Chains;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.demo.report.ProgressView;

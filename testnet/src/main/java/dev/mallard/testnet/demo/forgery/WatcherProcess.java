@@ -1,7 +1,7 @@
 package dev.mallard.testnet.demo.forgery;
 
-import dev.mallard.client.NodeApi;
-import dev.mallard.family.model.IoFunction;
+import dev.mallard.app.client.NodeApi;
+import dev.mallard.bridge.family.model.IoFunction;
 import dev.mallard.testnet.localnet.node.JavaCommand;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.FreePorts;

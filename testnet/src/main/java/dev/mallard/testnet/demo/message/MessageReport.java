@@ -1,7 +1,7 @@
 package dev.mallard.testnet.demo.message;
 
-import dev.mallard.api.json.Json;
 import dev.mallard.chain.Outcome;
+import dev.mallard.node.api.json.Json;
 import dev.mallard.testnet.demo.evidence.BundleCounts;
 import dev.mallard.testnet.demo.evidence.Check;
 import dev.mallard.testnet.demo.evidence.DemoTransfer.Phase;

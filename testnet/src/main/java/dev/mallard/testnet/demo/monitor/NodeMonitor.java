@@ -1,6 +1,6 @@
 package dev.mallard.testnet.demo.monitor;
 
-import dev.mallard.client.NodeFigures;
+import dev.mallard.app.client.NodeFigures;
 import dev.mallard.testnet.demo.evidence.BundleCounts;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.state.NetworkState;

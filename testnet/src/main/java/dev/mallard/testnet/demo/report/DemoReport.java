@@ -1,6 +1,6 @@
 package dev.mallard.testnet.demo.report;
 
-import dev.mallard.api.json.Json;
+import dev.mallard.node.api.json.Json;
 import dev.mallard.testnet.demo.evidence.Check;
 import dev.mallard.testnet.demo.evidence.Checks;
 import dev.mallard.testnet.demo.evidence.DemoEvidence;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.demo.token;
 
-import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.bridge.algorand.client.AlgorandChain;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.Asset;
 import dev.mallard.chain.algorand.internal.algod.Holding;

@@ -1,11 +1,11 @@
 package dev.mallard.testnet.demo.token;
 
-import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
 
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.Origin;
-import dev.mallard.evm.client.Wallet;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.demo.workload.ChainUser;

@@ -1,14 +1,14 @@
 package dev.mallard.testnet.demo.workload;
 
-import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
 
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.demo.fault.Victims;
 import dev.mallard.testnet.localnet.state.NetworkPlan;
 import dev.mallard.testnet.localnet.state.NetworkState.Side;

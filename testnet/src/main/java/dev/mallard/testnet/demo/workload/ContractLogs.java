@@ -1,10 +1,10 @@
 package dev.mallard.testnet.demo.workload;
 
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.EventLogs;
 import dev.mallard.chain.Outcome;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.EventLogs;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.demo.evidence.StreamEvidence.DeliveryTransaction;
 import dev.mallard.testnet.demo.evidence.StreamEvidence.Execution;

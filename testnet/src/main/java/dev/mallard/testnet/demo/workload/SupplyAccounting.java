@@ -1,6 +1,6 @@
 package dev.mallard.testnet.demo.workload;
 
-import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
 
 import dev.mallard.testnet.demo.evidence.SupplyEvidence;
 import dev.mallard.testnet.localnet.state.NetworkState.Contracts;

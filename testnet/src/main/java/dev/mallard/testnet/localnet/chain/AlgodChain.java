@@ -1,5 +1,6 @@
 package dev.mallard.testnet.localnet.chain;
 
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
@@ -7,7 +8,6 @@ import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.http.TokenUrl;
 import dev.mallard.config.SecretFile;
-import dev.mallard.evm.client.Wallet;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.RsmId;

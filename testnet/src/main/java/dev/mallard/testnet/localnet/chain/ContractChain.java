@@ -1,7 +1,7 @@
 package dev.mallard.testnet.localnet.chain;
 
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Wallet;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.process.OnStarted;
 import dev.mallard.testnet.localnet.state.NetworkFolder;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.localnet.chain;
 
-import dev.mallard.evm.client.Wallet;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
 import java.util.List;

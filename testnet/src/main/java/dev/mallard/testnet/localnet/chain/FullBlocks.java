@@ -1,6 +1,6 @@
 package dev.mallard.testnet.localnet.chain;
 
-import dev.mallard.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.ChainClient;
 import java.io.IOException;
 import java.math.BigInteger;
 import org.web3j.protocol.core.DefaultBlockParameter;

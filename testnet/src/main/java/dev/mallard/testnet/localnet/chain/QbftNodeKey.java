@@ -1,7 +1,7 @@
 package dev.mallard.testnet.localnet.chain;
 
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.family.model.validator.Authorization;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.family.model.validator.Authorization;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;

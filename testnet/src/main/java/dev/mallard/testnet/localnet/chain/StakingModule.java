@@ -1,7 +1,7 @@
 package dev.mallard.testnet.localnet.chain;
 
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Wallet;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;

@@ -2,8 +2,8 @@ package dev.mallard.testnet.localnet.node;
 
 import dev.mallard.app.cli.ExitHook;
 import dev.mallard.app.cli.node.NodeCommand;
+import dev.mallard.bridge.family.chain.ChainNames;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.family.chain.ChainNames;
 import dev.mallard.node.MallardNode;
 import dev.mallard.node.NodeEnvironment;
 import io.netty.channel.Channel;

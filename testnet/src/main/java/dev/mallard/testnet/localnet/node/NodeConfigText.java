@@ -1,6 +1,6 @@
 package dev.mallard.testnet.localnet.node;
 
-import dev.mallard.setup.NodeFolder;
+import dev.mallard.app.setup.NodeFolder;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.chain.AlgodChain;
 import dev.mallard.testnet.localnet.chain.CometChain;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.localnet.state;
 
+import dev.mallard.bridge.family.chain.ChainListing;
 import dev.mallard.chain.evm.ChainProfile;
-import dev.mallard.family.chain.ChainListing;
 import dev.mallard.stake.RsmId;
 import java.util.ArrayList;
 import java.util.Arrays;

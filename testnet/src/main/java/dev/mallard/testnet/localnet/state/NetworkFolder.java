@@ -1,6 +1,6 @@
 package dev.mallard.testnet.localnet.state;
 
-import dev.mallard.family.chain.PrivateRpcFile;
+import dev.mallard.bridge.family.chain.PrivateRpcFile;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.localnet.state;
 
-import dev.mallard.evm.deploy.Safeguards;
+import dev.mallard.bridge.evm.deploy.Safeguards;
 import dev.mallard.picsou.internal.certify.Protection;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;

@@ -1,10 +1,10 @@
 package dev.mallard.testnet.localnet.state;
 
+import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.ledger.Ledger;
 import dev.mallard.chain.ledger.LedgerDesk;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.provider.Ledgers;
+import dev.mallard.node.provider.Ledgers;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.process.ChildProcess;

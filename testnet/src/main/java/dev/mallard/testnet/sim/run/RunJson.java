@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.run;
 
-import dev.mallard.api.json.Json;
+import dev.mallard.node.api.json.Json;
 import dev.mallard.testnet.sim.spec.Clause;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.sim.time;
 
 import dev.mallard.chain.ChainConnector;
-import dev.mallard.follow.ChainFollower;
+import dev.mallard.node.follow.ChainFollower;
 
 /**
  * Polls a node's chain follower in virtual time: on each new-head notification, and after the

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.world;
 
-import dev.mallard.follow.ChainFollower;
+import dev.mallard.node.follow.ChainFollower;
 import dev.mallard.picsou.internal.c3b.base.C3bParameters;
 import dev.mallard.picsou.internal.deliver.DeliveryLimits;
 import dev.mallard.stake.StakeTable;

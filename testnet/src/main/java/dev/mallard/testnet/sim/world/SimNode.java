@@ -1,9 +1,9 @@
 package dev.mallard.testnet.sim.world;
 
 import dev.mallard.chain.ChainConnector;
-import dev.mallard.follow.ChainFollower;
-import dev.mallard.follow.ChainListener;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.node.follow.ChainFollower;
+import dev.mallard.node.follow.ChainListener;
 import dev.mallard.picsou.internal.journal.CommitQueue;
 import dev.mallard.picsou.internal.journal.StoreIdentity;
 import dev.mallard.picsou.internal.kv.StoreException;

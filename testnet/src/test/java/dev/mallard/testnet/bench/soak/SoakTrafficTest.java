@@ -2,8 +2,8 @@ package dev.mallard.testnet.bench.soak;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Wallet;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import java.io.IOException;

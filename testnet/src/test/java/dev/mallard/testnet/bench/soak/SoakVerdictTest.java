@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.store.FamilySize;
+import dev.mallard.node.store.FamilySize;
 import dev.mallard.testnet.bench.report.Spread;
 import dev.mallard.testnet.demo.report.Scorecard;
 import java.util.ArrayList;

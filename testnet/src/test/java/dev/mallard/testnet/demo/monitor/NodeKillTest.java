@@ -5,7 +5,7 @@ import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.client.NodeFigures;
+import dev.mallard.app.client.NodeFigures;
 import dev.mallard.fixture.Seeds;
 import dev.mallard.picsou.internal.journal.StoreIdentity;
 import dev.mallard.stake.BridgeAddress;

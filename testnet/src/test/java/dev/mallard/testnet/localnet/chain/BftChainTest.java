@@ -4,8 +4,8 @@ import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Wallet;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.process.Checkout;
 import dev.mallard.testnet.localnet.process.ChildProcess;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.evm.client.Wallet;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.testnet.localnet.process.Checkout;
 import dev.mallard.testnet.localnet.state.ChainFamily;
 import dev.mallard.testnet.localnet.state.NetworkPlan;

@@ -5,9 +5,9 @@ import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.evm.EvmNode;
-import dev.mallard.evm.client.ChainClient;
 import dev.mallard.testnet.demo.workload.TokenBridgeClient;
 import dev.mallard.testnet.localnet.BftNetworkTest;
 import dev.mallard.testnet.localnet.LocalNetwork;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.node.store.BridgeStore;
 import dev.mallard.picsou.internal.journal.JournalColumns;
 import dev.mallard.picsou.internal.kv.Family;
 import dev.mallard.picsou.internal.kv.RecordBatch;
@@ -13,7 +14,6 @@ import dev.mallard.picsou.internal.kv.StoreDatabase;
 import dev.mallard.picsou.internal.kv.StoreDatabase.Mode;
 import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.picsou.internal.kv.StoreLimits;
-import dev.mallard.store.BridgeStore;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;

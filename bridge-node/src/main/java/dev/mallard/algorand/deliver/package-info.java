@@ -1,5 +1,0 @@
-/** Delivers messages to Algorand from a user's account. */
-@NullMarked
-package dev.mallard.algorand.deliver;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,249 @@
+package dev.mallard.app.setup;
+
+import dev.mallard.chain.Mistake;
+import dev.mallard.chain.TextFile;
+import dev.mallard.config.SecretFile;
+import dev.mallard.config.TomlText;
+import dev.mallard.config.input.UserPaths;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.tuweni.toml.TomlArray;
+import org.apache.tuweni.toml.TomlParseResult;
+import org.apache.tuweni.toml.TomlPosition;
+import org.apache.tuweni.toml.TomlTable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries chosen settings from a newly generated configuration into an existing {@code node.toml},
+ * and keeps all its other lines. It works in memory until {@link #save}. Its messages quote no
+ * values, because URLs may hold secrets.
+ */
+public final class ConfigUpdate {
+  /** The keys of a chain's table that identify a deployment. */
+  private static final List<String> DEPLOYMENT_KEYS =
+      List.of(
+          "id",
+          "genesis-hash",
+          "outbox",
+          "inbox",
+          "registry",
+          "bridge",
+          "outbox-app",
+          "inbox-app",
+          "registry-app");
+
+  private final Path file;
+  private final String original;
+  private final TomlTable wanted;
+  private final List<String> changes = new ArrayList<>();
+  private String text;
+
+  /** Reads the file, and fails unless it names all deployments that the generated text names. */
+  public ConfigUpdate(Path file, String generated) throws IOException {
+    this.file = file;
+    this.original = TextFile.read(file);
+    this.text = original;
+    this.wanted = parse(generated);
+    TomlTable present = parse(text);
+    requireSameDeployment("chain", table(present, "chain"), table(wanted, "chain"));
+    for (TomlTable remote : remotes(wanted)) {
+      requireSameDeployment("remote", remote(present, remote.getLong("id", () -> 0)), remote);
+    }
+  }
+
+  /** Returns the updated text. */
+  public String text() {
+    return text;
+  }
+
+  /** Writes the changes, if there are any. Fails if the file was edited since it was read. */
+  public void save() throws IOException {
+    if (!TextFile.read(file).equals(original)) {
+      throw new IOException(file + " has changed meanwhile: repeat the command");
+    }
+    if (!changes.isEmpty()) {
+      SecretFile.replace(file, text);
+    }
+  }
+
+  /** Describes each change, as in "net.endpoint from --endpoint". */
+  public List<String> changes() {
+    return List.copyOf(changes);
+  }
+
+  /**
+   * Adopts the endpoint. The listening port follows it, unless the two ports differed already, as
+   * behind NAT.
+   */
+  public void adoptEndpoint() throws IOException {
+    TomlTable net = table(parse(text), "net");
+    if (String.valueOf(net.get("endpoint")).endsWith(":" + net.get("port"))) {
+      adopt("--endpoint", "net", "port");
+    }
+    adopt("--endpoint", "net", "endpoint");
+  }
+
+  /** Adopts the data folder, unless that would abandon the node's record of what it has signed. */
+  public void adoptDataFolder() throws IOException {
+    String key = "data-folder";
+    Path base = Objects.requireNonNull(file.toAbsolutePath().getParent());
+    if (!(parse(text).get(key) instanceof String configured)) {
+      throw manualEdit("--data", key);
+    }
+    Path present;
+    try {
+      present = UserPaths.resolve(base, configured).normalize();
+    } catch (IllegalArgumentException invalid) {
+      throw new IOException(file + ": " + key + ": " + invalid.getMessage(), invalid);
+    }
+    if (present.equals(base.resolve(String.valueOf(wanted.get(key))).normalize())) {
+      return;
+    }
+    if (!Files.notExists(present)) {
+      throw new IOException(
+          "--data: "
+              + file
+              + " names the data folder "
+              + present
+              + ", which records what this validator has signed: stop the node and move that folder first, or omit --data");
+    }
+    set("--data", "", key, root -> root);
+  }
+
+  /** Adopts one key of a section, on behalf of a command-line option. */
+  public void adopt(String option, String section, String key) throws IOException {
+    set(option, section + ".", key, root -> table(root, section));
+  }
+
+  /** Like {@link #adopt}, but adds the section if the file lacks it. */
+  public void adoptOptional(String option, String section, String key) throws IOException {
+    if (parse(text).contains(section)) {
+      adopt(option, section, key);
+      return;
+    }
+    Object value = Objects.requireNonNull(table(wanted, section).get(key));
+    text += "\n[" + section + "]\n" + key + " = " + format(value) + "\n";
+    changes.add(section + "." + key + " from " + option);
+  }
+
+  /** Adopts a remote chain's RPC URL. */
+  public void adoptRemoteRpc(RsmId chain) throws IOException {
+    set("--remote-rpc", "remote.", "rpc-urls", root -> remote(root, chain.value()));
+  }
+
+  @FunctionalInterface
+  private interface Section {
+    TomlTable in(TomlTable root) throws IOException;
+  }
+
+  private void set(String option, String prefix, String key, Section section) throws IOException {
+    Object value = Objects.requireNonNull(section.in(wanted).get(key));
+    TomlTable before = section.in(parse(text));
+    List<Object> present = items(before.get(key));
+    if (present.containsAll(items(value))) {
+      return;
+    }
+    // A missing key is inserted before another key of its table.
+    TomlPosition position =
+        before.inputPositionOf(
+            List.of(
+                before.contains(key)
+                    ? key
+                    : before.keySet().stream().sorted().findFirst().orElse(key)));
+    if (position == null || present.size() > 1) {
+      throw manualEdit(option, prefix + key);
+    }
+    List<String> lines = new ArrayList<>(text.lines().toList());
+    if (before.contains(key)) {
+      lines.remove(position.line() - 1);
+    }
+    lines.add(position.line() - 1, key + " = " + format(value));
+    String edited = String.join("\n", lines) + "\n";
+    // A line edit goes wrong on dotted keys, inline tables and values that span lines.
+    Optional<TomlParseResult> after =
+        TomlText.parse(edited, new ArrayList<>(), TomlText::redactQuotes);
+    if (after.isEmpty() || !items(section.in(after.get()).get(key)).equals(items(value))) {
+      throw manualEdit(option, prefix + key);
+    }
+    text = edited;
+    changes.add(prefix + key + " from " + option);
+  }
+
+  private IOException manualEdit(String option, String key) {
+    return new IOException(
+        option + " differs from " + key + " in " + file + ": edit that key, or omit the option");
+  }
+
+  private static String format(Object value) {
+    return switch (value) {
+      case TomlArray single -> "[" + format(single.get(0)) + "]";
+      case String string -> TomlText.quoted(string);
+      default -> value.toString();
+    };
+  }
+
+  private void requireSameDeployment(String section, TomlTable present, TomlTable generated)
+      throws IOException {
+    for (String key : DEPLOYMENT_KEYS) {
+      if (present.contains(key)
+          && generated.contains(key)
+          && !String.valueOf(present.get(key))
+              .equalsIgnoreCase(String.valueOf(generated.get(key)))) {
+        throw new IOException(
+            "--"
+                + section
+                + " describes another deployment than "
+                + section
+                + "."
+                + key
+                + " in "
+                + file
+                + ": correct the option, or set up a new node with another --dir");
+      }
+    }
+  }
+
+  private TomlTable remote(TomlTable root, long id) throws IOException {
+    return remotes(root).stream()
+        .filter(remote -> Objects.equals(remote.get("id"), id))
+        .findFirst()
+        .orElseThrow(() ->
+            new IOException(
+                "--remote: "
+                    + file
+                    + " has no [[remote]] for chain "
+                    + id
+                    + ": add the section that `mallard init` prints for the same chains"));
+  }
+
+  private static List<TomlTable> remotes(TomlTable root) {
+    return items(root.get("remote")).stream()
+        .filter(TomlTable.class::isInstance)
+        .map(TomlTable.class::cast)
+        .toList();
+  }
+
+  private static List<Object> items(@Nullable Object value) {
+    return switch (value) {
+      case null -> List.of();
+      case TomlArray array -> array.toList();
+      default -> List.of(value);
+    };
+  }
+
+  private TomlTable table(TomlTable root, String name) throws IOException {
+    return root.get(name) instanceof TomlTable table ? table : parse("");
+  }
+
+  private TomlTable parse(String toml) throws IOException {
+    List<Mistake> errors = new ArrayList<>();
+    return TomlText.parse(toml, errors, TomlText::redactQuotes)
+        .orElseThrow(() -> new IOException(file + ": " + errors.getFirst()));
+  }
+}

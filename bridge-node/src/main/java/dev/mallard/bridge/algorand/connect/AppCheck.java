@@ -1,0 +1,60 @@
+package dev.mallard.bridge.algorand.connect;
+
+import dev.mallard.bridge.algorand.client.AlgorandChain;
+import dev.mallard.bridge.family.model.Finding;
+import dev.mallard.bridge.family.model.Finding.Code;
+import dev.mallard.bridge.family.model.Severity;
+import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.app.BridgeReader;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Checks the applications of a deployment. */
+public final class AppCheck {
+  private AppCheck() {}
+
+  /** {@link AlgorandChain#connect} has already verified the network and the programs. */
+  public static List<Finding> run(AlgorandChain chain) throws IOException {
+    String part = "contracts of chain " + chain.id();
+    String title = "contracts of " + chain.file().label();
+    if (chain.reader().registryState().isEmpty()) {
+      return List.of(
+          new Finding(
+              Code.DEPLOYMENT_UNFINISHED,
+              Severity.ERROR,
+              part,
+              "the deployment is unfinished",
+              "repeat `mallard deploy`",
+              title));
+    }
+    BridgeApps apps = chain.apps();
+    BridgeReader.Globals globals = chain.reader().globals();
+    List<Finding> findings = new ArrayList<>();
+    findings.add(
+        new Finding(
+            Code.DEPLOYMENT,
+            Severity.OK,
+            part,
+            ("Outbox " + apps.outbox().id() + ", Inbox " + apps.inbox().id())
+                + (" and StakeRegistry "
+                    + apps.registry().id()
+                    + " have programs that this release serves;")
+                + (" their administrator is " + globals.admin()),
+            ""));
+    String remedy =
+        "deploy a successor bridge, and move to it as docs/operate/ALGORAND.md describes";
+    AlgorandChain.oldContracts(globals)
+        .ifPresent(old -> findings.addAll(Finding.weaknesses(part, old, remedy)));
+    for (String shortened : ShortenedDelays.describe(globals.settings())) {
+      findings.add(
+          new Finding(
+              Code.SHORTENED_DELAY,
+              Severity.WARNING,
+              part,
+              shortened,
+              "do not bridge assets of value"));
+    }
+    return findings.stream().map(finding -> finding.titled(title)).toList();
+  }
+}

@@ -1,0 +1,98 @@
+package dev.mallard.bridge.algorand.port;
+
+import dev.mallard.bridge.algorand.client.AlgorandTexts;
+import dev.mallard.bridge.algorand.client.AlgorandWallet;
+import dev.mallard.bridge.algorand.connect.Admission;
+import dev.mallard.bridge.algorand.pause.AlgorandPauseSwitch;
+import dev.mallard.bridge.algorand.role.AlgorandRoles;
+import dev.mallard.bridge.algorand.validator.AlgorandMembership;
+import dev.mallard.bridge.family.InboxPlanner;
+import dev.mallard.bridge.family.OutboxPlanner;
+import dev.mallard.bridge.family.Planner;
+import dev.mallard.bridge.family.RegistryPlanner;
+import dev.mallard.bridge.family.TokenPlanner;
+import dev.mallard.bridge.family.model.Change;
+import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.account.AccountAddress;
+import dev.mallard.bridge.family.model.connect.Candidates;
+import dev.mallard.bridge.family.model.pause.Part;
+import dev.mallard.bridge.family.model.role.Role;
+import dev.mallard.bridge.family.model.validator.Authorization;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Plans the transactions of one wallet on an Algorand network. */
+public record AlgorandPlanner(AlgorandDeployment deployment, AlgorandWallet wallet)
+    implements Planner {
+  @Override
+  public Plan.Payer payer() {
+    return wallet.plan(deployment.id().toString(), List.of()).payer();
+  }
+
+  @Override
+  public String account() {
+    return wallet.isReadOnly() ? "none" : wallet.address().toString();
+  }
+
+  @Override
+  public boolean isAdmin() throws IOException {
+    return deployment.chain().reader().globals().admin().equals(wallet.address());
+  }
+
+  @Override
+  public OutboxPlanner outbox() {
+    return new AlgorandOutboxPlanner(deployment, wallet);
+  }
+
+  @Override
+  public InboxPlanner inbox() {
+    return new AlgorandInboxPlanner(deployment, wallet);
+  }
+
+  @Override
+  public RegistryPlanner registry(BridgeAddress key, Optional<Authorization> authorization)
+      throws IOException {
+    if (authorization.isPresent()) {
+      throw new IOException(AlgorandTexts.NO_AUTHORIZATIONS);
+    }
+    return new AlgorandMembership(deployment.chain(), wallet, key);
+  }
+
+  @Override
+  public Plan beginFirstEpoch(Candidates reviewed) throws IOException {
+    return new Admission(deployment.chain()).plan(wallet, reviewed);
+  }
+
+  @Override
+  public TokenPlanner tokenBridge() {
+    return new AlgorandTokenPlanner(deployment, wallet);
+  }
+
+  @Override
+  public List<Change> assign(Role role, AccountAddress account, Set<Part> contracts)
+      throws IOException {
+    return List.of(new AlgorandRoles(deployment.chain()).assign(wallet, role, account));
+  }
+
+  @Override
+  public Plan handOver() throws IOException {
+    throw new IOException(deployment.label() + " has no council");
+  }
+
+  @Override
+  public boolean isRekeyedAway() throws IOException {
+    return !wallet.isReadOnly()
+        && wallet.signingObstacle(wallet.algod().account(wallet.address())).isPresent();
+  }
+
+  @Override
+  public Plan setPaused(Part part, BigInteger remote, boolean pauses) throws IOException {
+    return new AlgorandPauseSwitch(deployment.chain(), new RsmId(remote.longValueExact()))
+        .plan(wallet, pauses);
+  }
+}

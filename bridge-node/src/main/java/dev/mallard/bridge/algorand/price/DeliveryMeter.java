@@ -1,0 +1,133 @@
+package dev.mallard.bridge.algorand.price;
+
+import dev.mallard.bridge.algorand.client.AlgorandChain;
+import dev.mallard.bridge.family.model.price.DeliveryCosts;
+import dev.mallard.bridge.family.model.price.DeliveryTotals;
+import dev.mallard.bridge.family.model.price.FeeShare;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.app.AppEvent;
+import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Adds up the deliveries of one stream from blocks that it gets newest first. A delivery is one
+ * accepted certificate with the calls that settled its entries, which may be in later blocks.
+ */
+public final class DeliveryMeter {
+  /** Algod has no index of logs, and keeps this many blocks unless it is archival. */
+  private static final long BLOCKS_MAX = 1_000;
+
+  private final RsmId source;
+  private final BigInteger gasPrice;
+  private final int deliveriesMax;
+  private final List<DeliveryTotals> deliveries = new ArrayList<>();
+
+  /** The settled entries whose certificate has not been seen yet, by index. */
+  private final NavigableMap<Long, DeliveryTotals> settled = new TreeMap<>();
+
+  public DeliveryMeter(RsmId source, BigInteger gasPrice, int deliveriesMax) {
+    this.source = source;
+    this.gasPrice = gasPrice;
+    this.deliveriesMax = deliveriesMax;
+  }
+
+  boolean isFull() {
+    return deliveries.size() >= deliveriesMax;
+  }
+
+  /** Adds a block's calls. A sender's filler calls are divided evenly among its other calls. */
+  void addOlderBlock(List<InboxCall> calls) {
+    Map<Address, Long> fillerGas = new HashMap<>();
+    Map<Address, Long> working = new HashMap<>();
+    for (InboxCall call : calls) {
+      if (call.events().isEmpty()) {
+        fillerGas.merge(call.sender(), call.gas(), Long::sum);
+      } else {
+        working.merge(call.sender(), 1L, Long::sum);
+      }
+    }
+    for (InboxCall call : calls.reversed()) {
+      add(
+          call,
+          call.gas()
+              + Math.ceilDiv(
+                  fillerGas.getOrDefault(call.sender(), 0L),
+                  working.getOrDefault(call.sender(), 1L)));
+    }
+  }
+
+  DeliveryCosts totals() {
+    return new DeliveryCosts(sum(true), sum(false), gasPrice, FeeShare.MOST);
+  }
+
+  /** The call that accepts a new validator set may also settle it. Its gas counts only once. */
+  private void add(InboxCall call, long gas) {
+    long uncounted = gas;
+    for (AppEvent event : call.events()) {
+      if (event instanceof AppEvent.Settled entry && entry.source().equals(source)) {
+        settled.put(entry.index(), call.entry().plus(cost(0, uncounted)));
+        uncounted = 0;
+      }
+    }
+    for (AppEvent event : call.events()) {
+      if (event instanceof AppEvent.Accepted bundle && bundle.source().equals(source)) {
+        Map<Long, DeliveryTotals> entries = settled.subMap(bundle.firstIndex(), bundle.count() + 1);
+        if (!entries.isEmpty() && !isFull()) {
+          deliveries.add(DeliveryTotals.sum(entries.values()).plus(cost(1, uncounted)));
+        }
+        entries.clear();
+      }
+    }
+  }
+
+  private DeliveryTotals cost(int certificates, long gas) {
+    return new DeliveryTotals(
+        certificates, gas, gasPrice.multiply(BigInteger.valueOf(gas)), 0, BigInteger.ZERO, 0, 0);
+  }
+
+  private DeliveryTotals sum(boolean hasMessages) {
+    return DeliveryTotals.sum(
+        deliveries.stream().filter(one -> (one.messages() > 0) == hasMessages).toList());
+  }
+
+  /** Measures the deliveries of a validator set within the newest {@code blocks}. */
+  public DeliveryCosts measure(AlgorandChain chain, Optional<NamedTable> set, long blocks)
+      throws IOException {
+    Set<Address> validators = accountsOf(set);
+    long last = chain.algod().status().lastRound();
+    long first = Math.max(chain.file().deploymentBlock(), last - Math.min(blocks, BLOCKS_MAX) + 1);
+    for (long round = last; round >= first && !isFull(); round--) {
+      try {
+        addOlderBlock(InboxCall.in(chain.algod().block(round), chain.apps(), validators));
+      } catch (AlgodException.NotFound pruned) {
+        break;
+      } catch (IllegalArgumentException malformed) {
+        throw new IOException(
+            "round " + round + " of " + chain.file().label() + " has a malformed call", malformed);
+      }
+    }
+    return totals();
+  }
+
+  /** Other accounts could distort the result with needlessly expensive deliveries. */
+  private static Set<Address> accountsOf(Optional<NamedTable> set) {
+    return set.map(NamedTable::table).stream()
+        .flatMap(table -> IntStream.range(0, table.size()).mapToObj(table::keyOf))
+        .map(BridgeKeyAccount::address)
+        .collect(Collectors.toSet());
+  }
+}

@@ -1,0 +1,106 @@
+package dev.mallard.bridge.evm.audit;
+
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
+
+import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.code.DeployedCode;
+import dev.mallard.bridge.evm.gateway.GatewayContract;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.QbftContractStake;
+import dev.mallard.contracts.QbftHeaderStake;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.web3j.abi.FunctionEncoder;
+import org.web3j.abi.datatypes.Address;
+import org.web3j.abi.datatypes.DynamicBytes;
+import org.web3j.abi.datatypes.Event;
+import org.web3j.protocol.core.methods.response.Log;
+
+/**
+ * Recovers the arguments with which a contract was created. Most remain in its code or storage. The
+ * first guardian and the first QBFT headers do not, and come from the creation transaction.
+ */
+public final class ConstructorArguments {
+  private ConstructorArguments() {}
+
+  /**
+   * Returns the ABI-encoded arguments, in hex without a prefix.
+   *
+   * @throws IOException if they are only in a transaction that the RPC does not return
+   */
+  public static String read(DeployedChain chain, BridgeAddress address, DeployedCode code)
+      throws IOException {
+    QbftContractStake adapter = chain.chain().load(QbftContractStake::load, address.toHex());
+    return switch (code.contract().name()) {
+      case "BridgedToken", "CosmosStaking", "ValidatorAccount" -> "";
+      case "Outbox", "Inbox", "TokenBridge" ->
+          fromTransaction(chain, address, code, Outbox.GUARDIANCHANGED_EVENT);
+      case "QbftHeaderStake" ->
+          fromTransaction(chain, address, code, QbftHeaderStake.LISTRECORDED_EVENT);
+      case "StakeRegistry" ->
+          code.encode(
+              "outbox",
+              "stakeModule",
+              "bondMin",
+              "validatorsMax",
+              "epochSecondsMin",
+              "epochSecondsMax",
+              "tableSeconds",
+              "evidenceSeconds");
+      case "Council" -> code.encode("registry");
+      case "Gateway" -> code.encode("outbox", "admin");
+      case "GatewayInstaller" -> ofInstaller(chain);
+      case "Migrator" -> code.encode("OLD_BRIDGE", "NEW_BRIDGE");
+      case "SonicStake" -> encode(callView(adapter.registry()));
+      case "QbftContractStake" ->
+          encode(callView(adapter.registry())) + encode(callView(adapter.validatorContract()));
+      default ->
+          throw new IllegalArgumentException(
+              code.contract().name() + " is not part of a deployment");
+    };
+  }
+
+  private static String encode(String address) {
+    return FunctionEncoder.encodeConstructor(List.of(new Address(address)));
+  }
+
+  private static String ofInstaller(DeployedChain chain) throws IOException {
+    return FunctionEncoder.encodeConstructor(
+        List.of(new DynamicBytes(GatewayContract.open(chain).creationCode())));
+  }
+
+  /** Finds the transaction through an event that the constructor emits. */
+  private static String fromTransaction(
+      DeployedChain chain, BridgeAddress address, DeployedCode code, Event event)
+      throws IOException {
+    Optional<Log> first =
+        chain
+            .chain()
+            .events(address.toHex(), event, List.of())
+            .since(chain.file().deploymentBlock())
+            .oldest();
+    String creation = "0x" + code.contract().creation();
+    if (first.isPresent()) {
+      Log log = first.get();
+      Optional<String> input =
+          chain
+              .chain()
+              .blocks()
+              .transaction(
+                  Hash32.fromHex(log.getTransactionHash()),
+                  Hash32.fromHex(log.getBlockHash()),
+                  log.getTransactionIndex().longValueExact())
+              .map(sent -> sent.call().data())
+              .filter(data -> data.startsWith(creation));
+      if (input.isPresent()) {
+        return input.get().substring(creation.length());
+      }
+    }
+    throw new IOException(
+        chain.rpcLabel()
+            + " has no transaction that created it from the release's code: use an RPC that keeps all blocks and logs, and check deployment-block");
+  }
+}

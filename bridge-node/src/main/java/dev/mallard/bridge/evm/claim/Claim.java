@@ -1,0 +1,126 @@
+package dev.mallard.bridge.evm.claim;
+
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.bridge.evm.client.ContractState;
+import dev.mallard.bridge.evm.client.EntryProof;
+import dev.mallard.bridge.evm.client.SentSearch;
+import dev.mallard.bridge.evm.client.SentSearch.Sent;
+import dev.mallard.bridge.evm.client.WritableChain;
+import dev.mallard.bridge.family.model.Step;
+import dev.mallard.bridge.family.model.claim.ClaimText;
+import dev.mallard.bridge.family.model.claim.Claimable;
+import dev.mallard.bridge.family.model.claim.TransferEntry;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import org.web3j.protocol.core.methods.response.TransactionReceipt;
+
+/**
+ * Settles one open claim for a cancelled payout, by proving that this chain's Outbox sent the entry
+ * that the claim refers to ([DLV-6]). An instance is used once.
+ */
+final class Claim {
+  /**
+   * The gas estimate for settling a claim. A call that refunds a transfer must have {@code
+   * Inbox.RETRY_GAS} available, although it normally spends far less.
+   */
+  private static final long GAS = 2_300_000;
+
+  private final WritableChain deployment;
+  private final BigInteger remote;
+  private final byte[] cause;
+  private final Sent sent;
+  private final boolean isForRefund;
+  private List<String> nextSteps = List.of();
+
+  /**
+   * Prepares the settlement of a claim on the chain of the given deployment.
+   *
+   * @param cause the hash of the entry that caused the cancelled payout
+   * @param sent the entry of this chain's Outbox that the claim refers to
+   * @param isForRefund whether the cancelled payout was this chain's refund of the transfer {@code
+   *     sent}, rather than a payout on the remote chain
+   */
+  Claim(WritableChain deployment, byte[] cause, Sent sent, boolean isForRefund) {
+    this.deployment = deployment;
+    this.remote = BigInteger.valueOf(sent.stream().destination().value());
+    this.cause = cause.clone();
+    this.sent = sent;
+    this.isForRefund = isForRefund;
+  }
+
+  Claimable toClaimable() throws IOException {
+    if (deployment.wallet().isReadOnly()) {
+      return Claimable.Blocked.byKey(sent.id(), deployment.file().label());
+    }
+
+    String name = "The claim for " + sent.id() + " on " + deployment.file().label();
+    if (ContractState.recoveryOf(deployment.inbox(), remote).isUnwinding()
+        || callView(deployment.inbox().isVoid(remote, cause))) {
+      return new Claimable.Blocked(
+          name
+              + " is blocked: the Inbox was rewound, and its cancellation must be delivered"
+              + " again.");
+    }
+    Step.Task settle = this::settle;
+    Step settling =
+        new Step(description(), GAS, this::isClosed, settle.unlessPreempted(this::isClosed));
+    List<Step> steps = List.of(new EntryProof(deployment, sent).step(), settling);
+    return new Claimable.Due(deployment.plan(steps), () -> nextSteps);
+  }
+
+  private String description() {
+    if (isForRefund) {
+      return "ask " + chainLabel(remote) + " to confirm the cancelled refund of " + sent.id();
+    }
+    if (!sent.entry().has(OutboxEntry.SYSTEM)
+        && TransferEntry.in(sent.logged(), deployment.file().bridge()).isEmpty()) {
+      return "tell the sender of " + sent.id() + " that it failed on " + chainLabel(remote);
+    }
+    return sent.entry().has(OutboxEntry.SYSTEM)
+        ? ClaimText.resend(sent.id())
+        : ClaimText.refund(sent.id());
+  }
+
+  private boolean isClosed() throws IOException {
+    return Hash32.of(callView(deployment.outbox().claims(remote, cause))).equals(Hash32.ZERO);
+  }
+
+  private void settle() throws IOException {
+    var call = deployment.inbox().claim(remote, cause, sent.forInbox(), accBefore().toBytes());
+    nextSteps = nextSteps(deployment.wallet().send(deployment.inbox(), BigInteger.ZERO, call));
+  }
+
+  private Hash32 accBefore() throws IOException {
+    long before = sent.entry().index() - 1;
+    return before == 0 ? Hash32.ZERO : new SentSearch(deployment, remote).require(before).acc();
+  }
+
+  /** Says whether a transaction has paid or delayed the refund of a transfer. */
+  static List<String> describeRefund(MessageId id, TransactionReceipt receipt) {
+    List<String> lines = new ArrayList<>();
+    TokenBridge.getTransferRefundedEvents(receipt)
+        .forEach(refund -> lines.add(ClaimText.refunded(id, refund.refundTo)));
+    TokenBridge.getTransferDelayedEvents(receipt)
+        .forEach(_ -> lines.add(ClaimText.refundWaits(id)));
+    return lines;
+  }
+
+  private List<String> nextSteps(TransactionReceipt receipt) {
+    List<String> lines = new ArrayList<>(describeRefund(sent.id(), receipt));
+    RsmId other = sent.stream().destination();
+    for (Sent followUp : SentSearch.in(receipt.getLogs(), deployment.file(), remote)) {
+      lines.add(ClaimText.deliverNext(followUp.id()));
+      lines.add(isForRefund ? ClaimText.thenClaim(other) : ClaimText.thenRefund(other));
+    }
+    return lines;
+  }
+}

@@ -1,0 +1,231 @@
+package dev.mallard.bridge.evm.port;
+
+import static dev.mallard.bridge.evm.client.ContractViews.callAddressView;
+
+import dev.mallard.bridge.evm.admin.EvmPauseSwitch;
+import dev.mallard.bridge.evm.audit.EvmSnapshot;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.ChainTime;
+import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.client.OpenedChain;
+import dev.mallard.bridge.evm.client.PinnedChain;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.client.WritableChain;
+import dev.mallard.bridge.evm.deploy.ChainPreflight;
+import dev.mallard.bridge.evm.deploy.DeploymentCheck;
+import dev.mallard.bridge.evm.node.PolledChain;
+import dev.mallard.bridge.evm.runbook.FactsReader;
+import dev.mallard.bridge.evm.transfer.EvmTransferTerms;
+import dev.mallard.bridge.evm.transfer.TokenList;
+import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.History;
+import dev.mallard.bridge.family.InboxPort;
+import dev.mallard.bridge.family.OutboxPort;
+import dev.mallard.bridge.family.RegistryPort;
+import dev.mallard.bridge.family.Snapshot;
+import dev.mallard.bridge.family.TokenBridgePort;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.Finding;
+import dev.mallard.bridge.family.model.Refusal;
+import dev.mallard.bridge.family.model.connect.Administrator;
+import dev.mallard.bridge.family.model.guide.Governance;
+import dev.mallard.bridge.family.model.pause.Part;
+import dev.mallard.bridge.family.model.pause.Pause;
+import dev.mallard.bridge.family.model.recover.RecoveryFacts;
+import dev.mallard.bridge.family.model.stream.StandingProof;
+import dev.mallard.chain.spi.Notation;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The bridge's contracts on an opened EVM chain. */
+public final class EvmDeployment implements OpenedChain {
+  private final DeployedChain chain;
+  private final EvmTransferTerms terms;
+  private final TokenList tokens;
+  private final PolledChain polled;
+  private final Map<BridgeAddress, Wallet> wallets = new HashMap<>();
+
+  public EvmDeployment(DeployedChain chain) {
+    this(chain, Access.COMMAND);
+  }
+
+  private EvmDeployment(DeployedChain chain, Access access) {
+    this.chain = chain;
+    this.terms = new EvmTransferTerms(chain, new EvmInbox(chain), access);
+    this.polled = new PolledChain(chain);
+    this.tokens = new TokenList(chain);
+  }
+
+  /** Opens a chain with the client that suits the access. */
+  public static EvmDeployment open(ChainFile file, Access access) throws IOException {
+    ChainClient client =
+        switch (access) {
+          case COMMAND -> ChainClient.connect(file);
+          case THIRD_PARTIES -> ChainClient.openForThirdParties(file.id().value(), file.rpc());
+        };
+    return new EvmDeployment(new DeployedChain(file, client), access);
+  }
+
+  /**
+   * Returns a command's deployment for an EVM chain file, for features that only EVM chains have.
+   */
+  public static EvmDeployment in(Chains chains, ChainFile file) throws IOException {
+    return (EvmDeployment) chains.open(file);
+  }
+
+  /** Like {@link #in}, for a caller that reports a wrong chain id as a finding. */
+  public static EvmDeployment uncheckedIn(Chains chains, ChainFile file) throws IOException {
+    return (EvmDeployment) chains.openUnchecked(file);
+  }
+
+  @Override
+  public DeployedChain chain() {
+    return chain;
+  }
+
+  @Override
+  public ChainFile file() {
+    return chain.file();
+  }
+
+  @Override
+  public OutboxPort outbox() {
+    return new EvmOutbox(chain, polled);
+  }
+
+  @Override
+  public InboxPort inbox() {
+    return new EvmInbox(chain);
+  }
+
+  @Override
+  public RegistryPort registry() {
+    return new EvmRegistry(chain, polled);
+  }
+
+  @Override
+  public TokenBridgePort tokenBridge() {
+    return new EvmTokenBridge(chain, terms, tokens);
+  }
+
+  @Override
+  public History history() {
+    return new EvmHistory(chain, polled);
+  }
+
+  @Override
+  public Snapshot pin(RsmId remote, Snapshot.Scope scope) throws IOException {
+    PinnedChain newest = PinnedChain.newest(file(), chain.chain(), chain.version());
+    return EvmSnapshot.pin(newest, remote, scope, EvmDeployment::new);
+  }
+
+  @Override
+  public Snapshot pinFinalized(RsmId remote) throws IOException {
+    return EvmSnapshot.pin(
+        PinnedChain.finalized(chain), remote, Snapshot.Scope.STREAMS, EvmDeployment::new);
+  }
+
+  @Override
+  public EvmPlanner as(AccountKey key) throws IOException {
+    return new EvmPlanner(this, new WritableChain(file(), chain.chain(), wallet(key)));
+  }
+
+  @Override
+  public List<Finding> check() throws IOException {
+    return DeploymentCheck.run(chain);
+  }
+
+  /** A replacement needs the administrators of both contracts, so this returns the weaker one. */
+  @Override
+  public Administrator administrator() throws IOException {
+    List<BridgeAddress> admins =
+        List.of(callAddressView(chain.inbox().admin()), callAddressView(chain.outbox().admin()));
+    if (admins.contains(BridgeAddress.ZERO)) {
+      return new Administrator.None();
+    }
+    for (BridgeAddress admin : admins) {
+      if (!chain.chain().isContract(admin.toHex())) {
+        return new Administrator.Account(
+            Notation.HEX.address(admin), /* mayBeMultisignature= */ false, /* hasCouncil= */ true);
+      }
+    }
+    return new Administrator.Contract();
+  }
+
+  @Override
+  public void requireUsable(Consumer<String> warnings) throws IOException {
+    ChainPreflight.require(chain.chain(), warnings);
+  }
+
+  @Override
+  public synchronized void refresh() throws IOException {
+    wallets.clear();
+    ChainClient client = chain.chain();
+    client.refresh();
+    if (client.node().chainId() != client.chainId()) {
+      throw new Refusal("the RPC of " + label() + " now serves another chain: correct it");
+    }
+  }
+
+  private synchronized Wallet wallet(AccountKey key) throws IOException {
+    Optional<BridgeAddress> account = Wallet.accountOf(key);
+    if (account.isEmpty()) {
+      return Wallet.openOrReadOnly(chain.chain(), key);
+    }
+    Wallet wallet = wallets.get(account.get());
+    if (wallet == null) {
+      wallet = Wallet.open(chain.chain(), key);
+      wallets.put(account.get(), wallet);
+    }
+    return wallet;
+  }
+
+  @Override
+  public Instant time() throws IOException {
+    return ChainTime.instant(ChainTime.newest(chain.chain()));
+  }
+
+  @Override
+  public void requireChain() throws IOException {
+    chain.chain().requireChain(id());
+  }
+
+  @Override
+  public void close() {
+    tokens.close();
+    chain.close();
+  }
+
+  static BigInteger number(RsmId chain) {
+    return BigInteger.valueOf(chain.value());
+  }
+
+  @Override
+  public Governance governance(List<RsmId> remotes) throws IOException {
+    return polled.governance(remotes);
+  }
+
+  @Override
+  public Pause pause(Part part, BigInteger remote) throws IOException {
+    return new EvmPauseSwitch(chain, part, remote).read();
+  }
+
+  @Override
+  public Optional<RecoveryFacts> recovery(
+      Chains chains, ChainDescriptor source, List<StandingProof> proofs) throws IOException {
+    return source instanceof ChainFile file
+        ? Optional.of(new FactsReader(chains, in(chains, file), this, proofs).read())
+        : Optional.empty();
+  }
+}

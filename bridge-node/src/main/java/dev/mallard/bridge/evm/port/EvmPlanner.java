@@ -1,0 +1,108 @@
+package dev.mallard.bridge.evm.port;
+
+import dev.mallard.bridge.evm.admin.CouncilClient;
+import dev.mallard.bridge.evm.admin.EvmPauseSwitch;
+import dev.mallard.bridge.evm.admin.EvmRoles;
+import dev.mallard.bridge.evm.admin.FirstEpoch;
+import dev.mallard.bridge.evm.client.WritableChain;
+import dev.mallard.bridge.evm.gateway.GatewayLink;
+import dev.mallard.bridge.evm.validator.AuthorizedOperator;
+import dev.mallard.bridge.evm.validator.Registration;
+import dev.mallard.bridge.family.InboxPlanner;
+import dev.mallard.bridge.family.OutboxPlanner;
+import dev.mallard.bridge.family.Planner;
+import dev.mallard.bridge.family.RegistryPlanner;
+import dev.mallard.bridge.family.TokenPlanner;
+import dev.mallard.bridge.family.model.Change;
+import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.account.AccountAddress;
+import dev.mallard.bridge.family.model.connect.Candidates;
+import dev.mallard.bridge.family.model.connect.GatewayLinks;
+import dev.mallard.bridge.family.model.pause.Part;
+import dev.mallard.bridge.family.model.role.Role;
+import dev.mallard.bridge.family.model.validator.Authorization;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Plans the transactions of one wallet on an EVM chain. */
+public record EvmPlanner(EvmDeployment deployment, WritableChain chain) implements Planner {
+  /** Returns the planner of a wallet that is already open. */
+  public static EvmPlanner of(WritableChain chain) {
+    return new EvmPlanner(new EvmDeployment(chain), chain);
+  }
+
+  @Override
+  public Plan.Payer payer() {
+    return chain.wallet();
+  }
+
+  @Override
+  public String account() {
+    return chain.wallet().isReadOnly() ? "none" : chain.wallet().address();
+  }
+
+  @Override
+  public boolean isAdmin() throws IOException {
+    return chain.isAdmin();
+  }
+
+  @Override
+  public OutboxPlanner outbox() {
+    return new EvmOutboxPlanner(chain);
+  }
+
+  @Override
+  public InboxPlanner inbox() {
+    return new EvmInboxPlanner(chain);
+  }
+
+  @Override
+  public RegistryPlanner registry(BridgeAddress key, Optional<Authorization> authorization)
+      throws IOException {
+    BridgeAddress registry = chain.file().registry();
+    return new Registration(
+        registry, AuthorizedOperator.resolve(registry, chain.wallet(), key, authorization), key);
+  }
+
+  @Override
+  public Plan beginFirstEpoch(Candidates reviewed) throws IOException {
+    return new FirstEpoch(chain, reviewed).plan();
+  }
+
+  @Override
+  public void verifyFirstEpoch() throws IOException {
+    FirstEpoch.verifyRecorded(chain);
+  }
+
+  @Override
+  public TokenPlanner tokenBridge() {
+    return new EvmTokenPlanner(chain);
+  }
+
+  @Override
+  public List<Change> assign(Role role, AccountAddress account, Set<Part> contracts)
+      throws IOException {
+    return EvmRoles.assign(chain, role, account, contracts);
+  }
+
+  @Override
+  public Plan handOver() throws IOException {
+    return CouncilClient.handOver(chain);
+  }
+
+  @Override
+  public Optional<GatewayLinks> linkGateways(Planner other) throws IOException {
+    return other instanceof EvmPlanner remote
+        ? Optional.of(GatewayLink.check(deployment, remote.deployment).seenBy(chain, remote.chain))
+        : Optional.empty();
+  }
+
+  @Override
+  public Plan setPaused(Part part, BigInteger remote, boolean pauses) throws IOException {
+    return new EvmPauseSwitch(chain, part, remote).plan(chain.wallet(), pauses);
+  }
+}

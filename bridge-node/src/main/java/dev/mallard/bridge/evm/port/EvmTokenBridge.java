@@ -1,0 +1,190 @@
+package dev.mallard.bridge.evm.port;
+
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.evm.port.EvmDeployment.number;
+
+import dev.mallard.bridge.evm.admin.EvmFirstLimit;
+import dev.mallard.bridge.evm.client.ContractState;
+import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.client.Erc20Metadata;
+import dev.mallard.bridge.evm.transfer.DelayedPayouts;
+import dev.mallard.bridge.evm.transfer.EvmTransferTerms;
+import dev.mallard.bridge.evm.transfer.TokenList;
+import dev.mallard.bridge.evm.transfer.TokenSender;
+import dev.mallard.bridge.family.TokenBridgePort;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.claim.LoggedEntry;
+import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.bridge.family.model.claim.TransferEntry;
+import dev.mallard.bridge.family.model.guide.Quote;
+import dev.mallard.bridge.family.model.guide.TransferRequest;
+import dev.mallard.bridge.family.model.token.BridgePeer;
+import dev.mallard.bridge.family.model.token.LocalToken;
+import dev.mallard.bridge.family.model.token.RateLimit;
+import dev.mallard.bridge.family.model.token.TokenId;
+import dev.mallard.bridge.family.model.token.TokenInspection;
+import dev.mallard.bridge.family.model.token.TokenListing;
+import dev.mallard.bridge.family.model.token.TokenMetadata;
+import dev.mallard.bridge.family.model.token.TokenSupply;
+import dev.mallard.bridge.family.model.transfer.Inbound;
+import dev.mallard.bridge.family.model.transfer.Outbound;
+import dev.mallard.bridge.family.model.transfer.TransferPlan;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.protocol.core.methods.response.Log;
+
+/** Reads the TokenBridge of an EVM chain. */
+record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tokens)
+    implements TokenBridgePort {
+
+  @Override
+  public BridgeAddress address() {
+    return chain.file().bridge();
+  }
+
+  @Override
+  public Optional<BridgePeer> peer(RsmId remote) throws IOException {
+    return Optional.of(chain.peer(number(remote)))
+        .filter(peer -> !peer.equals(BridgeAddress.ZERO))
+        .map(peer -> new BridgePeer(peer, OptionalLong.empty()));
+  }
+
+  @Override
+  public List<BridgeAddress> originals() throws IOException {
+    Set<BridgeAddress> tokens = new LinkedHashSet<>(List.of(BridgeAddress.ZERO));
+    tokens.addAll(chain.file().tokens());
+    for (Log log : chain.events(chain.bridge(), TokenBridge.HOMEREGISTERED_EVENT).all()) {
+      tokens.add(BridgeAddress.fromHex(TokenBridge.getHomeRegisteredEventFromLog(log).token));
+    }
+    return List.copyOf(tokens);
+  }
+
+  @Override
+  public TokenMetadata metadata(BridgeAddress token) throws IOException {
+    return Erc20Metadata.read(chain, token);
+  }
+
+  /** ERC-20 has no standard way to show an issuer's powers. */
+  @Override
+  public TokenInspection inspect(BridgeAddress token) throws IOException {
+    if (token.equals(BridgeAddress.ZERO)) {
+      return TokenInspection.NATIVE;
+    }
+    if (!chain.chain().hasCode(token.toHex())) {
+      return new TokenInspection(Optional.empty(), Optional.of("has no contract code"));
+    }
+    TokenSupply supply =
+        word(token, chain.token(token).totalSupply())
+            .map(total -> new TokenSupply(total, Optional.empty()))
+            .orElse(TokenSupply.UNKNOWN);
+    Optional<String> defect =
+        word(token, chain.token(token).balanceOf(address().toHex())).isPresent()
+            ? Optional.empty()
+            : Optional.of("is not an ERC-20 token: it does not implement balanceOf");
+    return new TokenInspection(Optional.of(supply), defect);
+  }
+
+  private Optional<BigInteger> word(BridgeAddress token, RemoteFunctionCall<?> view)
+      throws IOException {
+    return Optional.of(Erc20Metadata.callRaw(chain.chain(), token, view))
+        .filter(response -> response.size() >= Hash32.HASH_BYTES)
+        .map(response -> response.slice(0, Hash32.HASH_BYTES).toUnsignedBigInteger());
+  }
+
+  @Override
+  public TokenId originOf(BridgeAddress token) throws IOException {
+    var home = ContractState.homeOf(chain.bridge(), token.toHex());
+    if (home.chain().longValue() <= 0) {
+      throw new IOException(
+          ("token " + token.toHex() + " of " + chain.file().label())
+              + (" names an invalid origin chain: " + home.chain()));
+    }
+    return new TokenId(new RsmId(home.chain().longValue()), BridgeAddress.fromHex(home.token()));
+  }
+
+  @Override
+  public Optional<LocalToken> find(TokenId token) throws IOException {
+    Optional<BridgeAddress> address = chain.wrapped(number(token.chain()), token.address());
+    if (token.chain().equals(chain.id())
+        && callView(chain.bridge().isHome(token.address().toHex()))) {
+      address = Optional.of(token.address());
+    }
+    return address.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new LocalToken(token, address.get(), metadata(address.get()), 0));
+  }
+
+  /** One registration serves all remote chains, and only a registered token can have escrow. */
+  @Override
+  public boolean acceptsDeposits(BridgeAddress token, RsmId remote) throws IOException {
+    return callView(chain.bridge().isHome(token.toHex()));
+  }
+
+  @Override
+  public BigInteger escrowed(BridgeAddress token, RsmId remote) throws IOException {
+    return callView(chain.bridge().escrowed(token.toHex(), number(remote)));
+  }
+
+  @Override
+  public Optional<RateLimit> limit(BridgeAddress token, RsmId from) throws IOException {
+    return chain.limit(token, number(from));
+  }
+
+  @Override
+  public boolean wasLimitSet(TokenId token, RsmId from) throws IOException {
+    return new EvmFirstLimit(chain, token, number(from)).wasEverSet();
+  }
+
+  @Override
+  public Optional<Outbound> quoteSending(TransferRequest request, int accountBytes)
+      throws IOException {
+    return terms.outbound(request, accountBytes);
+  }
+
+  @Override
+  public Optional<Inbound> quoteArrival(TransferRequest request, Outbound sent) throws IOException {
+    return terms.inbound(request, sent);
+  }
+
+  @Override
+  public TransferPlan planTransfer(
+      TransferRequest request, ChainDescriptor destination, Quote.Price price) throws IOException {
+    return new TokenSender(chain).plan(request, destination);
+  }
+
+  @Override
+  public TokenListing listTokens() {
+    return tokens.originals();
+  }
+
+  @Override
+  public TokenListing listForms(Map<TokenId, TokenMetadata> wanted) {
+    return tokens.forms(wanted);
+  }
+
+  @Override
+  public Optional<TransferEntry> transferIn(LoggedEntry entry) {
+    return TransferEntry.in(entry, address());
+  }
+
+  @Override
+  public List<Payout> payoutsOf(Payout.Selection selection) throws IOException {
+    return new DelayedPayouts(chain).waiting(selection);
+  }
+
+  @Override
+  public Optional<String> releaseObstacle(Payout payout) throws IOException {
+    return new DelayedPayouts(chain).obstacle(payout);
+  }
+}

@@ -1,0 +1,136 @@
+package dev.mallard.bridge.evm.port;
+
+import static dev.mallard.bridge.evm.port.EvmDeployment.number;
+
+import dev.mallard.bridge.evm.admin.AdminCalls;
+import dev.mallard.bridge.evm.admin.AdminChange;
+import dev.mallard.bridge.evm.admin.CouncilCall;
+import dev.mallard.bridge.evm.admin.EvmFirstLimit;
+import dev.mallard.bridge.evm.client.ContractViews;
+import dev.mallard.bridge.evm.client.WritableChain;
+import dev.mallard.bridge.evm.transfer.DelayedPayouts;
+import dev.mallard.bridge.evm.transfer.TokenSender;
+import dev.mallard.bridge.family.TokenPlanner;
+import dev.mallard.bridge.family.model.Change;
+import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.Step;
+import dev.mallard.bridge.family.model.claim.ClaimText;
+import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.bridge.family.model.token.LocalToken;
+import dev.mallard.bridge.family.model.token.Rate;
+import dev.mallard.bridge.family.model.token.TokenId;
+import dev.mallard.bridge.family.model.token.TokenMetadata;
+import dev.mallard.bridge.family.model.token.Wrapping;
+import dev.mallard.bridge.family.model.transfer.SentTransfer;
+import dev.mallard.bridge.family.model.transfer.TransferPlan;
+import dev.mallard.bridge.flow.register.PermanentEffects;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Plans calls of the TokenBridge of an EVM chain. */
+record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
+  private static final long CALL_GAS = 100_000;
+  private static final long WRAP_GAS = 900_000;
+  private static final long BIND_GAS = 60_000;
+
+  @Override
+  public Plan bindPeer(RsmId remote, BridgeAddress bridge, String description) {
+    var call = chain.bridge().bindPeer(number(remote), bridge.toHex());
+    return chain.plan(
+        List.of(
+            new Step(
+                    description,
+                    BIND_GAS,
+                    () -> !chain.peer(EvmDeployment.number(remote)).equals(BridgeAddress.ZERO),
+                    chain.transaction(chain.bridge(), call))
+                .permanent(PermanentEffects.PEER)));
+  }
+
+  @Override
+  public Change registerWrapped(TokenId token, Wrapping wrapping, String description) {
+    TokenMetadata metadata = wrapping.metadata();
+    BigInteger origin = number(token.chain());
+    BigInteger decimals = BigInteger.valueOf(metadata.decimals().orElseThrow());
+    return new AdminChange(
+            chain,
+            chain
+                .bridge()
+                .registerWrapped(
+                    origin, token.address().toHex(), metadata.name(), metadata.symbol(), decimals),
+            description,
+            WRAP_GAS,
+            () -> chain.wrapped(origin, token.address()).isPresent())
+        .permanent(PermanentEffects.WRAPPED_TOKEN);
+  }
+
+  @Override
+  public Change allowDeposits(BridgeAddress token, RsmId remote, String description) {
+    return new AdminChange(
+            chain,
+            chain.bridge().registerHome(token.toHex()),
+            description,
+            CALL_GAS,
+            () -> ContractViews.callView(chain.bridge().isHome(token.toHex())))
+        .permanent(PermanentEffects.DEPOSITS);
+  }
+
+  @Override
+  public Change setLimit(LocalToken token, RsmId from, Rate rate, String description) {
+    AdminChange change =
+        new AdminChange(
+            chain,
+            chain
+                .bridge()
+                .setLimit(token.address().toHex(), number(from), rate.capacity(), rate.perSecond()),
+            description,
+            CALL_GAS,
+            () -> rate.matches(chain.limit(token.address(), EvmDeployment.number(from))));
+    return rate.isNone() ? change.permanent(PermanentEffects.LIMIT_REMOVAL) : change;
+  }
+
+  @Override
+  public Change setFirstLimit(
+      TokenId token, RsmId from, Wrapping form, Change registration, Rate rate, String description)
+      throws IOException {
+    return new EvmFirstLimit(chain, token, number(from))
+        .set(chain, registration, rate, description);
+  }
+
+  @Override
+  public Plan transfer(
+      TransferPlan transfer, Consumer<String> progress, Consumer<SentTransfer> onSent)
+      throws IOException {
+    return new TokenSender(chain).send(chain.wallet(), transfer, onSent);
+  }
+
+  @Override
+  public Plan optIn(BridgeAddress token) throws IOException {
+    return chain.plan(List.of());
+  }
+
+  @Override
+  public Optional<String> releaseObstacle(Payout payout, Optional<String> to) throws IOException {
+    return chain.wallet().isReadOnly()
+        ? Optional.of(ClaimText.missingAccount(chain.file().label()))
+        : new DelayedPayouts(chain)
+            .obstacle(payout, chain.wallet().address(), to.map(BridgeAddress::fromHex));
+  }
+
+  @Override
+  public Plan release(List<Payout> payouts, Optional<String> to) throws IOException {
+    return new DelayedPayouts(chain)
+        .planRelease(payouts, chain.wallet(), to.map(BridgeAddress::fromHex));
+  }
+
+  @Override
+  public Plan cancelPayout(String name) throws IOException {
+    CouncilCall call = CouncilCall.named(CouncilCall.CANCEL).orElseThrow();
+    return AdminCalls.planCall(
+        chain, chain.wallet(), call, call.encode(List.of(name), new byte[0]));
+  }
+}

@@ -1,0 +1,75 @@
+package dev.mallard.bridge.evm.recovery;
+
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
+
+import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.recovery.AcceptedHistory.AcceptedEntry;
+import dev.mallard.bridge.evm.transfer.DelayedPayouts;
+import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds the pending delayed payouts that were caused by an entry that the source never sent. */
+public final class ForgedPayouts {
+  private ForgedPayouts() {}
+
+  /**
+   * Returns a stream's pending forged payouts, oldest first, including those whose entries a rewind
+   * has made void.
+   *
+   * @param forged the result of {@link Divergence#forged}
+   */
+  public static List<Payout> find(Divergence divergence, List<AcceptedEntry> forged)
+      throws IOException {
+    OptionalLong since = divergence.firstForgedBlock();
+    if (since.isEmpty()) {
+      return List.of();
+    }
+    DeployedChain destination = divergence.destination();
+    boolean hasCauses = destination.version().has(CLAIMS);
+    Set<Hash32> hashes =
+        forged.stream().map(held -> held.entry().hash()).collect(Collectors.toSet());
+    return new DelayedPayouts(destination)
+        .waiting(
+            divergence.source().id(),
+            since.getAsLong(),
+            event ->
+                hasCauses
+                    ? hasForgedCause(divergence, hashes, event.id)
+                    : matchesForgedEntry(forged, event));
+  }
+
+  /**
+   * Returns whether a forged entry caused the payout with the given ID. An entry is forged if its
+   * hash is in {@code forged}, or if a rewind made it void and the source never sent it. A void
+   * entry that the source did send becomes valid when it is delivered again.
+   */
+  private static boolean hasForgedCause(Divergence divergence, Set<Hash32> forged, BigInteger id)
+      throws IOException {
+    DeployedChain destination = divergence.destination();
+    byte[] cause = callView(destination.bridge().causeOf(id));
+    return forged.contains(Hash32.of(cause))
+        || (callView(destination.inbox().isVoid(divergence.source().number(), cause))
+            && !divergence.sent().contains(Hash32.of(cause)));
+  }
+
+  /**
+   * Returns whether the event of a delayed payout has the same transaction and index as a forged
+   * entry. Version 1 contracts need this comparison, because they do not record which entry caused
+   * a payout.
+   */
+  private static boolean matchesForgedEntry(
+      List<AcceptedEntry> forged, TokenBridge.TransferDelayedEventResponse event) {
+    return forged.stream()
+        .anyMatch(held ->
+            held.delivery().transaction().equals(event.log.getTransactionHash())
+                && held.entry().subject() == event.index.longValue());
+  }
+}

@@ -1,0 +1,216 @@
+package dev.mallard.bridge.evm.transfer;
+
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.evm.client.ContractViews.isSame;
+
+import dev.mallard.bridge.evm.client.ChainTime;
+import dev.mallard.bridge.evm.client.ContractState;
+import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.client.Erc20Metadata;
+import dev.mallard.bridge.evm.client.EventQuery;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.family.model.IoFunction;
+import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.Step;
+import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.protocol.core.methods.response.Log;
+
+/**
+ * Lists and releases the delayed payouts in one chain's TokenBridge, which result from other
+ * chains' transfers and from refunds.
+ */
+public final class DelayedPayouts {
+  /**
+   * The gas estimate for releasing a payout. It exceeds {@code TokenBridge.RELEASE_GAS}, the least
+   * gas that the contract demands of a caller other than the recipient.
+   */
+  private static final long GAS = 250_000;
+
+  /**
+   * The most gas that releasing a payout may need, unless the user asks for that payout by its
+   * number. A release can run the recipient's code at the user's expense, so the cost must be
+   * bounded.
+   */
+  private static final BigInteger UNSELECTED_GAS_MAX = BigInteger.valueOf(1_000_000);
+
+  private final DeployedChain deployment;
+  private final TokenBridge bridge;
+
+  /** A predicate that selects payouts by their {@code TransferDelayed} event. */
+  public interface Filter extends IoFunction<TokenBridge.TransferDelayedEventResponse, Boolean> {}
+
+  public DelayedPayouts(DeployedChain deployment) {
+    this.deployment = deployment;
+    this.bridge = deployment.bridge();
+  }
+
+  /** Returns the pending payouts of a selection, oldest first. */
+  public List<Payout> waiting(Payout.Selection selection) throws IOException {
+    List<BigInteger> topics = new ArrayList<>();
+    selection.remote().ifPresent(remote -> topics.add(BigInteger.valueOf(remote.value())));
+    return waiting(
+        deployment.events(
+            bridge, TokenBridge.TRANSFERDELAYED_EVENT, topics.toArray(BigInteger[]::new)),
+        event ->
+            selection.transfer().stream().allMatch(id -> id.index() == event.index.longValue()));
+  }
+
+  /**
+   * Returns the pending payouts that one remote chain caused, that were delayed in or after {@code
+   * fromBlock}, and that the filter accepts.
+   */
+  public List<Payout> waiting(RsmId remote, long fromBlock, Filter filter) throws IOException {
+    BigInteger source = BigInteger.valueOf(remote.value());
+    return waiting(
+        deployment.events(bridge, TokenBridge.TRANSFERDELAYED_EVENT, source).since(fromBlock),
+        filter);
+  }
+
+  private List<Payout> waiting(EventQuery delays, Filter filter) throws IOException {
+    Set<BigInteger> released = new HashSet<>();
+    for (Log log : releases().since(delays.fromBlock()).all()) {
+      released.add(TokenBridge.getDelayedReleasedEventFromLog(log).id);
+    }
+    List<Payout> found = new ArrayList<>();
+    for (Log log : delays.all()) {
+      var delayed = TokenBridge.getTransferDelayedEventFromLog(log);
+      if (released.contains(delayed.id) || !filter.apply(delayed)) {
+        continue;
+      }
+      var stored = ContractState.delayedPayout(bridge, delayed.id);
+      if (stored.amount().signum() != 0) { // A zero amount means that the payout was cancelled.
+        found.add(
+            new Payout(
+                deployment.id(),
+                delayed.id,
+                Optional.empty(),
+                delayed.source.longValue(),
+                delayed.index.longValue(),
+                BridgeAddress.fromHex(stored.token()),
+                stored.amount(),
+                BridgeAddress.fromHex(stored.recipient()),
+                stored.recipient(),
+                Optional.of(delayed.readyAt)
+                    .filter(at -> at.signum() != 0)
+                    .map(ChainTime::instant)));
+      }
+    }
+    return found;
+  }
+
+  /**
+   * Returns why a third party cannot release the payout now within {@link #UNSELECTED_GAS_MAX} gas,
+   * or empty if it can.
+   */
+  public Optional<String> obstacle(Payout payout) throws IOException {
+    String data = call(payout, Optional.empty()).encodeFunctionCall();
+    String zeroAddress = BridgeAddress.ZERO.toHex();
+    Optional<String> refusal = obstacle(payout, zeroAddress, Optional.empty());
+    if (refusal.isEmpty() && !awaitsBlock(payout)) {
+      return deployment
+          .chain()
+          .revertReason(zeroAddress, bridge.getContractAddress(), data, UNSELECTED_GAS_MAX)
+          .map(why ->
+              "it needs more than "
+                  + UNSELECTED_GAS_MAX
+                  + " gas: select it by its number to pay for that");
+    }
+    return refusal;
+  }
+
+  /**
+   * Returns why the payer cannot release the payout now with any amount of gas, or empty if it can.
+   * If the payout's delay has ended since the newest block, the release cannot be simulated, so an
+   * obstacle may go unnoticed.
+   *
+   * @param to if present, the account to which the recipient redirects the payout
+   */
+  public Optional<String> obstacle(Payout payout, String payer, Optional<BridgeAddress> to)
+      throws IOException {
+    if (!isSame(payer, payout.owner()) && deployment.chain().hasCode(payer)) {
+      return Optional.of(
+          "an account with code (a Safe, or EIP-7702) can release only its own payouts");
+    }
+    if (awaitsBlock(payout) && !callView(bridge.isPaused(BigInteger.valueOf(payout.remote())))) {
+      return Optional.empty();
+    }
+    return deployment
+        .chain()
+        .revertReason(payer, bridge.getContractAddress(), call(payout, to).encodeFunctionCall());
+  }
+
+  /**
+   * Returns whether the payout's delay has passed by the wall clock, but not yet by the timestamp
+   * of the newest block. This happens on an idle chain, which needs a new block before the payout
+   * can be released.
+   */
+  private boolean awaitsBlock(Payout payout) throws IOException {
+    return payout.readySeconds().signum() > 0
+        && ChainTime.newest(deployment.chain()).compareTo(payout.readySeconds()) < 0
+        && ChainTime.now(deployment.chain()).compareTo(payout.readySeconds()) >= 0;
+  }
+
+  /**
+   * Returns a plan that releases each payout in its own transaction. If an idle chain's newest
+   * block is older than the end of a payout's delay, the plan first makes the chain produce a
+   * block.
+   */
+  public Plan planRelease(List<Payout> payouts, Wallet payer, Optional<BridgeAddress> to)
+      throws IOException {
+    List<Step> steps = new ArrayList<>();
+    for (Payout payout : payouts) {
+      if (steps.isEmpty() && awaitsBlock(payout)) {
+        steps.add(ChainTime.planBlockAt(payer, payout.readySeconds()));
+      }
+    }
+    for (Payout payout : payouts) {
+      steps.add(
+          new Step(
+              "release payout "
+                  + payout.key()
+                  + " to "
+                  + to.map(BridgeAddress::toHex).orElse(payout.owner())
+                  + ": "
+                  + Erc20Metadata.describe(deployment, payout.token(), payout.amount()),
+              GAS,
+              () -> isReleasedOrCancelled(payout),
+              payer
+                  .transaction(bridge, call(payout, to))
+                  .unlessPreempted(() -> to.isEmpty() && wasReleased(payout))));
+    }
+    return payer.plan(steps);
+  }
+
+  private boolean wasReleased(Payout payout) throws IOException {
+    return isReleasedOrCancelled(payout) && releases(payout.key()).newest().isPresent();
+  }
+
+  /**
+   * Returns a query for the release events of all payouts, or of the payout with the given number.
+   */
+  EventQuery releases(BigInteger... number) {
+    return deployment.events(bridge, TokenBridge.DELAYEDRELEASED_EVENT, number);
+  }
+
+  /** Returns whether the payout has been released or cancelled. */
+  public boolean isReleasedOrCancelled(Payout payout) throws IOException {
+    return ContractState.delayedPayout(bridge, payout.key()).amount().signum() == 0;
+  }
+
+  private RemoteFunctionCall<?> call(Payout payout, Optional<BridgeAddress> to) {
+    return to.isPresent()
+        ? bridge.releaseTo(payout.key(), to.get().toHex())
+        : bridge.release(payout.key());
+  }
+}

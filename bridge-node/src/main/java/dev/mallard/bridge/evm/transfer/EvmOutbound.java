@@ -1,0 +1,147 @@
+package dev.mallard.bridge.evm.transfer;
+
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.evm.client.ContractViews.startView;
+
+import dev.mallard.bridge.evm.client.ContractState;
+import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.client.RefusedException;
+import dev.mallard.bridge.family.model.IoFuture;
+import dev.mallard.bridge.family.model.account.AccountAddress;
+import dev.mallard.bridge.family.model.guide.Quote;
+import dev.mallard.bridge.family.model.guide.TransferRequest;
+import dev.mallard.bridge.family.model.token.TokenId;
+import dev.mallard.bridge.family.model.transfer.Outbound;
+import dev.mallard.bridge.family.model.trust.SetTrust;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.Optional;
+import org.web3j.crypto.Hash;
+import org.web3j.utils.Numeric;
+
+/** The terms under which an EVM chain sends one token to one chain. */
+record EvmOutbound(DeployedChain source, TokenId origin, BigInteger arrivalGas, boolean isPaused) {
+  private static final String GAS_LIMIT_OUTSIDE =
+      Hash.sha3String("GasLimitOutside(uint256,uint256,uint256)").substring(0, 10);
+
+  static Optional<EvmOutbound> read(DeployedChain source, RsmId to, BridgeAddress token)
+      throws IOException {
+    BigInteger destination = BigInteger.valueOf(to.value());
+    IoFuture<Boolean> isRegistered = startView(source.bridge().isHome(token.toHex()));
+    IoFuture<Boolean> isBridgePaused = startView(source.bridge().isPaused(destination));
+    IoFuture<Boolean> isOutboxPaused = startView(source.outbox().isPaused(destination));
+    IoFuture<BigInteger> arrivalGas = startView(source.bridge().arrivalGas(destination));
+    var origin = ContractState.homeOf(source.bridge(), token.toHex());
+    boolean isReturn = origin.chain().equals(destination);
+    if (!isReturn && !(origin.chain().equals(source.number()) && isRegistered.get())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new EvmOutbound(
+            source,
+            new TokenId(isReturn ? to : source.id(), BridgeAddress.fromHex(origin.token())),
+            arrivalGas.get(),
+            isOutboxPaused.get()
+                || (isBridgePaused.get() && !passesPause(source, destination, token))));
+  }
+
+  Outbound quote(TransferRequest request, int accountBytes, IoFuture<SetTrust> trust) {
+    Optional<AccountAddress> recipient =
+        request
+            .recipient()
+            .filter(_ -> !request.isCall() && accountBytes == BridgeAddress.ADDRESS_BYTES);
+    return new Outbound(
+        source.file().family(),
+        origin,
+        request.amount(),
+        source.file().bridge(),
+        arrivalGas,
+        isPaused,
+        IoFuture.start(() ->
+            recipient.isPresent() && source.chain().isContract(recipient.get().address().toHex())),
+        trust,
+        IoFuture.start(() -> cost(request, accountBytes)));
+  }
+
+  private Outbound.Cost cost(TransferRequest request, int accountBytes) throws IOException {
+    boolean carriesAccount = accountBytes > BridgeAddress.ADDRESS_BYTES;
+    long callGas = carriesAccount ? TokenSender.CALL_GAS_MIN : request.callGas();
+    long dataBytes = carriesAccount ? accountBytes : request.data().size();
+    IoFuture<BigInteger> fee =
+        IoFuture.start(() -> new TokenSender(source).fee(request.to(), callGas, dataBytes));
+    Optional<BridgeAddress> sender = request.sender().map(AccountAddress::address);
+    var wei = IoFuture.start(sender, account -> source.balance(BridgeAddress.ZERO, account));
+    var balance =
+        request.isNativeToken()
+            ? wei
+            : IoFuture.start(sender, holder -> source.balance(request.token(), holder));
+    // The bridge pulls only a token that leaves its origin chain; it burns a wrapped token.
+    boolean needsApproval = !request.isNativeToken() && origin.chain().equals(source.id());
+    var allowance =
+        IoFuture.start(
+            sender.filter(_ -> needsApproval),
+            owner ->
+                callView(
+                    source
+                        .token(request.token())
+                        .allowance(owner.toHex(), source.file().bridge().toHex())));
+
+    QuoteWarnings warnings = new QuoteWarnings(request.stream());
+
+    Optional<Quote.Price> price =
+        warnings
+            .fee(fee)
+            .map(quoted ->
+                new Quote.Price(quoted, TokenSender.value(quoted, request.nativeAmount())));
+    if (isBelow(balance.get(), request.amount())
+        || isBelow(wei.get(), price.map(Quote.Price::value).orElse(BigInteger.ZERO))) {
+      warnings.insufficientBalance();
+    }
+    Optional<Quote.Call> call =
+        request
+            .recipient()
+            .filter(account -> carriesAccount && account.bytes().size() == accountBytes)
+            .map(account ->
+                new Quote.Call(account.address(), callGas, account.bytes().toHexString()));
+    return new Outbound.Cost(price, balance.get(), allowance.get(), call, warnings.found());
+  }
+
+  private static boolean isBelow(Optional<BigInteger> balance, BigInteger needed) {
+    return balance.isPresent() && balance.get().compareTo(needed) < 0;
+  }
+
+  /**
+   * Returns whether the token can be sent although the source's TokenBridge is paused. Once the
+   * guardian's pause has run out and only the administrator's prolongation remains, wrapped tokens
+   * may return to their origin chain. The contract's {@code isPaused} does not tell the two phases
+   * apart. The method therefore simulates a transfer with an invalid gas limit. The contract checks
+   * the pause first, so a revert with {@code GasLimitOutside} shows that the pause does not apply.
+   */
+  private static boolean passesPause(
+      DeployedChain source, BigInteger destination, BridgeAddress token) throws IOException {
+    String zeroAddress = BridgeAddress.ZERO.toHex();
+    BigInteger zero = BigInteger.ZERO;
+    String data =
+        source
+            .bridge()
+            .send(
+                token.toHex(),
+                destination,
+                zeroAddress,
+                zero,
+                zero,
+                BigInteger.ONE,
+                new byte[0],
+                zeroAddress,
+                zero)
+            .encodeFunctionCall();
+    try {
+      String _ = source.chain().call(source.file().bridge().toHex(), data);
+      return false;
+    } catch (RefusedException refused) {
+      return Numeric.toHexString(refused.revertData()).startsWith(GAS_LIMIT_OUTSIDE);
+    }
+  }
+}

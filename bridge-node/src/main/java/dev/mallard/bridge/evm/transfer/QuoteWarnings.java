@@ -1,0 +1,79 @@
+package dev.mallard.bridge.evm.transfer;
+
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.bridge.evm.client.RefusedException;
+import dev.mallard.bridge.family.model.IoFuture;
+import dev.mallard.bridge.family.model.guide.Quote.Warning;
+import dev.mallard.bridge.family.model.guide.StreamWarning;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Collects the warnings of one quote between two chains. An instance is used once. */
+final class QuoteWarnings {
+  private final StreamId stream;
+  private final List<Warning> found = new ArrayList<>();
+
+  QuoteWarnings(StreamId stream) {
+    this.stream = stream;
+  }
+
+  List<Warning> found() {
+    return found;
+  }
+
+  void add(String code, String text, String remedy, boolean isFatal) {
+    found.add(new Warning(code, text, remedy, isFatal));
+  }
+
+  void sourcePaused() {
+    found.add(new StreamWarning(stream).sourcePaused());
+  }
+
+  void destinationPaused(boolean isFatal) {
+    found.add(new StreamWarning(stream).destinationPaused(isFatal));
+  }
+
+  void insufficientBalance() {
+    add(
+        "balance",
+        "The account's balance does not cover the fee and the amount sent.",
+        "Send less, or fund the account; it also needs to pay for gas.",
+        true);
+  }
+
+  void noContract(BridgeAddress recipient) {
+    add(
+        "recipient-has-no-receiver",
+        "There is no contract at "
+            + recipient.toHex()
+            + " on "
+            + chainLabel(stream.destination())
+            + ".",
+        "Choose a contract that accepts cross-chain calls.",
+        true);
+  }
+
+  /**
+   * Returns the quoted fee in wei. If the contract refuses to quote, it would also refuse to send,
+   * so the method adds a fatal warning and returns empty.
+   */
+  Optional<BigInteger> fee(IoFuture<BigInteger> quotedFee) throws IOException {
+    try {
+      return Optional.of(quotedFee.get());
+    } catch (RefusedException refused) {
+      add("backlog", sentence(String.valueOf(refused.getMessage())), "Try again later.", true);
+      return Optional.empty();
+    }
+  }
+
+  static String sentence(String text) {
+    return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1) + ".";
+  }
+}

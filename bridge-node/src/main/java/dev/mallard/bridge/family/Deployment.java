@@ -1,0 +1,110 @@
+package dev.mallard.bridge.family;
+
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.Finding;
+import dev.mallard.bridge.family.model.connect.Administrator;
+import dev.mallard.bridge.family.model.guide.Governance;
+import dev.mallard.bridge.family.model.pause.Part;
+import dev.mallard.bridge.family.model.pause.Pause;
+import dev.mallard.bridge.family.model.recover.RecoveryFacts;
+import dev.mallard.bridge.family.model.stream.StandingProof;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The bridge's contracts on one opened chain. Its ports read the newest block on each call, unless
+ * they say otherwise, and are safe for concurrent reads.
+ */
+public interface Deployment extends AutoCloseable {
+  ChainDescriptor file();
+
+  default RsmId id() {
+    return file().id();
+  }
+
+  /** Returns the chain's name for reports. */
+  default String label() {
+    return file().label();
+  }
+
+  default Family family() {
+    return Families.of(file());
+  }
+
+  OutboxPort outbox();
+
+  InboxPort inbox();
+
+  RegistryPort registry();
+
+  TokenBridgePort tokenBridge();
+
+  History history();
+
+  /** Pins the newest block, and reads the streams to and from a chain there. */
+  Snapshot pin(RsmId remote, Snapshot.Scope scope) throws IOException;
+
+  /** Like {@link #pin}, for only the streams at the newest finalized block. */
+  Snapshot pinFinalized(RsmId remote) throws IOException;
+
+  /**
+   * Returns the planner of a key. All plans of one key share one wallet. A key without an account
+   * on this chain has no role, and its plans fail with the reason.
+   */
+  Planner as(AccountKey key) throws IOException;
+
+  /** Returns the timestamp of the newest block. */
+  Instant time() throws IOException;
+
+  /**
+   * Fails if opening found that the RPC serves another chain than the file names. Sends no request.
+   */
+  void requireChain() throws IOException;
+
+  /** Returns the deployment's errors, or else one {@code OK} finding and any warnings. */
+  List<Finding> check() throws IOException;
+
+  /** Returns who can replace an expired remote validator set. */
+  Administrator administrator() throws IOException;
+
+  /** Fails if the chain cannot run a bridge now, and reports lesser problems. */
+  void requireUsable(Consumer<String> warnings) throws IOException;
+
+  /**
+   * After a wait, verifies the endpoint again, and forgets its limits and all nonces. Earlier
+   * planners must no longer be used.
+   */
+  void refresh() throws IOException;
+
+  @Override
+  void close();
+
+  /**
+   * Polls the governance state of the connections with the given chains, for display. While nothing
+   * is pending, a change without an event may show some minutes late.
+   */
+  Governance governance(List<RsmId> remotes) throws IOException;
+
+  /**
+   * Reads the switch that stops a contract's traffic with one of the {@link
+   * OutboxPort#destinations}.
+   */
+  Pause pause(Part part, BigInteger remote) throws IOException;
+
+  /**
+   * Reads the state of the recovery of the stream from a chain. Returns empty, without a request,
+   * unless {@code mallard recover} serves that stream.
+   *
+   * @param proofs the watchers' standing proofs about the stream
+   */
+  default Optional<RecoveryFacts> recovery(
+      Chains chains, ChainDescriptor source, List<StandingProof> proofs) throws IOException {
+    return Optional.empty();
+  }
+}

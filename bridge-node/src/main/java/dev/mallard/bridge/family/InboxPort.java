@@ -1,0 +1,75 @@
+package dev.mallard.bridge.family;
+
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.Finding;
+import dev.mallard.bridge.family.model.connect.SourceLimits;
+import dev.mallard.bridge.family.model.guide.Quote;
+import dev.mallard.bridge.family.model.guide.QuoteRequest;
+import dev.mallard.bridge.family.model.price.GasCosts;
+import dev.mallard.bridge.family.model.stream.InboxStream;
+import dev.mallard.bridge.family.model.trust.SetHistory;
+import dev.mallard.bridge.family.model.trust.SetTrust;
+import dev.mallard.bridge.family.model.trust.TrustedSet;
+import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.MessageId;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the Inbox of a {@link Deployment}. */
+public interface InboxPort {
+  /** Returns how far the Inbox has accepted the stream from a chain. */
+  InboxStream stream(RsmId source) throws IOException;
+
+  /**
+   * Returns the validator set that the Inbox holds for a chain, even if it is forged or has
+   * expired.
+   */
+  Optional<TrustedSet> trustedSet(RsmId source) throws IOException;
+
+  /**
+   * Returns what makes a chain unsafe as a source of this one, apart from its {@link SourceLimits}.
+   */
+  List<Finding> checkSource(Deployment source) throws IOException;
+
+  /**
+   * Returns a source's bundle limits, lowered as far as this chain requires ([OUT-3]).
+   *
+   * @throws IOException with a remedy, if that source could block its stream under any limits
+   */
+  BundleLimits fit(SourceLimits source) throws IOException;
+
+  /** Returns what a delivery costs on this chain now. */
+  GasCosts gasCosts() throws IOException;
+
+  /** Returns whether the Inbox's own cap explains why a set expires before its genuine end. */
+  boolean isCapped(RsmId source, TrustedSet held, long genuineEnd) throws IOException;
+
+  SetHistory setHistory(RsmId source) throws IOException;
+
+  /**
+   * Returns whether stored entries can cause payouts while their source's validator set is expired,
+   * as they can in older contracts.
+   */
+  boolean paysAfterExpiry() throws IOException;
+
+  /** Reads this chain's trust in the validator set of a connected chain. */
+  SetTrust trust(RsmId remote) throws IOException;
+
+  /** Returns the warnings that this chain's rules and state give for a message to it. */
+  List<Quote.Warning> checkDelivery(QuoteRequest.OfMessage message, ChainDescriptor source)
+      throws IOException;
+
+  /**
+   * Describes what an accepted entry without an outcome waits for. It is empty for any other entry.
+   */
+  default Optional<String> pending(MessageId id) throws IOException {
+    return Optional.empty();
+  }
+
+  /** Returns whether a message and all earlier entries have their outcome. */
+  default boolean isSettledUpTo(MessageId id) throws IOException {
+    return stream(id.stream().source()).accepted().last() >= id.index();
+  }
+}

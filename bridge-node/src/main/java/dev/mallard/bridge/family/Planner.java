@@ -1,0 +1,90 @@
+package dev.mallard.bridge.family;
+
+import dev.mallard.bridge.family.model.Change;
+import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.account.AccountAddress;
+import dev.mallard.bridge.family.model.connect.Candidates;
+import dev.mallard.bridge.family.model.connect.GatewayLinks;
+import dev.mallard.bridge.family.model.pause.NotGuardianException;
+import dev.mallard.bridge.family.model.pause.Part;
+import dev.mallard.bridge.family.model.role.Role;
+import dev.mallard.bridge.family.model.validator.Authorization;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Plans the transactions of one key on one {@link Deployment}, and sends nothing. */
+public interface Planner {
+  /** Returns the deployment on which the plans run. */
+  Deployment deployment();
+
+  default RsmId id() {
+    return deployment().id();
+  }
+
+  /** Returns the payer of all these plans. */
+  Plan.Payer payer();
+
+  /** Returns the account in the chain's notation. */
+  String account();
+
+  /** Returns whether the account may configure the deployment. */
+  boolean isAdmin() throws IOException;
+
+  OutboxPlanner outbox();
+
+  InboxPlanner inbox();
+
+  /**
+   * Finds how this account manages a bridge key, and fails if it may not act for that key's
+   * validator.
+   */
+  RegistryPlanner registry(BridgeAddress key, Optional<Authorization> authorization)
+      throws IOException;
+
+  TokenPlanner tokenBridge();
+
+  /** Plans the transfer of administration to the validators. The chain must have a council. */
+  Plan handOver() throws IOException;
+
+  /**
+   * Returns the calls that give a role to an account, which the caller must have examined. Fails if
+   * the role cannot change hands now.
+   *
+   * @param contracts must be all of them on a chain without separate pause switches
+   */
+  List<Change> assign(Role role, AccountAddress account, Set<Part> contracts) throws IOException;
+
+  /**
+   * Reads the links between this chain's gateway and another's; empty if the pair can have none.
+   */
+  default Optional<GatewayLinks> linkGateways(Planner other) throws IOException {
+    return Optional.empty();
+  }
+
+  /** Returns whether the account is now under another key than this one. */
+  default boolean isRekeyedAway() throws IOException {
+    return false;
+  }
+
+  /**
+   * Plans a pause, unless one is running, or the end of a pause and of any hold of payouts.
+   *
+   * @throws NotGuardianException if this account is not the guardian
+   * @throws IOException if the chain would refuse the pause
+   */
+  Plan setPaused(Part part, BigInteger remote, boolean pauses) throws IOException;
+
+  /** Plans the first epoch, unless it has begun. The plan fails if the candidates have changed. */
+  Plan beginFirstEpoch(Candidates reviewed) throws IOException;
+
+  /**
+   * Fails if an interrupted run has begun the first epoch with other validators than it showed.
+   * Does nothing where the registry rules that out.
+   */
+  default void verifyFirstEpoch() throws IOException {}
+}

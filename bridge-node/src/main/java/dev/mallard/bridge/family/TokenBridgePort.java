@@ -1,0 +1,144 @@
+package dev.mallard.bridge.family;
+
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.claim.LoggedEntry;
+import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.bridge.family.model.claim.TransferEntry;
+import dev.mallard.bridge.family.model.guide.Quote;
+import dev.mallard.bridge.family.model.guide.TransferRequest;
+import dev.mallard.bridge.family.model.token.BridgePeer;
+import dev.mallard.bridge.family.model.token.LocalToken;
+import dev.mallard.bridge.family.model.token.RateLimit;
+import dev.mallard.bridge.family.model.token.TokenId;
+import dev.mallard.bridge.family.model.token.TokenInspection;
+import dev.mallard.bridge.family.model.token.TokenListing;
+import dev.mallard.bridge.family.model.token.TokenMetadata;
+import dev.mallard.bridge.family.model.transfer.Inbound;
+import dev.mallard.bridge.family.model.transfer.Outbound;
+import dev.mallard.bridge.family.model.transfer.TransferPlan;
+import dev.mallard.bridge.family.model.transfer.TransferRecord;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.TransferDelay;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Reads the TokenBridge of a {@link Deployment}. Tokens have their 20-byte addresses on this chain,
+ * where zero is the native token. Amounts are in the token's smallest unit on this chain.
+ */
+public interface TokenBridgePort {
+  BridgeAddress address() throws IOException;
+
+  /** Returns the token bridge that this chain has bound for another. */
+  Optional<BridgePeer> peer(RsmId remote) throws IOException;
+
+  /** Returns the native token, the chain file's tokens, and the registered original tokens. */
+  List<BridgeAddress> originals() throws IOException;
+
+  /** Returns what a token reports, whether or not it is registered. */
+  TokenMetadata metadata(BridgeAddress token) throws IOException;
+
+  /** Examines an address, whether or not it is registered. The native token needs no request. */
+  TokenInspection inspect(BridgeAddress token) throws IOException;
+
+  /** Returns the issuer's powers over a token's escrow, as far as the chain shows them. */
+  default List<String> issuerWarnings(BridgeAddress token) throws IOException {
+    return List.of();
+  }
+
+  /** Returns the token that an address wraps, or else the address as a token of this chain. */
+  TokenId originOf(BridgeAddress token) throws IOException;
+
+  /** Returns a token's form on this chain, or empty if it is not registered here. */
+  Optional<LocalToken> find(TokenId token) throws IOException;
+
+  /** Returns whether an original token is registered for deposits towards a remote chain. */
+  boolean acceptsDeposits(BridgeAddress token, RsmId remote) throws IOException;
+
+  /** Returns the amount of an original token that is booked as escrow for a remote chain. */
+  BigInteger escrowed(BridgeAddress token, RsmId remote) throws IOException;
+
+  /** Returns the rate limit on a token's payouts for transfers from a chain, if there is one. */
+  Optional<RateLimit> limit(BridgeAddress token, RsmId from) throws IOException;
+
+  /**
+   * Returns whether a registered token's limit was ever set or removed, and fails if the chain's
+   * node cannot tell.
+   */
+  boolean wasLimitSet(TokenId token, RsmId from) throws IOException;
+
+  /**
+   * Prices a transfer from this chain, and checks its sender. Returns empty if the token cannot be
+   * sent to that chain. For third parties, terms that depend on no account or amount may be a few
+   * seconds old.
+   *
+   * @param accountBytes the length of an account's address on the destination
+   */
+  Optional<Outbound> quoteSending(TransferRequest request, int accountBytes) throws IOException;
+
+  /**
+   * Checks that this chain can pay a transfer, and that its recipient, if known, can receive it.
+   * Returns empty if the token is not registered for its source. It may cache like {@link
+   * #quoteSending}.
+   */
+  Optional<Inbound> quoteArrival(TransferRequest request, Outbound sent) throws IOException;
+
+  /** Prepares a transfer from this chain, without a key. The amount must have no dust. */
+  TransferPlan planTransfer(TransferRequest request, ChainDescriptor destination, Quote.Price price)
+      throws IOException;
+
+  /**
+   * Lists the tokens that this chain can enumerate, for display. It returns within seconds, also if
+   * the chain is unreachable, and remembers what it has read.
+   */
+  TokenListing listTokens();
+
+  /**
+   * Lists this chain's forms of tokens that only other chains have listed.
+   *
+   * @param wanted the tokens, each with the metadata that its origin chain has reported
+   */
+  TokenListing listForms(Map<TokenId, TokenMetadata> wanted);
+
+  /** Returns the transfer in an outgoing entry, if this chain's TokenBridge has sent it. */
+  Optional<TransferEntry> transferIn(LoggedEntry entry) throws IOException;
+
+  /**
+   * Returns the waiting payouts of a selection. They may be forged, and a forged transfer has the
+   * index of a genuine one, so a caller must check the owner before it attributes a payout to a
+   * transfer. A chain that numbers its payouts also returns those of the reverse stream with that
+   * index.
+   */
+  List<Payout> payoutsOf(Payout.Selection selection) throws IOException;
+
+  /** Returns why a third party cannot release the payout now at a bounded cost. */
+  Optional<String> releaseObstacle(Payout payout) throws IOException;
+
+  /**
+   * Returns the record behind the ticket of a transfer from this chain, or empty if it has no such
+   * record. Only families with long accounts keep records, which outlast their blocks.
+   *
+   * @param sentIn the transaction, which may be needed to name the sender
+   */
+  default Optional<TransferRecord> recordOf(
+      MessageId id, BridgeAddress ticket, Optional<Hash32> sentIn) throws IOException {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the present state of an incoming transfer's delayed payout, or empty if no record shows
+   * it.
+   *
+   * @param since the time of the block that delayed it
+   */
+  default Optional<TransferDelay> arrival(MessageId id, Instant since) throws IOException {
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,103 @@
+package dev.mallard.bridge.family.model;
+
+import dev.mallard.chain.PendingException;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * One step of a {@link Plan}, usually a single transaction or transaction group.
+ *
+ * @param description the step in the imperative, such as "deploy the Outbox"
+ * @param cost an estimate in the family's unit: gas, or the microALGO of fees and storage deposits
+ * @param isDone checks the chain for the step's effect, so that a repeated command skips the step
+ * @param sent the exact amount of the chain's currency that the step transfers in addition
+ * @param permanentEffects the effects that cannot be undone, which the user sees before confirming
+ * @param payment see {@link #paying}; empty if the step is no payment
+ */
+public record Step(
+    String description,
+    long cost,
+    Check isDone,
+    Task task,
+    BigInteger sent,
+    List<String> permanentEffects,
+    String payment) {
+  public Step {
+    permanentEffects = List.copyOf(permanentEffects);
+  }
+
+  /** Creates a step that transfers no currency. */
+  public Step(String description, long cost, Check isDone, Task task, List<String> effects) {
+    this(description, cost, isDone, task, BigInteger.ZERO, effects, "");
+  }
+
+  /** Creates a step that transfers no currency and has no permanent effects. */
+  public Step(String description, long cost, Check isDone, Task task) {
+    this(description, cost, isDone, task, BigInteger.ZERO, List.of(), "");
+  }
+
+  /** Creates a step without a completion check, so that it is never skipped. */
+  public Step(String description, long cost, Task task) {
+    this(description, cost, () -> false, task);
+  }
+
+  /** Returns this step with another check and task. */
+  public Step with(Check check, Task work) {
+    return new Step(description, cost, check, work, sent, permanentEffects, payment);
+  }
+
+  /** Returns this step with the amount that it transfers in addition to its fees. */
+  public Step sending(long amount) {
+    return new Step(
+        description, cost, isDone, task, BigInteger.valueOf(amount), permanentEffects, payment);
+  }
+
+  /** Returns this step with one more effect that cannot be undone, given as a clause. */
+  public Step permanent(String effect) {
+    List<String> effects = Stream.concat(permanentEffects.stream(), Stream.of(effect)).toList();
+    return new Step(description, cost, isDone, task, sent, effects, payment);
+  }
+
+  /**
+   * Returns this step with an identity that one account's equal payments share. It is stored, so it
+   * must not depend on names, or on how the user has spelled the payment.
+   */
+  public Step paying(String identity) {
+    return new Step(description, cost, isDone, task, sent, permanentEffects, identity);
+  }
+
+  /** Checks on chain whether a step is complete. */
+  @FunctionalInterface
+  public interface Check {
+    /** Returns whether the step has nothing left to do. */
+    boolean holds() throws IOException;
+  }
+
+  /** Sends the transactions of a step. */
+  @FunctionalInterface
+  public interface Task {
+    /** Sends the transactions and waits until they are mined. */
+    void execute() throws IOException;
+
+    /**
+     * Returns a task that runs this task, and ignores its failure if {@code isDoneByOther} shows
+     * that another account has completed the step. A {@link PendingException} is always rethrown,
+     * because the transaction may still be mined.
+     */
+    default Task unlessPreempted(Check isDoneByOther) {
+      return () -> {
+        try {
+          execute();
+        } catch (PendingException pending) {
+          throw pending;
+        } catch (IOException failure) {
+          if (!isDoneByOther.holds()) {
+            throw failure;
+          }
+        }
+      };
+    }
+  }
+}

@@ -1,0 +1,46 @@
+package dev.mallard.bridge.family.model.audit;
+
+import dev.mallard.stake.StreamId;
+
+/**
+ * A reason why a stream cannot deliver new messages.
+ *
+ * @param text one sentence, without an initial capital or a full stop
+ * @param isReorg whether the fault is attributed to a reorg of the source's finalized blocks; false
+ *     if the cause is not known
+ */
+public record StreamFault(StreamId stream, String text, boolean isReorg) {
+  private static final String REORG_RUNBOOK =
+      "\"Recover from a reorg of finalized blocks\" in docs/operate/TROUBLESHOOTING.md";
+
+  /**
+   * Returns the fault for an Inbox that has executed entries which the source's Outbox does not
+   * have.
+   */
+  public static StreamFault ofEntries(StreamProgress stream, String source, String destination) {
+    boolean isOne = stream.executed() == 1;
+    return new StreamFault(
+        new StreamId(stream.source(), stream.destination()),
+        ("the first " + (isOne ? "entry" : stream.executed() + " entries") + " that " + destination)
+            + (" executed did not match what " + source + " sent: ")
+            + ("a reorg of finalized blocks on " + source + " or a forgery")
+            + (stream.executed() > stream.sent() ? ", unless the source's RPC is out of sync" : "")
+            + ("; see " + REORG_RUNBOOK + ", and the runbook in docs/operate/RECOVERY.md"),
+        /* isReorg= */ false);
+  }
+
+  /**
+   * Returns the fault for a stream whose executed entries match the source's, but whose last
+   * certificate names a different block than the one that now holds entry {@code index}.
+   */
+  public static StreamFault ofBlock(
+      StreamId stream, long index, long block, String source, String destination) {
+    return new StreamFault(
+        stream,
+        (source + " has entry " + index + " in block " + block)
+            + (", but the certificate that " + destination + " accepted for it")
+            + " names another block: a reorg of finalized blocks has halted the stream, or its"
+            + (" validators signed a false header; see " + REORG_RUNBOOK),
+        /* isReorg= */ true);
+  }
+}

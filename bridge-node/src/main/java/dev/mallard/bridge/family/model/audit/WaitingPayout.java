@@ -1,0 +1,13 @@
+package dev.mallard.bridge.family.model.audit;
+
+import dev.mallard.stake.Hash32;
+import java.time.Instant;
+
+/**
+ * Identifies a delayed payout.
+ *
+ * @param name the name by which commands take it
+ * @param cause the hash of the incoming entry that caused it; zero on version 1 contracts
+ * @param readyAt the time from which any account can release it, unless payouts are paused
+ */
+public record WaitingPayout(String name, Hash32 cause, Instant readyAt) {}

@@ -1,0 +1,65 @@
+package dev.mallard.bridge.family.model.claim;
+
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.chain.MessageId;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+
+/** The steps of a claim, in the same words on every family. */
+public final class ClaimText {
+  private ClaimText() {}
+
+  public static String refund(MessageId transfer) {
+    return "refund "
+        + transfer
+        + ", whose payout "
+        + chainLabel(transfer.stream().destination())
+        + " cancelled";
+  }
+
+  public static String resend(MessageId entry) {
+    return "confirm a refund to "
+        + chainLabel(entry.stream().destination())
+        + ", by sending "
+        + entry
+        + " again";
+  }
+
+  public static String refunded(MessageId transfer, String account) {
+    return transfer + " is refunded to " + account + ".";
+  }
+
+  public static String refundWaits(MessageId transfer) {
+    return "The refund is a delayed payout. Release it when it is ready:  mallard claim "
+        + transfer;
+  }
+
+  public static String deliverNext(MessageId entry) {
+    return "Next, "
+        + entry
+        + " must be delivered: automatically, or with  mallard deliver "
+        + entry;
+  }
+
+  public static String thenClaim(RsmId chain) {
+    return "Then repeat this command: a claim opens on " + chainLabel(chain) + ".";
+  }
+
+  public static String thenRefund(RsmId chain) {
+    return "Then " + chainLabel(chain) + " pays the refund; repeat this command if it does not.";
+  }
+
+  public static String forged(Hash32 cause, StreamId outgoing) {
+    return ("Claim " + cause.toHex() + " on " + chainLabel(outgoing.source()))
+        + (" matches no transfer to " + chainLabel(outgoing.destination()))
+        + " in the Outbox's logs: its payout was forged. It stays open.";
+  }
+
+  public static String missingAccount(String chain) {
+    return "this key has no account on "
+        + chain
+        + ", so repeat the command with any --key that has";
+  }
+}

@@ -1,0 +1,36 @@
+package dev.mallard.bridge.family.model.claim;
+
+import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.chain.MessageId;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * An amount that the bridge may owe a holder: an open claim, a delayed payout, or a cancelled
+ * payout whose claim is not open yet.
+ */
+public sealed interface Claimable {
+  /**
+   * A claim or payout that can be collected now.
+   *
+   * @param nextSteps supplies lines of text that tell the user the next steps, once the plan has
+   *     been executed
+   */
+  record Due(Plan plan, Supplier<List<String>> nextSteps) implements Claimable {}
+
+  /**
+   * A claim or payout that cannot be collected now.
+   *
+   * @param why a sentence that gives the reason
+   */
+  record Blocked(String why) implements Claimable {
+    /** Returns a step that is due on a chain where the key has no account. */
+    public static Blocked byKey(MessageId id, String chain) {
+      return new Blocked(
+          "The next step for " + id + " is due, but " + ClaimText.missingAccount(chain) + ".");
+    }
+  }
+
+  /** A marker for a failed search: the bridge may owe more than was found. */
+  record Unknown(String why) implements Claimable {}
+}

@@ -1,0 +1,178 @@
+package dev.mallard.bridge.family.model.guide;
+
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The current cost of a message or transfer, with warnings about anything that would delay or
+ * prevent it.
+ *
+ * @param price the price; empty if the contracts would refuse the request, in which case a warning
+ *     gives the reason
+ * @param arrives the address on the destination of the token that the recipient gets; empty for
+ *     messages
+ * @param balance the sender's balance of the transferred token or, for a message, of the native
+ *     token
+ * @param allowance the sender's ERC-20 allowance for the TokenBridge; empty if no approval is
+ *     needed or no sender is given
+ * @param balanceThere the token balance on the destination of the recipient or, if none is given,
+ *     of the sender
+ * @param limitSeconds how long the destination's rate limit would delay the payout; 0 for no delay
+ * @param transfer what to send; empty for a message, and for a token that cannot cross
+ */
+public record Quote(
+    Optional<Price> price,
+    Optional<BridgeAddress> arrives,
+    Optional<BigInteger> balance,
+    Optional<BigInteger> allowance,
+    Optional<BigInteger> balanceThere,
+    long limitSeconds,
+    List<Warning> warnings,
+    Optional<Transfer> transfer) {
+  public Quote {
+    warnings = List.copyOf(warnings);
+  }
+
+  /** Returns the quote of a message, which moves no token. */
+  public static Quote ofMessage(
+      Optional<Price> price, Optional<BigInteger> balance, List<Warning> warnings) {
+    return new Quote(
+        price,
+        Optional.empty(),
+        balance,
+        Optional.empty(),
+        Optional.empty(),
+        0,
+        warnings,
+        Optional.empty());
+  }
+
+  /** Returns a quote without a price. */
+  public static Quote refused(Warning reason) {
+    return ofMessage(Optional.empty(), Optional.empty(), List.of(reason));
+  }
+
+  /** Returns a copy with one more warning after the others. */
+  public Quote plus(Warning warning) {
+    return with(Stream.concat(warnings.stream(), Stream.of(warning)).toList());
+  }
+
+  private Quote with(List<Warning> all) {
+    return new Quote(price, arrives, balance, allowance, balanceThere, limitSeconds, all, transfer);
+  }
+
+  /** Returns a copy with further warnings. A pause comes first, and only once. */
+  public Quote withWarnings(List<Warning> further) {
+    List<Warning> all = Stream.concat(warnings.stream(), further.stream()).toList();
+    Predicate<Warning> isPause = warning -> warning.code().equals(StreamWarning.PAUSED);
+    return with(
+        Stream.concat(all.stream().filter(isPause).limit(1), all.stream().filter(isPause.negate()))
+            .distinct()
+            .toList());
+  }
+
+  /**
+   * The price of a message or transfer, in the smallest unit of the source's native token.
+   *
+   * @param value the value to send with the transaction: the fee, a reserve that is refunded if
+   *     unused, and any native tokens that are transferred
+   * @param storageDeposit the part of the fee that pays for a transfer's permanent record
+   */
+  public record Price(BigInteger fee, BigInteger value, Optional<BigInteger> storageDeposit) {
+    /** Creates a price without a storage deposit. */
+    public Price(BigInteger fee, BigInteger value) {
+      this(fee, value, Optional.empty());
+    }
+  }
+
+  /**
+   * The amounts that a transfer sends and delivers.
+   *
+   * @param amount the requested amount without the dust, in the source's unit
+   * @param dust the remainder that the destination cannot represent, which must not be sent
+   * @param received the amount in the destination's unit
+   * @param tokenText the arriving token in its chain's notation, if that is not hex
+   */
+  public record Transfer(
+      BigInteger amount,
+      BigInteger dust,
+      BigInteger received,
+      Optional<String> tokenText,
+      Optional<Call> call) {}
+
+  /**
+   * The arguments of {@code TokenBridge.send} that carry a longer address ([AVM-7]), with the data
+   * in hex.
+   */
+  public record Call(BridgeAddress recipient, long callGas, String data) {}
+
+  /**
+   * A problem that the sender should know about before sending.
+   *
+   * @param code a machine-readable identifier of the problem
+   * @param isFatal whether the message or transfer would fail
+   */
+  public record Warning(String code, String text, String remedy, boolean isFatal) {
+    /** The warning code for a stream with an overdue message. */
+    public static final String OVERDUE = "overdue";
+
+    /** The age below which no message is overdue. */
+    public static final Duration OVERDUE_AGE = Duration.ofMinutes(1);
+
+    /** The warning code for a stream that a node has halted. */
+    public static final String STREAM_HALTED = "stream-halted";
+
+    /** The warning code for a node that fails a health check. */
+    public static final String NODE_UNHEALTHY = "node-unwell";
+
+    /** The warning code for a chain of which a node reaches too few validators. */
+    public static final String NO_QUORUM = "no-quorum";
+
+    /** The warning code for a recipient that must first opt in to the token. */
+    public static final String NOT_OPTED_IN = "recipient-not-opted-in";
+
+    /** The warning code for a recipient whose full address is missing. */
+    public static final String RECIPIENT_INCOMPLETE = "recipient-incomplete";
+
+    /** Returns a warning that this node reaches too few validators of a chain. */
+    public static Warning noQuorum(RsmId chain) {
+      return new Warning(
+          NO_QUORUM,
+          "This node reaches too few validators of " + chainLabel(chain) + ".",
+          "If they are offline, what you send waits until they return; it is not lost.",
+          false);
+    }
+
+    /**
+     * Returns a warning that a new message would queue behind an overdue message.
+     *
+     * @param cause a clause that explains the delay; it must be safe to show to any client
+     */
+    public static Warning overdue(StreamId stream, long waitedSeconds, String cause) {
+      String waited =
+          waitedSeconds < 120 ? waitedSeconds + " seconds" : waitedSeconds / 60 + " minutes";
+      return new Warning(
+          OVERDUE,
+          String.format(
+              Locale.ROOT,
+              "A message from %s to %s is overdue after %s: %s.",
+              chainLabel(stream.source()),
+              chainLabel(stream.destination()),
+              waited,
+              cause),
+          "Your message would wait behind it for an unknown time. If it is urgent, do not send it"
+              + " now.",
+          false);
+    }
+  }
+}

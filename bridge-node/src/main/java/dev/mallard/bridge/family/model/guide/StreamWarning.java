@@ -1,0 +1,84 @@
+package dev.mallard.bridge.family.model.guide;
+
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.bridge.family.model.guide.Quote.Warning;
+import dev.mallard.stake.StreamId;
+import java.time.Instant;
+
+/** Words the warnings about a stream that the quotes of all families share. */
+public record StreamWarning(StreamId stream) {
+  static final String PAUSED = "paused";
+
+  private static final String PAUSE_REMEDY =
+      "Try again later; a pause ends within a week, unless the administrator prolongs it.";
+
+  public Warning sourcePaused() {
+    return new Warning(PAUSED, "Sending " + route() + " is paused.", PAUSE_REMEDY, true);
+  }
+
+  public Warning destinationPaused(boolean isFatal) {
+    return new Warning(
+        PAUSED,
+        "Arrivals from "
+            + chainLabel(stream.source())
+            + " are paused on "
+            + chainLabel(stream.destination())
+            + ".",
+        PAUSE_REMEDY,
+        isFatal);
+  }
+
+  /** Warns that the destination no longer trusts the source's validator set. */
+  public Warning expiredAtDestination(Instant end) {
+    return expired(stream, end, "the message cannot be delivered");
+  }
+
+  /** Warns that the source no longer trusts the destination's validator set. */
+  public Warning expiredAtSource(Instant end) {
+    return expired(stream.reverse(), end, "no receipt can come back");
+  }
+
+  public Warning notConnected() {
+    return new Warning(
+        "not-connected",
+        "There is no connection " + route() + ".",
+        "The administrators of both chains must run `mallard connect`.",
+        true);
+  }
+
+  /** Warns that more would return than the destination has in escrow for the source. */
+  public Warning aboveEscrow() {
+    return new Warning(
+        "amount-too-large",
+        ("The amount exceeds the escrow that " + chainLabel(stream.destination()))
+            + (" holds for " + chainLabel(stream.source()) + "."),
+        "Send less; `mallard audit` shows the escrow.",
+        true);
+  }
+
+  /** Warns that the destination's TokenBridge no longer has the tokens that it owes. */
+  public Warning escrowCannotPay() {
+    return new Warning(
+        "escrow-short",
+        "The escrow on "
+            + chainLabel(stream.destination())
+            + " has a shortfall, and cannot pay this.",
+        "Send less, or ask the token's issuer; `mallard audit` shows the shortfall.",
+        true);
+  }
+
+  private static Warning expired(StreamId stopped, Instant end, String consequence) {
+    return new Warning(
+        "set-expired",
+        ("The validator set of " + chainLabel(stopped.source()))
+            + (" expired on " + chainLabel(stopped.destination()))
+            + (" at " + end + ", so " + consequence + "."),
+        "Delivery resumes once the administrator replaces the set.",
+        false);
+  }
+
+  private String route() {
+    return "from " + chainLabel(stream.source()) + " to " + chainLabel(stream.destination());
+  }
+}

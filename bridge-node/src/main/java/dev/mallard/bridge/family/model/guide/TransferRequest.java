@@ -1,0 +1,69 @@
+package dev.mallard.bridge.family.model.guide;
+
+import dev.mallard.bridge.family.model.account.AccountAddress;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.math.BigInteger;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * A transfer of tokens, to be quoted or sent. Sending needs both accounts; a quote checks those
+ * that are given.
+ *
+ * @param token the token's address on the source; zero for the native token
+ * @param amount the amount in the token's smallest unit on the source
+ * @param deadlineSeconds the latest time of arrival, in seconds since 1970; 0 for none
+ * @param callGas the gas for calling the recipient with {@code data}; 0 for no call
+ */
+public record TransferRequest(
+    RsmId from,
+    RsmId to,
+    BridgeAddress token,
+    BigInteger amount,
+    Optional<AccountAddress> sender,
+    Optional<AccountAddress> recipient,
+    long deadlineSeconds,
+    long callGas,
+    Bytes data)
+    implements QuoteRequest {
+  /** Returns a request without accounts, a deadline or a call. */
+  public static TransferRequest of(RsmId from, RsmId to, BridgeAddress token, BigInteger amount) {
+    return new TransferRequest(
+        from, to, token, amount, Optional.empty(), Optional.empty(), 0, 0, Bytes.EMPTY);
+  }
+
+  public TransferRequest withAmount(BigInteger units) {
+    return new TransferRequest(
+        from, to, token, units, sender, recipient, deadlineSeconds, callGas, data);
+  }
+
+  public TransferRequest withSender(AccountAddress account) {
+    return new TransferRequest(
+        from, to, token, amount, Optional.of(account), recipient, deadlineSeconds, callGas, data);
+  }
+
+  public TransferRequest withRecipient(AccountAddress account) {
+    return new TransferRequest(
+        from, to, token, amount, sender, Optional.of(account), deadlineSeconds, callGas, data);
+  }
+
+  public TransferRequest withCall(long gas, Bytes callData) {
+    return new TransferRequest(
+        from, to, token, amount, sender, recipient, deadlineSeconds, gas, callData);
+  }
+
+  public boolean isNativeToken() {
+    return token.equals(BridgeAddress.ZERO);
+  }
+
+  /** Returns the native tokens that the transfer carries in addition to its fee. */
+  public BigInteger nativeAmount() {
+    return isNativeToken() ? amount : BigInteger.ZERO;
+  }
+
+  /** Returns whether the transfer calls the recipient's code. */
+  public boolean isCall() {
+    return callGas > 0;
+  }
+}

@@ -1,0 +1,39 @@
+package dev.mallard.bridge.family.model.message;
+
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The result of a search for an event on a chain.
+ *
+ * @param <T> the description of the event
+ */
+public sealed interface Lookup<T> {
+  /** The event was found. */
+  record Found<T>(T value) implements Lookup<T> {}
+
+  /** The chain's state shows that the event has not happened yet. */
+  record NotYet<T>() implements Lookup<T> {}
+
+  /** The event has happened, but its block is pruned or beyond the search's limit. */
+  record Unavailable<T>(String why) implements Lookup<T> {}
+
+  /** Returns the event, if it was found. */
+  default Optional<T> found() {
+    return this instanceof Found<T>(T value) ? Optional.of(value) : Optional.empty();
+  }
+
+  /** Returns why an event that has happened could not be read. */
+  default Optional<String> obstacle() {
+    return this instanceof Unavailable<T>(String why) ? Optional.of(why) : Optional.empty();
+  }
+
+  /** Converts the event, if it was found. */
+  default <U> Lookup<U> map(Function<T, U> convert) {
+    return switch (this) {
+      case Found<T>(T value) -> new Found<>(convert.apply(value));
+      case NotYet<T> _ -> new NotYet<>();
+      case Unavailable<T>(String why) -> new Unavailable<>(why);
+    };
+  }
+}

@@ -1,0 +1,31 @@
+package dev.mallard.bridge.family.model.price;
+
+import dev.mallard.bridge.family.model.guide.Governance.Notice;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * An Outbox's price for one stream, and the rules for changing it.
+ *
+ * @param block the block at which the terms were read
+ * @param now the time by the chain's clock
+ * @param usualMessageGas the {@code messageGas} that the Outbox recommends for the validator sets
+ *     of the two chains; the current {@code messageGas} if either set is unknown, or if it is fixed
+ * @param share the largest share of a fee that this chain's contracts give for a delivery
+ * @param hasExitPrice whether tokens that return under a notice pay the stream's lowest past price
+ */
+public record PriceTerms(
+    long block,
+    Instant now,
+    Price price,
+    PriceBounds bounds,
+    PriceSchedule.Stage stage,
+    long usualMessageGas,
+    long byteGas,
+    FeeShare share,
+    boolean hasExitPrice,
+    List<Notice> notices) {
+  public PriceTerms {
+    notices = List.copyOf(notices);
+  }
+}

@@ -1,0 +1,36 @@
+package dev.mallard.bridge.family.model.transfer;
+
+import dev.mallard.bridge.family.model.guide.Quote;
+import dev.mallard.bridge.family.model.trust.SetTrust;
+import dev.mallard.stake.BridgeAddress;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The destination's part of a transfer's quote. Amounts are in the destination's unit.
+ *
+ * @param token the token that the recipient gets
+ * @param tokenText that token as the chain's users write it; empty if they write it in hex
+ * @param precision empty if the token has all decimals of its origin
+ * @param isPaused whether a pause delays arrivals
+ * @param limit the rate limit on payouts, if there is one
+ * @param canDelay whether one more payout can wait for the rate limit ([AVM-8])
+ * @param trust the destination's trust in the source's validator set
+ */
+public record Inbound(
+    BridgeAddress token,
+    Optional<String> tokenText,
+    Optional<Precision> precision,
+    BigInteger received,
+    boolean isPaused,
+    Optional<LimitBucket> limit,
+    boolean canDelay,
+    SetTrust trust,
+    Payment payment) {
+  /** The decimals of a wrapped token, and how many more it has on its origin chain. */
+  public record Precision(int decimals, int dropped, String symbol) {}
+
+  /** The recipient's present balance, and the obstacles to paying it. */
+  public record Payment(Optional<BigInteger> balance, List<Quote.Warning> warnings) {}
+}

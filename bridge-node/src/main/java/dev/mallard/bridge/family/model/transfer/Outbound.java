@@ -1,0 +1,48 @@
+package dev.mallard.bridge.family.model.transfer;
+
+import dev.mallard.bridge.family.model.IoFuture;
+import dev.mallard.bridge.family.model.guide.Quote;
+import dev.mallard.bridge.family.model.token.TokenId;
+import dev.mallard.bridge.family.model.trust.SetTrust;
+import dev.mallard.stake.BridgeAddress;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The source's part of a transfer's quote. Its slower reads continue while the destination is read.
+ *
+ * @param family the name of the source's family
+ * @param origin the token as payloads name it
+ * @param originUnits the amount in the unit of the token's origin chain
+ * @param bridge the source's TokenBridge
+ * @param arrivalGas the gas that the destination's TokenBridge gets for each transfer
+ * @param isPaused whether a pause prevents sending
+ * @param isRecipientContract whether the recipient's address is a contract on the source
+ * @param trust the source's trust in the destination's validator set
+ */
+public record Outbound(
+    String family,
+    TokenId origin,
+    BigInteger originUnits,
+    BridgeAddress bridge,
+    BigInteger arrivalGas,
+    boolean isPaused,
+    IoFuture<Boolean> isRecipientContract,
+    IoFuture<SetTrust> trust,
+    IoFuture<Cost> cost) {
+  /** Waits for all reads, which would otherwise escape the bound on concurrent quotes ([G-4]). */
+  public void awaitReads() {
+    isRecipientContract.awaitEnd();
+    trust.awaitEnd();
+    cost.awaitEnd();
+  }
+
+  /** The price, the sender's funds, and the obstacles to sending. */
+  public record Cost(
+      Optional<Quote.Price> price,
+      Optional<BigInteger> balance,
+      Optional<BigInteger> allowance,
+      Optional<Quote.Call> call,
+      List<Quote.Warning> warnings) {}
+}

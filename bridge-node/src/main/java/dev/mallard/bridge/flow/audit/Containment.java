@@ -1,0 +1,187 @@
+package dev.mallard.bridge.flow.audit;
+
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.Snapshot;
+import dev.mallard.bridge.family.model.audit.TokenAccounts;
+import dev.mallard.bridge.family.model.audit.WaitingPayout;
+import dev.mallard.bridge.family.model.stream.BundleEnd;
+import dev.mallard.bridge.family.model.token.RateLimit;
+import dev.mallard.bridge.family.model.trust.SetTrust;
+import dev.mallard.bridge.flow.connect.SetVerdict;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.text.Plural;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the reasons why a stream's payouts must stay paused. A forgery is contained once the
+ * forgers' validator set has expired or a rewind has replaced it, and no forged payout can be paid.
+ *
+ * @param source the chain {@code remote}, or empty if it cannot be opened
+ * @param warnings receives each check that could not read the source
+ */
+public record Containment(
+    Deployment destination, RsmId remote, Optional<Deployment> source, Consumer<String> warnings) {
+  private static final int NAMES_MAX = 5;
+
+  /**
+   * Returns the signs of a forgery, followed by the ways in which it can still cause a loss. The
+   * list is empty if no forgery is found, or if it is contained.
+   *
+   * @param proofs a description of each standing proof of a watcher
+   * @throws IOException if the destination cannot be read
+   */
+  public List<String> reasonsToStayPaused(List<String> proofs) throws IOException {
+    if (!destination.inbox().stream(remote).isConnected()) {
+      return List.of();
+    }
+    // The Inbox is read first, so the source has already sent all of its genuine entries.
+    Snapshot inbox = destination.pin(remote, Snapshot.Scope.STREAMS);
+    List<String> reasons = new ArrayList<>();
+    // No payout is released during a rewind, and the forged ones are void after it.
+    if (!inbox.trust().isRewinding()) {
+      reasons.addAll(proofs);
+      BundleEnd accepted = inbox.readAccepted();
+      source.flatMap(chain -> falseEntries(chain, accepted)).ifPresent(reasons::add);
+    }
+    source.flatMap(this::falseSet).ifPresent(reasons::add);
+    List<String> risks = reasons.isEmpty() ? List.of() : risks();
+    reasons.addAll(risks);
+    return risks.isEmpty() ? List.of() : reasons;
+  }
+
+  /**
+   * Describes the refunds that the destination's own validators have provoked, by forging transfers
+   * that failed on the source. These refunds arrive in genuine entries.
+   */
+  public Optional<String> provokedRefunds() {
+    try {
+      int count = source.isEmpty() ? 0 : destination.history().provokedRefunds(source.get());
+      if (count > 0) {
+        return Optional.of(
+            Plural.of(count, "refund")
+                + " of forged transfers would be paid on "
+                + destination.label());
+      }
+    } catch (IOException unreadable) {
+      warn("refunds", unreadable);
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> falseEntries(Deployment chain, BundleEnd accepted) {
+    if (accepted.sequence() > accepted.position().last()) {
+      return Optional.of("the Inbox has accepted a bundle number above its number of entries");
+    }
+    try {
+      if (!new SourceCheck(chain, destination.id()).hasSent(accepted.position())) {
+        return Optional.of(
+            ("the Inbox has accepted entries that " + chain.label() + " did not send,")
+                + " according to that chain's RPC");
+      }
+    } catch (IOException unreadable) {
+      warn("entries", unreadable);
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> falseSet(Deployment chain) {
+    try {
+      if (SetVerdict.isForged(chain, destination)) {
+        return Optional.of("the Inbox holds a validator set that " + chain.label() + " never had");
+      }
+    } catch (IOException unreadable) {
+      warn("validator set", unreadable);
+    }
+    return Optional.empty();
+  }
+
+  /** Reads the expiry first, because the list of payouts is complete only after it. */
+  private List<String> risks() throws IOException {
+    SetTrust trust = destination.inbox().trust(remote);
+    if (!trust.isExpired()) {
+      return List.of(
+          "the forgers can cause more payouts until the Inbox's validator set expires at "
+              + trust.trustedUntil().orElseThrow());
+    }
+    Snapshot state = new SnapshotSeries(destination, remote).next();
+    TokenAccounts accounts = state.accounts();
+    List<String> risks = new ArrayList<>();
+    if (destination.inbox().paysAfterExpiry() && !hasTinyLimits(state, accounts)) {
+      risks.add(
+          "these contracts pay stored forgeries even after the set has expired, and not every token"
+              + " has a tiny rate limit: see \"Delay stored forgeries on older contracts\" in"
+              + " docs/reference/VERSIONS.md");
+    }
+    List<String> names = unconfirmedPayouts(state, accounts);
+    if (!names.isEmpty()) {
+      risks.add(
+          (Plural.of(names.size(), "payout") + " that " + chainLabel(remote))
+              + " does not confirm could be released: "
+              + names.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
+              + (names.size() > NAMES_MAX ? ", ..." : ""));
+    }
+    return risks;
+  }
+
+  /** After a forgery, a payout counts as forged unless the source shows the entry behind it. */
+  private List<String> unconfirmedPayouts(Snapshot state, TokenAccounts accounts)
+      throws IOException {
+    List<WaitingPayout> payable = new ArrayList<>();
+    for (WaitingPayout payout : accounts.waitingFromRemote()) {
+      if (accounts.voidUntil() == 0 || !state.isVoid(payout.cause())) {
+        payable.add(payout);
+      }
+    }
+    if (!payable.isEmpty() && source.isPresent()) {
+      try {
+        Set<Hash32> causes = payable.stream().map(WaitingPayout::cause).collect(Collectors.toSet());
+        Set<Hash32> sent = new SourceCheck(source.get(), destination.id()).findSent(causes);
+        payable.removeIf(payout -> sent.contains(payout.cause()));
+      } catch (IOException unreadable) {
+        warn("payouts", unreadable);
+      }
+    }
+    return payable.stream().map(WaitingPayout::name).toList();
+  }
+
+  /** Returns whether every token's payouts from a chain have the smallest possible rate limit. */
+  public static boolean hasTinyLimits(Deployment destination, RsmId remote) throws IOException {
+    Snapshot state = new SnapshotSeries(destination, remote).next();
+    return hasTinyLimits(state, state.accounts());
+  }
+
+  private static boolean hasTinyLimits(Snapshot state, TokenAccounts accounts) throws IOException {
+    List<Optional<RateLimit>> limits = new ArrayList<>();
+    for (BridgeAddress token : accounts.originTokens()) {
+      TokenAccounts.Escrow escrow = state.escrow(token);
+      if (escrow.amount().signum() > 0) {
+        limits.add(escrow.limit());
+      }
+    }
+    for (BridgeAddress token : accounts.wrappedTokens()) {
+      state.supply(token).ifPresent(supply -> limits.add(supply.limit()));
+    }
+    return limits.stream().allMatch(limit -> limit.filter(Containment::isTiny).isPresent());
+  }
+
+  private static boolean isTiny(RateLimit limit) {
+    return limit.capacity().max(limit.perSecond()).equals(BigInteger.ONE);
+  }
+
+  private void warn(String subject, IOException cause) {
+    warnings.accept(
+        ("the " + subject + " from " + chainLabel(remote) + " on " + destination.label())
+            + (" could not be checked for a forgery: " + cause.getMessage()));
+  }
+}

@@ -1,0 +1,45 @@
+package dev.mallard.bridge.flow.audit;
+
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.Snapshot;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Successive snapshots of one chain's streams and tokens. Each scans only the logs that the
+ * previous one has not. Not thread-safe.
+ */
+public final class SnapshotSeries {
+  private final Deployment chain;
+  private final RsmId remote;
+  private @Nullable Snapshot last;
+
+  public SnapshotSeries(Deployment chain, RsmId remote) {
+    this.chain = chain;
+    this.remote = remote;
+  }
+
+  Deployment chain() {
+    return chain;
+  }
+
+  /** Scans the logs since the deployment, unless that is done or the chain cannot. */
+  void scan() throws IOException {
+    if (last == null && chain.family().traits().capabilities().hasRangeQueries()) {
+      last = chain.pin(remote, Snapshot.Scope.TOKENS);
+    }
+  }
+
+  /** Pins the newest block. If the result turns out not to be canonical, call {@link #reset}. */
+  public Snapshot next() throws IOException {
+    scan();
+    last = last == null ? chain.pin(remote, Snapshot.Scope.TOKENS) : last.advance();
+    return last;
+  }
+
+  /** Forgets the scanned logs. */
+  public void reset() {
+    last = null;
+  }
+}

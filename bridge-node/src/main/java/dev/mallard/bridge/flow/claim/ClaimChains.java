@@ -1,0 +1,179 @@
+package dev.mallard.bridge.flow.claim;
+
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.Planner;
+import dev.mallard.bridge.family.TokenBridgePort;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.account.AccountAddress;
+import dev.mallard.bridge.family.model.claim.EntryLog;
+import dev.mallard.bridge.family.model.claim.LoggedEntry;
+import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.bridge.family.model.claim.TransferEntry;
+import dev.mallard.bridge.family.model.stream.InboxStream;
+import dev.mallard.bridge.family.model.traits.Capabilities;
+import dev.mallard.chain.MessageId;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Finds entries, transfers and their payouts across a bridge's chains, each opened at its first
+ * use.
+ */
+public final class ClaimChains {
+  private final Chains chains;
+  private final List<ChainDescriptor> files;
+  private final Optional<AccountKey> payer;
+
+  /** Creates the chains. {@code payer} is empty if the caller makes no plan. */
+  public ClaimChains(Chains chains, List<ChainDescriptor> files, Optional<AccountKey> payer) {
+    this.chains = chains;
+    this.files = List.copyOf(files);
+    this.payer = payer;
+  }
+
+  public Deployment get(RsmId id) throws IOException {
+    return chains.open(file(id));
+  }
+
+  public Planner planner(RsmId id) throws IOException {
+    return get(id).as(payer.orElseThrow());
+  }
+
+  /**
+   * Returns a transfer's waiting payouts on one of its chains. It reads the transfer only if the ID
+   * alone does not identify them.
+   */
+  public List<Payout> payouts(RsmId chain, MessageId id) throws IOException {
+    TokenBridgePort bridge = get(chain).tokenBridge();
+    return capabilities(chain).numbersPayouts()
+        ? payouts(chain, transfer(id))
+        : bridge.payoutsOf(Payout.Selection.of(chain, id));
+  }
+
+  /** Returns a transfer's waiting refunds if the chain is its source, and otherwise its arrival. */
+  public List<Payout> payouts(RsmId chain, TransferEntry transfer) throws IOException {
+    List<Payout> found =
+        get(chain).tokenBridge().payoutsOf(Payout.Selection.of(chain, transfer.id()));
+    Optional<BridgeAddress> owner =
+        chain.equals(transfer.id().stream().source())
+            ? Optional.of(transfer.refundTo())
+            : transfer.recipient();
+    return capabilities(chain).numbersPayouts() && owner.isPresent()
+        ? found.stream().filter(payout -> payout.recipient().equals(owner.get())).toList()
+        : found;
+  }
+
+  /**
+   * Returns a transfer. Fails if the ID names none, or if an arrival waits whose recipient cannot
+   * be confirmed.
+   */
+  private TransferEntry transfer(MessageId id) throws IOException {
+    TransferEntry transfer = findTransfer(id).orElseThrow(() -> noTransfer(id));
+    if (transfer.recipient().isEmpty() && !payouts(id.stream().destination(), transfer).isEmpty()) {
+      throw new IOException(
+          ("the recipient of " + id + " cannot be confirmed, so name its payout on ")
+              + (chainLabel(id.stream().destination()) + " as `mallard release --list` does"));
+    }
+    return transfer;
+  }
+
+  static IOException noTransfer(MessageId id) {
+    return new IOException("message " + id + " is not a token transfer: give the transfer's ID");
+  }
+
+  /** Returns a transfer, or empty if the ID names another kind of entry. */
+  Optional<TransferEntry> findTransfer(MessageId id) throws IOException {
+    requireSent(id);
+    TokenBridgePort source = get(id.stream().source()).tokenBridge();
+    Optional<TransferEntry> logged;
+    try {
+      logged = source.transferIn(log(id.stream()).at(id.index()));
+    } catch (IOException unreadable) {
+      return Optional.of(ownTransfer(id).orElseThrow(() -> unreadable));
+    }
+    // The destination's copy of the entry may be forged.
+    return logged.isPresent() ? logged : ownTransfer(id);
+  }
+
+  void requireSent(MessageId id) throws IOException {
+    if (id.index() > sent(id.stream())) {
+      throw new IOException("message " + id + " has not been sent: check the ID");
+    }
+  }
+
+  long sent(StreamId stream) throws IOException {
+    return get(stream.source()).outbox().stream(stream.destination()).last();
+  }
+
+  InboxStream received(StreamId stream) throws IOException {
+    return get(stream.destination()).inbox().stream(stream.source());
+  }
+
+  /** Returns a stream's entries, from whichever of its chains has them. */
+  public EntryLog log(StreamId stream) throws IOException {
+    EntryLog originals = get(stream.source()).history().entries(stream);
+    if (!capabilities(stream.source()).prunesEntries()
+        || capabilities(stream.destination()).prunesEntries()) {
+      return originals;
+    }
+    EntryLog copies = get(stream.destination()).history().entries(stream);
+    return new EntryLog() {
+      @Override
+      public Optional<LoggedEntry> newest(long last, Predicate<LoggedEntry> match)
+          throws IOException {
+        return combined().newest(last, match);
+      }
+
+      @Override
+      public Optional<LoggedEntry> find(long index) throws IOException {
+        return combined().find(index);
+      }
+
+      private EntryLog combined() throws IOException {
+        return new CombinedLog(originals, sent(stream), copies, received(stream).accepted().last());
+      }
+    };
+  }
+
+  List<RsmId> ids() {
+    return files.stream().map(ChainDescriptor::id).toList();
+  }
+
+  /** Returns the payer's account on a chain, if its key has one there. */
+  Optional<AccountAddress> account(RsmId id) {
+    return payer.flatMap(Families.of(file(id))::accountOf);
+  }
+
+  /** Returns the name of a chain for reports, also if its file is not known. */
+  public String label(long id) {
+    return files.stream()
+        .filter(file -> file.id().value() == id)
+        .map(ChainDescriptor::label)
+        .findFirst()
+        .orElse("chain " + id);
+  }
+
+  ChainDescriptor file(RsmId id) {
+    return ChainDescriptor.find(files, id).orElseThrow();
+  }
+
+  Capabilities capabilities(RsmId id) {
+    return Families.of(file(id)).traits().capabilities();
+  }
+
+  private Optional<TransferEntry> ownTransfer(MessageId id) throws IOException {
+    return payer.isEmpty()
+        ? Optional.empty()
+        : planner(id.stream().source()).tokenBridge().ownTransfer(id);
+  }
+}

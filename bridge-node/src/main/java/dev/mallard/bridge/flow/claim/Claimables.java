@@ -1,0 +1,185 @@
+package dev.mallard.bridge.flow.claim;
+
+import dev.mallard.bridge.family.Planner;
+import dev.mallard.bridge.family.TokenBridgePort;
+import dev.mallard.bridge.family.TokenPlanner;
+import dev.mallard.bridge.family.model.account.AccountAddress;
+import dev.mallard.bridge.family.model.claim.ClaimStreams;
+import dev.mallard.bridge.family.model.claim.Claimable;
+import dev.mallard.bridge.family.model.claim.LoggedEntry;
+import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.bridge.family.model.claim.TransferEntry;
+import dev.mallard.bridge.family.model.stream.InboxStream;
+import dev.mallard.bridge.family.model.traits.Capabilities;
+import dev.mallard.chain.MessageId;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds what a bridge may owe its holders, even if it cannot be collected now. */
+public record Claimables(ClaimChains chains) {
+  /**
+   * Returns all open claims, all deferred cancellations of genuine transfers, and the payer's own
+   * waiting payouts. An unreachable chain does not affect the others.
+   */
+  public List<Claimable> all() throws IOException {
+    List<Claimable> found = new ArrayList<>();
+    List<RsmId> reachable = new ArrayList<>();
+    for (RsmId id : chains.ids()) {
+      try {
+        // Opens the wallet and finds the TokenBridge, either of which can fail too.
+        var _ = chains.planner(id).deployment().tokenBridge().address();
+        reachable.add(id);
+      } catch (IOException unreachable) {
+        found.add(
+            new Claimable.Unknown(
+                chains.file(id).label() + " was not checked: " + unreachable.getMessage()));
+      }
+    }
+    for (StreamId outgoing : streams(reachable)) {
+      found.addAll(claims(outgoing, Optional.empty()));
+      for (Payout payout : ownPayouts(outgoing)) {
+        found.add(release(payout));
+      }
+      found.addAll(deferredCancellations(outgoing.reverse()));
+    }
+    return found;
+  }
+
+  /** Returns what is owed to any account for one transfer, or the claim of a cancelled message. */
+  public List<Claimable> of(MessageId id) throws IOException {
+    StreamId stream = id.stream();
+    Optional<TransferEntry> transfer = chains.findTransfer(id);
+    if (transfer.isEmpty()) {
+      Capabilities destination = chains.capabilities(stream.destination());
+      if (!destination.cancelsMessages()) {
+        throw ClaimChains.noTransfer(id);
+      }
+      return List.of(
+          chains.planner(stream.source()).inbox().messageClaim(id, destination.answeredBytesMax()));
+    }
+    List<Claimable> found = new ArrayList<>();
+    for (StreamId outgoing : List.of(stream, stream.reverse())) {
+      found.addAll(claims(outgoing, transfer));
+      for (Payout payout : chains.payouts(outgoing.source(), transfer.get())) {
+        boolean isRefund = outgoing.equals(stream);
+        boolean paysRecipient = transfer.get().recipient().equals(Optional.of(payout.recipient()));
+        found.add(isRefund || paysRecipient ? release(payout) : unconfirmed(payout, id));
+      }
+    }
+    chains
+        .planner(stream.destination())
+        .outbox()
+        .sendCancellation(transfer.get())
+        .ifPresent(found::add);
+    return found;
+  }
+
+  /**
+   * Returns the last entry of each stream that has entries without an outcome. These may open more
+   * claims.
+   */
+  public List<MessageId> inFlight() throws IOException {
+    List<MessageId> last = new ArrayList<>();
+    for (StreamId stream : streams(chains.ids())) {
+      long sent = chains.sent(stream);
+      InboxStream received = chains.received(stream);
+      if (sent > received.accepted().last() - received.pending()) {
+        last.add(new MessageId(stream, sent));
+      }
+    }
+    return last;
+  }
+
+  private static List<StreamId> streams(List<RsmId> ids) {
+    return ids.stream()
+        .flatMap(
+            from -> ids.stream().filter(to -> !to.equals(from)).map(to -> new StreamId(from, to)))
+        .toList();
+  }
+
+  private List<Claimable> claims(StreamId outgoing, Optional<TransferEntry> only)
+      throws IOException {
+    ClaimStreams streams =
+        new ClaimStreams(
+            outgoing.destination(),
+            chains.capabilities(outgoing.destination()).cancelsMessages(),
+            chains.log(outgoing),
+            chains.log(outgoing.reverse()));
+    return chains.planner(outgoing.source()).inbox().claims(streams, only);
+  }
+
+  /** Returns the payer's own payouts on a stream's source that its destination has caused. */
+  private List<Payout> ownPayouts(StreamId outgoing) throws IOException {
+    Optional<AccountAddress> payer = chains.account(outgoing.source());
+    if (payer.isEmpty()) {
+      return List.of();
+    }
+    TokenBridgePort bridge = chains.get(outgoing.source()).tokenBridge();
+    return bridge.payoutsOf(Payout.Selection.from(outgoing.destination())).stream()
+        .filter(payout -> payout.owner().equalsIgnoreCase(payer.get().text()))
+        .toList();
+  }
+
+  private Claimable release(Payout payout) throws IOException {
+    TokenPlanner chain = chains.planner(payout.chain()).tokenBridge();
+    Optional<String> obstacle = chain.releaseObstacle(payout, Optional.empty());
+    return obstacle.isPresent()
+        ? new Claimable.Blocked(
+            payout.describeObstacle(chains.file(payout.chain()).label(), obstacle.get()))
+        : new Claimable.Due(chain.release(List.of(payout), Optional.empty()), List::of);
+  }
+
+  /** A forged transfer has the index of a genuine one. */
+  private Claimable unconfirmed(Payout payout, MessageId id) {
+    return new Claimable.Blocked(
+        ("Payout "
+                + payout.name()
+                + " on "
+                + chains.file(payout.chain()).label()
+                + " may be forged: it pays ")
+            + (payout.owner() + ", which is not confirmed as the recipient of " + id)
+            + (". If that account is right:  mallard release " + payout.name())
+            + (" --at " + payout.chain()));
+  }
+
+  /** Forged transfers are left out, because no holder is owed a refund for them. */
+  private List<Claimable> deferredCancellations(StreamId stream) {
+    List<Claimable> found = new ArrayList<>();
+    try {
+      Planner destination = chains.planner(stream.destination());
+      Set<Hash32> causes =
+          new HashSet<>(destination.deployment().outbox().deferredCancellations(stream.source()));
+      List<LoggedEntry> entries = new ArrayList<>();
+      if (!causes.isEmpty()) {
+        var _ =
+            chains
+                .log(stream)
+                .newest(
+                    Long.MAX_VALUE,
+                    sent -> causes.remove(sent.hash()) && entries.add(sent) && causes.isEmpty());
+      }
+      for (LoggedEntry entry : entries) {
+        Optional<TransferEntry> genuine =
+            chains.get(stream.source()).tokenBridge().transferIn(entry);
+        if (genuine.isPresent()) {
+          destination.outbox().sendCancellation(genuine.get()).ifPresent(found::add);
+        }
+      }
+    } catch (IOException e) {
+      found.add(
+          new Claimable.Unknown(
+              "not all deferred cancellations on "
+                  + chains.file(stream.destination()).label()
+                  + " were checked, so give your transfer's ID: "
+                  + e.getMessage()));
+    }
+    return found;
+  }
+}

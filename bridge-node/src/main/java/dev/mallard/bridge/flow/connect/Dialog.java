@@ -1,0 +1,25 @@
+package dev.mallard.bridge.flow.connect;
+
+import dev.mallard.bridge.family.model.Plan;
+import java.io.IOException;
+import java.util.List;
+
+/** Shows a connection's progress to the administrator, who approves each batch of transactions. */
+public interface Dialog {
+  /** The outcome of a batch of plans. */
+  enum Result {
+    DONE,
+    ONLY_SHOWN,
+    REFUSED;
+
+    public boolean isDone() {
+      return this == DONE;
+    }
+  }
+
+  /** Shows a line of text. */
+  void println(String line);
+
+  /** Shows the plans' remaining steps, and runs them if they are approved. */
+  Result execute(List<? extends Plan> plans) throws IOException;
+}

@@ -1,0 +1,162 @@
+package dev.mallard.bridge.flow.guide;
+
+import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.Family;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.guide.BridgeDirectory;
+import dev.mallard.bridge.family.model.guide.BridgeGuide;
+import dev.mallard.bridge.family.model.guide.EscrowCover;
+import dev.mallard.bridge.family.model.guide.MessageDetails;
+import dev.mallard.bridge.family.model.guide.Quote;
+import dev.mallard.bridge.family.model.guide.QuoteRequest;
+import dev.mallard.bridge.family.model.guide.TransferRequest;
+import dev.mallard.bridge.flow.escrow.EscrowList;
+import dev.mallard.chain.MessageId;
+import dev.mallard.picsou.internal.limit.ReadLimit;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * The guide to a bridge between chains of any families. It has its own bounded clients, because
+ * third parties trigger its reads ([G-4]).
+ */
+public final class ChainGuide implements BridgeGuide {
+  private static final int TRANSACTION_READS_MAX = 4;
+
+  /**
+   * The bound for nodes without an index: an algod searches up to 1,000 blocks for a transaction.
+   */
+  private static final int TRANSACTION_SEARCHES_MAX = 2;
+
+  private final List<Deployment> chains;
+  private final Map<Family, ReadLimit> transactionReads = new ConcurrentHashMap<>();
+  private final Map<StreamId, OverdueSearch> searches = new ConcurrentHashMap<>();
+
+  private ChainGuide(List<Deployment> chains) {
+    this.chains = List.copyOf(chains);
+  }
+
+  /** Creates the guide without sending a request. The caller must close it. */
+  public static ChainGuide open(List<? extends ChainDescriptor> files) {
+    List<Deployment> chains = new ArrayList<>();
+    for (ChainDescriptor file : files) {
+      try {
+        chains.add(Families.of(file).open(file, Access.THIRD_PARTIES));
+      } catch (IOException failed) {
+        throw new UncheckedIOException("opening for third parties must send no request", failed);
+      }
+    }
+    return new ChainGuide(chains);
+  }
+
+  @Override
+  public List<RsmId> chains() {
+    return chains.stream().map(Deployment::id).toList();
+  }
+
+  @Override
+  public List<URI> browserRpcs() {
+    return chains.stream()
+        .filter(chain -> chain.family().traits().capabilities().walletsOnlySign())
+        .map(chain -> chain.file().publicRpc())
+        .toList();
+  }
+
+  @Override
+  public BridgeDirectory deployment() {
+    return TokenDirectory.read(chains);
+  }
+
+  @Override
+  public EscrowCover.Overview escrow() {
+    return new EscrowList(chains, deployment()).read();
+  }
+
+  @Override
+  public Quote quote(QuoteRequest request) throws IOException {
+    Deployment source = chain(request.from());
+    Deployment destination = chain(request.to());
+    OverdueSearch overdue =
+        searches.computeIfAbsent(
+            request.stream(), _ -> new OverdueSearch(source, destination, System::nanoTime));
+    OverdueSearch.Run search = overdue.start();
+    Quote quote =
+        switch (request) {
+          case QuoteRequest.OfMessage message ->
+              source
+                  .outbox()
+                  .quote(message, destination.file())
+                  .withWarnings(destination.inbox().checkDelivery(message, source.file()));
+          case TransferRequest transfer -> TransferQuote.read(transfer, source, destination);
+        };
+    return overdue.await(search).map(quote::plus).orElse(quote);
+  }
+
+  @Override
+  public long overdueSeconds(StreamId stream) {
+    OverdueSearch search = searches.get(stream);
+    return search == null ? 0 : search.ageSeconds();
+  }
+
+  @Override
+  public Optional<MessageDetails> details(MessageId id, Hash32 sentIn, Optional<Hash32> deliveredIn)
+      throws IOException {
+    Deployment source = chain(id.stream().source());
+    Deployment destination = chain(id.stream().destination());
+    Optional<MessageDetails> sent =
+        limitOf(source).run(() -> source.history().sendingDetails(id, sentIn));
+    return sent.isEmpty()
+        ? sent
+        : Optional.of(
+            limitOf(destination)
+                .run(() -> destination.history().deliveryDetails(id, sent.get(), deliveredIn)));
+  }
+
+  private ReadLimit limitOf(Deployment chain) {
+    return transactionReads.computeIfAbsent(
+        chain.family(),
+        family ->
+            new ReadLimit(
+                family.traits().capabilities().hasRangeQueries()
+                    ? TRANSACTION_READS_MAX
+                    : TRANSACTION_SEARCHES_MAX));
+  }
+
+  /** The Inboxes of all families encode their reasons as the default family does. */
+  @Override
+  public Revert explain(Bytes data) {
+    return Families.all().getFirst().explain(data);
+  }
+
+  /** A recipient's own reason is passed on unchanged, and is plain text in some families. */
+  @Override
+  public Revert explain(RsmId destination, Bytes data) {
+    boolean isText = new String(data.toArray(), StandardCharsets.US_ASCII).matches("[ -~]+");
+    return isText && chains().contains(destination)
+        ? chain(destination).family().explain(data)
+        : explain(data);
+  }
+
+  private Deployment chain(RsmId id) {
+    return chains.get(chains().indexOf(id));
+  }
+
+  @Override
+  public void close() {
+    searches.values().forEach(OverdueSearch::cancel);
+    chains.forEach(Deployment::close);
+  }
+}

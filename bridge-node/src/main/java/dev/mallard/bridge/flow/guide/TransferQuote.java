@@ -1,0 +1,268 @@
+package dev.mallard.bridge.flow.guide;
+
+import static dev.mallard.bridge.family.chain.ChainNames.chainTitle;
+
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.guide.Quote;
+import dev.mallard.bridge.family.model.guide.Quote.Warning;
+import dev.mallard.bridge.family.model.guide.StreamWarning;
+import dev.mallard.bridge.family.model.guide.TransferRequest;
+import dev.mallard.bridge.family.model.token.TokenMetadata;
+import dev.mallard.bridge.family.model.traits.Capabilities;
+import dev.mallard.bridge.family.model.traits.FamilyTraits;
+import dev.mallard.bridge.family.model.transfer.Inbound;
+import dev.mallard.bridge.family.model.transfer.LimitBucket;
+import dev.mallard.bridge.family.model.transfer.Outbound;
+import dev.mallard.stake.RsmId;
+import dev.mallard.text.Plural;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** Joins the terms of two chains of any families into the quote of one transfer. */
+public final class TransferQuote {
+  private final TransferRequest request;
+  private final Deployment source;
+  private final Deployment destination;
+  private final List<Warning> warnings = new ArrayList<>();
+
+  private TransferQuote(TransferRequest request, Deployment source, Deployment destination) {
+    // The sender's address means nothing on a chain of another family.
+    boolean isToSender =
+        request.recipient().isEmpty()
+            && source.family().traits().name().equals(destination.family().traits().name());
+    this.request =
+        request.sender().filter(_ -> isToSender).map(request::withRecipient).orElse(request);
+    this.source = source;
+    this.destination = destination;
+  }
+
+  /** Reads both chains, and returns the quote. */
+  public static Quote read(TransferRequest request, Deployment source, Deployment destination)
+      throws IOException {
+    return new TransferQuote(request, source, destination).quote();
+  }
+
+  /**
+   * Returns the price and the trust warnings that the source alone gives, for a destination that
+   * cannot be read. Returns empty if the transfer must not be sent without the destination's terms:
+   * between families they change what is sent, and only they show whether a recipient has opted in.
+   */
+  public static Optional<Quote> readSource(
+      TransferRequest request, Deployment source, ChainDescriptor destination) throws IOException {
+    Capabilities both = source.family().traits().capabilities();
+    if (!source.family().traits().name().equals(destination.family()) || both.needsOptIn()) {
+      return Optional.empty();
+    }
+    Optional<Outbound> outbound = source.tokenBridge().quoteSending(request, both.accountBytes());
+    if (outbound.isEmpty()) {
+      return Optional.of(unknownToken(request, source, destination.label()));
+    }
+    outbound.get().awaitReads();
+    Outbound.Cost cost = outbound.get().cost().get();
+    List<Warning> trust =
+        TrustWarnings.of(
+            outbound.get().trust().get(), Optional.empty(), isDeposit(request, outbound.get()));
+    return Optional.of(
+        Quote.ofMessage(cost.price(), Optional.empty(), trust)
+            .withWarnings(cost.price().isEmpty() ? cost.warnings() : List.of()));
+  }
+
+  private Quote quote() throws IOException {
+    if ((request.isCall() || !request.data().isEmpty())
+        && !(source.family().traits().capabilities().supportsCalls()
+            && destination.family().traits().capabilities().supportsCalls())) {
+      return Quote.refused(
+          new Warning(
+              "call-unsupported",
+              ("A transfer from " + source.label() + " to " + destination.label())
+                  + " cannot call its recipient.",
+              "Send it without a call.",
+              true));
+    }
+    Optional<Outbound> outbound = sending(request.amount());
+    Optional<Inbound> inbound = outbound.isEmpty() ? Optional.empty() : arrival(outbound.get());
+    BigInteger dust =
+        request
+            .amount()
+            .mod(
+                BigInteger.TEN.pow(
+                    inbound.flatMap(Inbound::precision).map(Inbound.Precision::dropped).orElse(0)));
+    if (dust.signum() > 0) {
+      // The dust is not sent, so the price and the sender's balance must not count it.
+      outbound = sending(request.amount().subtract(dust));
+      outbound.ifPresent(Outbound::awaitReads);
+    }
+    return outbound.isEmpty() || inbound.isEmpty()
+        ? unknownToken(request, source, destination.label())
+        : join(outbound.get(), inbound.get(), dust);
+  }
+
+  private Optional<Inbound> arrival(Outbound outbound) throws IOException {
+    try {
+      return destination.tokenBridge().quoteArrival(request, outbound);
+    } finally {
+      outbound.awaitReads();
+      // The source's failure takes precedence over the destination's result.
+      var _ = outbound.cost().get();
+      var _ = outbound.trust().get();
+    }
+  }
+
+  private Optional<Outbound> sending(BigInteger amount) throws IOException {
+    return source
+        .tokenBridge()
+        .quoteSending(
+            request.withAmount(amount),
+            destination.family().traits().capabilities().accountBytes());
+  }
+
+  private static boolean isDeposit(TransferRequest request, Outbound outbound) {
+    return outbound.origin().chain().equals(request.from());
+  }
+
+  private static Quote unknownToken(
+      TransferRequest request, Deployment source, String destination) {
+    FamilyTraits family = source.family().traits();
+    String token =
+        request.isNativeToken() && family.notation().contractForm().isPresent()
+            ? family.currency().label()
+            : family.notation().address(request.token());
+    return Quote.refused(
+        new Warning(
+            "unknown-token",
+            "Token " + token + " cannot be bridged to " + destination + ".",
+            "Choose a token from /v1/deployment or `mallard token list`.",
+            true));
+  }
+
+  private Quote join(Outbound outbound, Inbound inbound, BigInteger dust) throws IOException {
+    warnings.addAll(
+        TrustWarnings.of(
+            outbound.trust().get(), Optional.of(inbound.trust()), isDeposit(request, outbound)));
+    BigInteger sent = request.amount().subtract(dust);
+    BigInteger received = inbound.received();
+    if (dust.signum() > 0) {
+      warnOfDust(inbound.precision().orElseThrow(), sent, dust);
+    }
+    if (request.recipient().isEmpty() && request.sender().isPresent()) {
+      warnings.add(
+          new Warning(
+              Warning.RECIPIENT_INCOMPLETE,
+              "The sender's address is no account on " + destination.label() + ".",
+              "Name the recipient.",
+              true));
+    }
+    Outbound.Cost cost = outbound.cost().get();
+    Inbound.Payment payment = inbound.payment();
+    StreamWarning stream = new StreamWarning(request.stream());
+    if (outbound.isPaused()) {
+      warnings.add(stream.sourcePaused());
+    }
+    if (inbound.isPaused()) {
+      warnings.add(stream.destinationPaused(request.isCall()));
+    }
+    long delay = inbound.limit().map(limit -> limit.delaySeconds(received)).orElse(0L);
+    if (delay > 0) {
+      warnings.add(
+          inbound.canDelay()
+              ? overLimit(request.to(), inbound.limit().orElseThrow(), received, request.isCall())
+              : noSlot());
+    }
+    warnings.addAll(cost.warnings());
+    warnings.addAll(payment.warnings());
+    return new Quote(
+        cost.price(),
+        Optional.of(inbound.token()),
+        cost.balance(),
+        cost.allowance(),
+        payment.balance(),
+        inbound.canDelay() && !request.isCall() ? delay : 0,
+        warnings,
+        Optional.of(new Quote.Transfer(sent, dust, received, inbound.tokenText(), cost.call())));
+  }
+
+  private void warnOfDust(Inbound.Precision precision, BigInteger sent, BigInteger dust) {
+    TokenMetadata unit =
+        new TokenMetadata(
+            "", precision.symbol(), OptionalInt.of(precision.decimals() + precision.dropped()));
+    String text =
+        ("On " + destination.label() + " the token has " + precision.decimals() + " decimals")
+            + (", so the amount is rounded down to " + unit.format(sent) + ".");
+    warnings.add(
+        sent.signum() == 0
+            ? new Warning(
+                "amount-too-small",
+                text,
+                "Send at least "
+                    + unit.dropDecimals(precision.dropped()).format(BigInteger.ONE)
+                    + ".",
+                true)
+            : new Warning(
+                "amount-rounded",
+                text,
+                "Your account keeps the remaining " + unit.format(dust) + ".",
+                false));
+  }
+
+  /** Warns of an amount above the rate limit. The bridge delays a payout, but refunds a call. */
+  static Warning overLimit(
+      RsmId destination, LimitBucket bucket, BigInteger amount, boolean isCall) {
+    boolean isFull = bucket.used().compareTo(bucket.capacity()) >= 0;
+    String advice =
+        bucket
+            .secondsToAvoidQueue(amount)
+            .map(wait ->
+                "Send it in " + roundedUp(wait) + " (it then fits, unless others come first)")
+            .orElse(
+                isFull && amount.compareTo(bucket.capacity()) <= 0 ? "Send later" : "Send less");
+    String wait = roundedUp(bucket.delaySeconds(amount)) + (bucket.isExact() ? "" : " or longer");
+    return new Warning(
+        "limit",
+        String.format(
+            Locale.ROOT,
+            "%s has a rate limit on this token%s: your transfer would %s.",
+            chainTitle(destination),
+            isFull ? ", and earlier transfers have exhausted it" : "",
+            isCall ? "fail there and be refunded" : "wait there for " + wait),
+        advice
+            + (isCall
+                ? ", or without a call: a call cannot be delayed."
+                : ", or accept the delay; then any account can release it."),
+        isCall);
+  }
+
+  /**
+   * Formats a wait, rounded up to whole minutes, or from two days on to whole hours. The web UI's
+   * format.ts must agree.
+   */
+  static String roundedUp(long seconds) {
+    long minutes = Math.ceilDiv(seconds, 60);
+    if (minutes < 120) {
+      return minutes == 1 ? "a minute" : minutes + " minutes";
+    }
+    if (minutes < 48 * 60) {
+      return minutes / 60 + " hours" + remainder(minutes % 60, "minute");
+    }
+    long hours = Math.ceilDiv(minutes, 60);
+    return hours / 24 + " days" + remainder(hours % 24, "hour");
+  }
+
+  private static String remainder(long count, String unit) {
+    return count == 0 ? "" : " and " + Plural.of(count, unit);
+  }
+
+  private Warning noSlot() {
+    return new Warning(
+        "limit-full",
+        ("The amount exceeds the rate limit on " + destination.label())
+            + ", which has no free slot for another delayed payout.",
+        "Send less or later, release a delayed payout, or pay for more with `mallard token slots`.",
+        true);
+  }
+}

@@ -1,0 +1,67 @@
+package dev.mallard.bridge.flow.register;
+
+import dev.mallard.bridge.family.model.token.Rate;
+import dev.mallard.bridge.family.model.token.TokenRules;
+import dev.mallard.text.Plural;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The rate limit that a user has chosen for a token.
+ *
+ * @param capacity the capacity in the token's smallest unit on its origin chain; zero for no limit,
+ *     and empty for the default
+ * @param refill the time in which an exhausted capacity refills
+ */
+public record LimitChoice(Optional<BigInteger> capacity, Duration refill) {
+  /** The number of bits in which the TokenBridge stores a capacity or a rate. */
+  public static final int BITS_MAX = TokenRules.EVM.limitBits();
+
+  private static final long MINUTE_SECONDS = 60;
+  private static final long HOUR_SECONDS = 3_600;
+
+  /** Returns whether the user has chosen no limit. */
+  public boolean isNone() {
+    return capacity.filter(units -> units.signum() == 0).isPresent();
+  }
+
+  /**
+   * Returns the refill rate per second for a capacity. It is rounded down, but is at least 1 for a
+   * non-zero capacity, because the contract rejects a limit that never refills.
+   */
+  public BigInteger perSecond(BigInteger units) {
+    return units.signum() == 0
+        ? units
+        : units.divide(BigInteger.valueOf(refill.toSeconds())).max(BigInteger.ONE);
+  }
+
+  Rate rate(BigInteger units) {
+    return new Rate(units, perSecond(units));
+  }
+
+  /**
+   * Describes a limit with a capacity of {@code units}, as in "5 T at once, refilled in 24 hours".
+   * The time shown can differ from the chosen refill time, because {@link #perSecond} rounds the
+   * rate.
+   */
+  public String describe(Function<BigInteger, String> format, BigInteger units) {
+    long seconds = units.divide(perSecond(units)).longValueExact();
+    return format.apply(units) + " at once, refilled in " + time(seconds);
+  }
+
+  private static String time(long seconds) {
+    if (seconds < MINUTE_SECONDS) {
+      return count(seconds, 1, "second");
+    }
+    return seconds < HOUR_SECONDS
+        ? count(seconds, MINUTE_SECONDS, "minute")
+        : count(seconds, HOUR_SECONDS, "hour");
+  }
+
+  private static String count(long seconds, long unitSeconds, String unit) {
+    long count = (seconds + unitSeconds / 2) / unitSeconds;
+    return (seconds % unitSeconds == 0 ? "" : "about ") + Plural.of(count, unit);
+  }
+}

@@ -1,0 +1,167 @@
+package dev.mallard.bridge.flow.register;
+
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.Planner;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.Change;
+import dev.mallard.bridge.family.model.token.LocalToken;
+import dev.mallard.bridge.family.model.token.Rate;
+import dev.mallard.bridge.family.model.token.RateLimit;
+import dev.mallard.bridge.family.model.token.TokenMetadata;
+import dev.mallard.bridge.flow.token.TokenCatalog;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.MathContext;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Builds the administrator's calls that register a token and set its rate limit. */
+public final class TokenSetup {
+  /** Describes a side effect of setting a limit: the contracts forget how much of it was used. */
+  public static final String FULL_CAPACITY = "setting a limit restores its full capacity";
+
+  /** The seconds in a day. Refill rates are stored per second, and shown per day. */
+  public static final BigInteger DAY_SECONDS = BigInteger.valueOf(Duration.ofDays(1).toSeconds());
+
+  private static final MathContext REFILL_DIGITS = new MathContext(6);
+
+  private TokenSetup() {}
+
+  /**
+   * The planned registration of a token.
+   *
+   * @param changes the calls that create the wrapped token on each destination, then the calls that
+   *     register the token on its origin chain
+   */
+  public record Addition(BridgedAsset asset, List<Change> changes) {
+    public Addition {
+      changes = List.copyOf(changes);
+    }
+  }
+
+  /**
+   * Plans the registration of a token.
+   *
+   * @param given the user's metadata, which must agree with the token's own and supply any missing
+   *     fields
+   * @throws IOException if the metadata conflicts or is incomplete, or a chain must first be
+   *     connected
+   */
+  public static Addition planAddition(
+      Planner origin, BridgeAddress address, List<Planner> destinations, TokenMetadata given)
+      throws IOException {
+    OriginToken token = OriginToken.read(origin.deployment(), address);
+    TokenMetadata known = given;
+    for (Planner destination : destinations) {
+      requirePeer(origin.deployment(), destination.deployment());
+      requirePeer(destination.deployment(), origin.deployment());
+      known = known.or(existing(token, given, destination.deployment()).orElse(known));
+    }
+    BridgedAsset asset =
+        BridgedAsset.read(origin, token, token.complete(given.or(token.reported()).or(known)));
+    List<Change> changes = new ArrayList<>();
+    Map<String, Change> deposits = new LinkedHashMap<>();
+    for (Planner destination : destinations) {
+      changes.add(asset.registerWrapped(destination));
+      Change allowance = asset.allowDeposits(destination.id());
+      deposits.putIfAbsent(allowance.call().description(), allowance);
+    }
+    changes.addAll(deposits.values());
+    return new Addition(asset, changes);
+  }
+
+  private static void requirePeer(Deployment local, Deployment remote) throws IOException {
+    if (local.family().traits().capabilities().needsPeer()
+        && local.tokenBridge().peer(remote.id()).isEmpty()) {
+      throw new IOException(
+          local.label()
+              + " has not bound the TokenBridge of "
+              + remote.label()
+              + ": run `mallard connect` first");
+    }
+  }
+
+  /**
+   * Returns the metadata of the wrapped token on a destination, if it already exists. That metadata
+   * is permanent, so this method throws if it conflicts with the original token's decimals or with
+   * {@code given}.
+   */
+  private static Optional<TokenMetadata> existing(
+      OriginToken token, TokenMetadata given, Deployment destination) throws IOException {
+    Optional<LocalToken> wrapped = destination.tokenBridge().find(token.id());
+    if (wrapped.isEmpty()) {
+      return Optional.empty();
+    }
+    TokenMetadata found = wrapped.get().unscaled();
+    Optional<String> mismatch =
+        token
+            .decimalsMismatch(wrapped.get())
+            .or(() ->
+                destination
+                    .family()
+                    .traits()
+                    .capabilities()
+                    .tokenRules()
+                    .shorten(given)
+                    .mismatch(found, "this command"));
+    if (mismatch.isPresent()) {
+      throw new IOException(
+          ("the wrapped token on " + destination.label() + " permanently has ") + mismatch.get());
+    }
+    return Optional.of(found);
+  }
+
+  /**
+   * Returns the call that sets a token's rate limit on chain {@code to}, for transfers from chain
+   * {@code from}. The token must exist on both.
+   */
+  public static Change setLimit(
+      TokenCatalog.Entry token, ChainDescriptor from, Planner to, Rate rate) throws IOException {
+    TokenMetadata unit = token.unitOn(to.id());
+    String arrivals = "arrivals of " + unit.symbol() + " from " + from.label();
+    return to.tokenBridge()
+        .setLimit(
+            token.at(to.id()).orElseThrow(),
+            from.id(),
+            rate,
+            rate.isNone()
+                ? "remove the limit on " + arrivals
+                : "limit "
+                    + arrivals
+                    + " to "
+                    + describe(unit, rate.capacity(), rate.perSecond())
+                    + "; "
+                    + FULL_CAPACITY);
+  }
+
+  /**
+   * Describes a rate limit's capacity and daily refill in whole tokens. The contract stores a rate
+   * per second, so the daily refill is rarely a round number, and is shown with six significant
+   * digits.
+   */
+  public static String describe(TokenMetadata token, BigInteger capacity, BigInteger perSecond) {
+    BigInteger perDay = perSecond.multiply(DAY_SECONDS);
+    BigInteger shown = new BigDecimal(perDay).round(REFILL_DIGITS).toBigInteger();
+    return token.format(capacity)
+        + " at once, refilled by "
+        + (shown.equals(perDay) ? "" : "about ")
+        + token.format(shown)
+        + " a day";
+  }
+
+  /** Describes a rate limit with its unused capacity, or its absence. */
+  public static String describe(TokenMetadata token, Optional<RateLimit> limit) {
+    if (limit.isEmpty()) {
+      return "none";
+    }
+    RateLimit set = limit.get();
+    return describe(token, set.capacity(), set.perSecond())
+        + ("; " + token.brief(set.room()) + " available");
+  }
+}

@@ -1,0 +1,77 @@
+package dev.mallard.bridge.flow.send;
+
+import dev.mallard.bridge.flow.send.TransactionPort.Sender;
+import dev.mallard.bridge.flow.send.TransactionRecord.Kind;
+import dev.mallard.bridge.flow.send.TransactionRecord.Status;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Remembers the fates of the labelled transactions of the runs that this one continues. */
+final class LabelledSteps {
+  /** After this time, an executed step that is no payment may be wanted again. */
+  private static final Duration REUSE_AGE_MAX = Duration.ofHours(1);
+
+  private final Tracker tracker;
+
+  /** The fates by their run's key and their transaction's first id. */
+  private final Map<String, Fate> fates = new LinkedHashMap<>();
+
+  /** A transaction, and whether its execution would complete its step in this run. */
+  private record Fate(TransactionRecord transaction, boolean isBinding) {}
+
+  LabelledSteps(Tracker tracker) {
+    this.tracker = tracker;
+  }
+
+  void note(RunRecord run, TransactionRecord found) {
+    fates.put(
+        run.key() + " " + found.signed().ids().getFirst(),
+        new Fate(found, found.kind() == Kind.PAYMENT || tracker.isYounger(found, REUSE_AGE_MAX)));
+  }
+
+  Optional<TransactionRecord> find(Sender sender, String label, Status status) {
+    return fates.values().stream()
+        .filter(Fate::isBinding)
+        .map(Fate::transaction)
+        .filter(one -> one.counts() && one.status() == status)
+        .filter(one -> one.sender().equals(sender) && one.label().equals(label))
+        .findFirst();
+  }
+
+  /** Refuses a new group for a step whose earlier group may have executed. */
+  void requireKnown(Sender sender, String label) throws IOException {
+    Optional<TransactionRecord> unknown = find(sender, label, Status.UNKNOWN);
+    if (unknown.isPresent() && !sender.hasNonces()) {
+      throw new IOException(
+          "the earlier "
+              + unknown.get().describe()
+              + ". Use an archive node, or check the result and repeat this command after "
+              + Instant.ofEpochMilli(unknown.get().sentMillis()).plus(REUSE_AGE_MAX));
+    }
+  }
+
+  Optional<TransactionRecord> newest(Sender sender, String prefix) {
+    return Stream.concat(
+            fates.values().stream().map(Fate::transaction),
+            tracker.journal().own().transactions().stream())
+        .filter(startingWith(sender, prefix))
+        .max(Comparator.comparingLong(TransactionRecord::sentMillis));
+  }
+
+  void forget(Sender sender, String prefix) {
+    Predicate<TransactionRecord> isMeant = startingWith(sender, prefix);
+    fates.values().removeIf(fate -> isMeant.test(fate.transaction()));
+    tracker.journal().removeLabels(isMeant);
+  }
+
+  private static Predicate<TransactionRecord> startingWith(Sender sender, String prefix) {
+    return one -> one.counts() && one.sender().equals(sender) && one.label().startsWith(prefix);
+  }
+}

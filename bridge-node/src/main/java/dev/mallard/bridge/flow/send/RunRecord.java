@@ -1,0 +1,65 @@
+package dev.mallard.bridge.flow.send;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Predicate;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The transactions of one run of a command, and of the runs that repeat its key.
+ *
+ * @param key the user's idempotency key, or a random one
+ * @param request a digest of the command and its arguments
+ */
+record RunRecord(
+    String key, String request, long startedMillis, List<TransactionRecord> transactions) {
+  private static final String HEADER = "mallard-transactions 1 ";
+  private static final JsonMapper JSON =
+      JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES).build();
+
+  RunRecord {
+    transactions = List.copyOf(transactions);
+  }
+
+  RunRecord with(List<TransactionRecord> changed) {
+    return new RunRecord(key, request, startedMillis, changed);
+  }
+
+  boolean has(Predicate<TransactionRecord> condition) {
+    return transactions.stream().anyMatch(condition);
+  }
+
+  /** Returns a line with the format's version and a checksum, and a line of JSON. */
+  String encode() {
+    String body = JSON.writeValueAsString(this) + "\n";
+    return HEADER + digest(body) + "\n" + body;
+  }
+
+  static RunRecord decode(String text) throws IOException {
+    String body = text.substring(text.indexOf('\n') + 1);
+    if (!text.startsWith(HEADER + digest(body) + "\n")) {
+      throw new IOException("it is damaged, or a newer release wrote it");
+    }
+    try {
+      return JSON.readValue(body, RunRecord.class);
+    } catch (JacksonException malformed) {
+      throw new IOException("it is malformed", malformed);
+    }
+  }
+
+  static String digest(String text) {
+    try {
+      return HexFormat.of()
+          .formatHex(
+              MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new AssertionError(impossible);
+    }
+  }
+}

@@ -1,5 +1,0 @@
-/** Claims, waiting payouts and retries. */
-@NullMarked
-package dev.mallard.family.model.claim;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The interface through which commands and the REST API use a chain of any family. */
-@NullMarked
-package dev.mallard.family;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,46 @@
+package dev.mallard.node.api.json;
+
+import dev.mallard.chain.spi.Notation;
+import dev.mallard.node.store.index.MessageRecord;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+
+/** Those addresses and transaction ids of a message that their chains do not write in hex. */
+record MessageDisplayJson(
+    Optional<String> sender,
+    Optional<String> recipient,
+    Optional<String> sourceTransaction,
+    Optional<String> deliveryTransaction,
+    Optional<String> receiptTransaction) {
+  /** Returns empty if both chains write hex. */
+  static Optional<MessageDisplayJson> of(
+      MessageRecord message, Notation source, Notation destination) {
+    if (source.equals(Notation.HEX) && destination.equals(Notation.HEX)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new MessageDisplayJson(
+            address(source, message.sender()),
+            address(destination, message.recipient()),
+            hash(source, message.sourceTransaction()),
+            hash(destination, message.status().deliveryTransaction()),
+            hash(source, message.status().receiptTransaction())));
+  }
+
+  private static Optional<String> address(Notation notation, Bytes address) {
+    return Optional.of(address)
+        .filter(bytes -> bytes.size() == BridgeAddress.ADDRESS_BYTES)
+        .map(bytes -> notation.address(BridgeAddress.of(bytes.toArray(), 0)))
+        .filter(MessageDisplayJson::isNotHex);
+  }
+
+  private static Optional<String> hash(Notation notation, Optional<Hash32> hash) {
+    return hash.map(notation::hash).filter(MessageDisplayJson::isNotHex);
+  }
+
+  private static boolean isNotHex(String text) {
+    return !text.startsWith("0x");
+  }
+}

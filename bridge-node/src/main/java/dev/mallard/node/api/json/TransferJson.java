@@ -1,0 +1,125 @@
+package dev.mallard.node.api.json;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.Family;
+import dev.mallard.bridge.family.model.traits.BridgeTraits;
+import dev.mallard.bridge.family.model.traits.ChainTraits;
+import dev.mallard.bridge.family.model.transfer.TransferAccounts;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.TokenTransfer;
+import dev.mallard.chain.TransferDelay;
+import dev.mallard.node.store.index.MessageRecord;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+
+/** A token transfer, as the OpenAPI schema {@code Transfer} defines it. */
+public record TransferJson(
+    Token token,
+    BigInteger amount,
+    BridgeAddress sender,
+    BridgeAddress recipient,
+    BridgeAddress refundTo,
+    boolean hasCall,
+    Optional<Delay> waits,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean wasDelayed,
+    Optional<String> claim,
+    Optional<BridgeAddress> ticket,
+    Optional<Display> display) {
+  record Token(long homeChain, BridgeAddress homeToken, Optional<String> asset) {}
+
+  record Delay(
+      RsmId chain,
+      Optional<String> until,
+      Optional<Long> untilMillis,
+      String why,
+      String id,
+      Optional<BridgeAddress> payout,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isUnpayable) {}
+
+  record Display(Optional<String> sender, Optional<String> recipient, Optional<String> refundTo) {}
+
+  /** Describes a transfer without its delay. */
+  public static TransferJson of(
+      TokenTransfer transfer, TransferAccounts accounts, StreamId stream, BridgeTraits traits) {
+    ChainTraits source = traits.of(stream.source());
+    ChainTraits destination = traits.of(stream.destination());
+    ChainTraits origin = transfer.homeChain() == stream.source().value() ? source : destination;
+    Optional<String> sender = family(source).longAccount(accounts.sender());
+    Optional<String> owner = family(source).longAccount(accounts.refundTo());
+    Optional<String> recipient =
+        family(destination)
+            .longAccount(accounts.recipient())
+            .filter(text ->
+                destination
+                    .notation()
+                    .parseAddress(text)
+                    .equals(Optional.of(transfer.recipient())));
+    return new TransferJson(
+        new Token(transfer.homeChain(), transfer.homeToken(), origin.assetId(transfer.homeToken())),
+        transfer.amount(),
+        sender.flatMap(source.notation()::parseAddress).orElse(transfer.sender()),
+        transfer.recipient(),
+        owner.flatMap(source.notation()::parseAddress).orElse(transfer.refundTo()),
+        transfer.hasCall() && !destination.capabilities().hasLongAccounts(),
+        Optional.empty(),
+        /* wasDelayed= */ false,
+        Optional.empty(),
+        Optional.of(transfer.refundTo()).filter(_ -> source.capabilities().hasLongAccounts()),
+        sender.or(() -> owner).or(() -> recipient).map(_ -> new Display(sender, recipient, owner)));
+  }
+
+  /**
+   * Adds the message's open delay, or the fact that a delayed payout was released, and its claim.
+   */
+  TransferJson withProgress(
+      MessageRecord message, Optional<String> claimResult, BridgeTraits traits) {
+    Optional<Delay> open =
+        message.delayedOn().map(chain -> delay(message, chain, traits.of(chain)));
+    boolean isReleased =
+        message.status().delay().filter(d -> d.state() == TransferDelay.State.RELEASED).isPresent();
+    return new TransferJson(
+        token,
+        amount,
+        sender,
+        recipient,
+        refundTo,
+        hasCall,
+        open,
+        isReleased,
+        claimResult,
+        ticket,
+        display);
+  }
+
+  private Delay delay(MessageRecord message, RsmId chain, ChainTraits traits) {
+    TransferDelay delay = message.status().delay().orElseThrow();
+    Optional<Long> until = Json.unlessZero(delay.untilMillis());
+    boolean isRefund = chain.equals(message.stream().source());
+    return new Delay(
+        chain,
+        until.map(Json::timeOfMillis),
+        until,
+        Json.word(delay.state()),
+        Long.toString(delay.id()),
+        isRefund
+            ? ticket
+            : family(traits).payoutName(new MessageId(message.stream(), message.index())),
+        isRefund
+            && delay.state() == TransferDelay.State.PAUSE
+            && !traits.capabilities().pauseDelaysPayouts());
+  }
+
+  boolean involves(BridgeAddress account) {
+    return List.of(sender, recipient, refundTo).contains(account)
+        || ticket.filter(name -> TransferAccounts.isTicketOf(name, account)).isPresent();
+  }
+
+  private static Family family(ChainTraits chain) {
+    return chain.family().flatMap(Families::named).orElse(Families.all().getFirst());
+  }
+}

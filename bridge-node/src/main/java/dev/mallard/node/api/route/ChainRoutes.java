@@ -1,0 +1,269 @@
+package dev.mallard.node.api.route;
+
+import dev.mallard.bridge.family.model.guide.BridgeDirectory;
+import dev.mallard.bridge.family.model.guide.BridgeGuide;
+import dev.mallard.bridge.family.model.guide.EscrowCover;
+import dev.mallard.bridge.family.model.guide.Quote;
+import dev.mallard.bridge.family.model.guide.QuoteRequest;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.node.api.http.Exchange;
+import dev.mallard.node.api.http.Operation;
+import dev.mallard.node.api.http.Problem;
+import dev.mallard.node.api.json.DetailsJson;
+import dev.mallard.node.api.query.ChainQueries;
+import dev.mallard.node.api.query.IndexReads;
+import dev.mallard.node.status.MessageReader;
+import dev.mallard.node.status.NodeStatus;
+import dev.mallard.node.status.NodeView;
+import dev.mallard.node.status.PeerSide;
+import dev.mallard.node.store.index.MessageRecord;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The REST operations that read from the chains through a {@link BridgeGuide}. */
+public final class ChainRoutes {
+  private static final Quote.Warning NODE_UNHEALTHY =
+      new Quote.Warning(
+          Quote.Warning.NODE_UNHEALTHY,
+          "This node is currently unhealthy, and its data may be out of date.",
+          "Retry later, or query another node; sent messages are not lost.",
+          false);
+
+  private static final Quote.Warning HALTED =
+      new Quote.Warning(
+          Quote.Warning.STREAM_HALTED,
+          "This direction is halted, because the source chain has replaced finalized blocks.",
+          "Do not send: it may never arrive. Ask the bridge's operators.",
+          true);
+
+  private final NodeView view;
+  private final MessageReader reader;
+  private final IndexReads reads;
+  private final BridgeGuide guide;
+  private final ChainQueries queries;
+  private final MessageLatency latency;
+
+  private record QuoteJson(
+      Optional<BigInteger> fee,
+      Optional<BigInteger> value,
+      Optional<BigInteger> storageDeposit,
+      Optional<BigInteger> amount,
+      Optional<BigInteger> dust,
+      Optional<Quote.Call> call,
+      OptionalLong seconds,
+      OptionalLong limitSeconds,
+      Optional<Arrival> arrives,
+      Optional<BigInteger> balance,
+      Optional<BigInteger> allowance,
+      Optional<BigInteger> balanceThere,
+      List<Quote.Warning> warnings) {}
+
+  private record Deployment(
+      List<BridgeDirectory.Chain> chains,
+      List<BridgeDirectory.Token> tokens,
+      Map<String, JsonNode> abi,
+      boolean isComplete) {}
+
+  private record Arrival(
+      RsmId chain, BridgeAddress token, Optional<String> tokenText, Optional<BigInteger> amount) {}
+
+  /**
+   * Creates the routes.
+   *
+   * @param queries runs the blocking calls to {@code guide} and limits their rate
+   */
+  public ChainRoutes(
+      MessageReader reader, IndexReads reads, BridgeGuide guide, ChainQueries queries) {
+    this.reader = reader;
+    this.view = reader.view();
+    this.reads = reads;
+    this.guide = guide;
+    this.queries = queries;
+    this.latency = new MessageLatency(view, System::nanoTime);
+  }
+
+  /**
+   * Returns the operations for the deployment's contracts and tokens, the escrow, quotes and
+   * message details.
+   */
+  public List<Operation> operations() {
+    return List.of(
+        Operation.get("/v1/deployment", new DocumentCache(this::deployment, queries)::send),
+        Operation.get("/v1/escrow", new DocumentCache(this::escrow, queries)::send),
+        new Operation("/v1/quote", List.of(Operation.JSON), QuoteParameters.NAMES, this::quote),
+        Operation.get("/v1/messages/:id/details", this::details));
+  }
+
+  /** Reads the deployment's contracts and tokens from the chains. This method blocks. */
+  private DocumentCache.Document deployment() {
+    BridgeDirectory directory = guide.deployment();
+    Map<String, JsonNode> abi = new TreeMap<>();
+    directory.abis().forEach((name, text) -> abi.put(name, JsonMapper.shared().readTree(text)));
+    return new DocumentCache.Document(
+        new Deployment(directory.chains(), directory.tokens(), abi, directory.isComplete()),
+        directory.isComplete());
+  }
+
+  /**
+   * Reads, for each pair of connected chains, the escrowed tokens and the stake that validators
+   * would lose for stealing them. This method blocks.
+   */
+  private DocumentCache.Document escrow() {
+    EscrowCover.Overview overview = guide.escrow();
+    return new DocumentCache.Document(overview, overview.isComplete());
+  }
+
+  private void quote(Exchange exchange) {
+    if (queries.checkChains(exchange)) {
+      Optional<QuoteRequest> request =
+          new QuoteParameters(exchange.parameters(), guide.chains(), view.traits()).read();
+      if (exchange.checkParameters() && request.isPresent()) {
+        StreamId stream = request.get().stream();
+        queries.submit(
+            exchange,
+            stream,
+            () -> json(stream, guide.quote(request.get())),
+            exchange::sendJson,
+            problem -> exchange.sendProblem(withOverdue(stream, problem)));
+      }
+    }
+  }
+
+  private Problem withOverdue(StreamId stream, Problem problem) {
+    return overdue(stream).map(warning -> problem.withNote(warning.text())).orElse(problem);
+  }
+
+  private Optional<Quote.Warning> overdue(StreamId stream) {
+    // The node counts only from when it saw the message, so the chains may show a greater age.
+    long onChains = guide.overdueSeconds(stream);
+    return view.overdue().stream()
+        .filter(late -> late.stream().equals(stream))
+        .findFirst()
+        .map(late ->
+            Quote.Warning.overdue(
+                stream, Math.max(onChains, late.waitedMillis() / 1_000), late.summary()));
+  }
+
+  /**
+   * Builds the response for a fee quote, adding the node's own warnings and latency estimate. This
+   * method may block on the message index.
+   */
+  private QuoteJson json(StreamId stream, Quote quote) {
+    List<Quote.Warning> warnings = new ArrayList<>(quote.warnings());
+    // The latency estimate and parts of the quote are cached, so they can miss a new delay. Each
+    // request therefore checks afresh whether a message of this stream is overdue.
+    // The node's own warning replaces that of the chains, because it names the cause.
+    Predicate<Quote.Warning> isOverdue = warning -> warning.code().equals(Quote.Warning.OVERDUE);
+    Optional<Quote.Warning> overdue =
+        overdue(stream).or(() -> warnings.stream().filter(isOverdue).findFirst());
+    warnings.removeIf(isOverdue);
+    overdue.ifPresent(warnings::add);
+    NodeStatus status = view.status();
+    boolean isHalted =
+        status.sources().stream()
+            .anyMatch(source -> source.stream().equals(stream) && source.isReorg());
+    Optional<Quote.Warning> noQuorum = noQuorum(stream, status.identity());
+    noQuorum.ifPresent(warnings::add);
+    if (isHalted) {
+      warnings.add(HALTED);
+    } else if (!view.unhealthy().isEmpty()) {
+      warnings.add(NODE_UNHEALTHY);
+    }
+    boolean isHeldUp = isHalted || overdue.isPresent() || noQuorum.isPresent();
+    Optional<Quote.Transfer> transfer = quote.transfer();
+    return new QuoteJson(
+        quote.price().map(Quote.Price::fee),
+        quote.price().map(Quote.Price::value),
+        quote.price().flatMap(Quote.Price::storageDeposit),
+        transfer.map(Quote.Transfer::amount),
+        transfer.map(Quote.Transfer::dust).filter(dust -> dust.signum() > 0),
+        transfer.flatMap(Quote.Transfer::call),
+        isHeldUp ? OptionalLong.empty() : latency.seconds(stream),
+        quote.limitSeconds() == 0 ? OptionalLong.empty() : OptionalLong.of(quote.limitSeconds()),
+        quote
+            .arrives()
+            .map(token ->
+                new Arrival(
+                    stream.destination(),
+                    token,
+                    transfer.flatMap(Quote.Transfer::tokenText),
+                    transfer.map(Quote.Transfer::received))),
+        quote.balance(),
+        quote.allowance(),
+        quote.balanceThere(),
+        warnings);
+  }
+
+  /**
+   * Returns a warning if the validators that this node reaches cannot certify a stream's bundles at
+   * its source, or cannot acknowledge them at its destination.
+   */
+  private Optional<Quote.Warning> noQuorum(StreamId stream, NodeStatus.Identity self) {
+    return PeerSide.of(self, view.peers()).stream()
+        .filter(side -> side.blocks(stream))
+        .findFirst()
+        .map(side -> Quote.Warning.noQuorum(side.rsm()));
+  }
+
+  private void details(Exchange exchange) {
+    Optional<MessageId> id = exchange.messageId();
+    if (exchange.checkParameters() && id.isPresent()) {
+      reads.read(
+          exchange,
+          () -> reader.find(id.get()),
+          found ->
+              found
+                  .report()
+                  .ifPresentOrElse(
+                      report -> queryDetails(exchange, id.get(), report.message()),
+                      () -> exchange.sendProblem(Problem.noSuchMessage(found.unknown()))));
+    }
+  }
+
+  private void queryDetails(Exchange exchange, MessageId id, MessageRecord message) {
+    Optional<Hash32> sentIn = message.sourceTransaction();
+    if (!queries.canQuery(id.stream())) {
+      exchange.sendProblem(Problem.NO_CHAIN_FILES);
+    } else if (sentIn.isEmpty()) {
+      exchange.sendProblem(Problem.NO_DETAILS_YET);
+    } else {
+      queries.submit(
+          exchange,
+          id.stream(),
+          () -> guide.details(id, sentIn.get(), message.status().deliveryTransaction()),
+          found ->
+              found
+                  .filter(details -> isSameMessage(details.entry(), message))
+                  .ifPresentOrElse(
+                      details -> exchange.sendJson(DetailsJson.of(details, guide)),
+                      () -> exchange.sendProblem(Problem.NO_DETAILS_YET)));
+    }
+  }
+
+  /**
+   * Returns whether the entry read from the chain matches the node's stored record of the message.
+   * After a reorg or a forgery, two different messages can have the same position in a stream.
+   */
+  private static boolean isSameMessage(OutboxEntry entry, MessageRecord message) {
+    return entry.sender().equals(message.sender())
+        && entry.recipient().equals(message.recipient())
+        && entry.payload().size() == message.payloadBytes()
+        && message
+            .transfer()
+            .map(t -> entry.payload().slice(0, t.head().size()).equals(t.head()))
+            .orElse(true);
+  }
+}

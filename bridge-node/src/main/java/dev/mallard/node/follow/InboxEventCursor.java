@@ -1,0 +1,219 @@
+package dev.mallard.node.follow;
+
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.InboxEvent;
+import dev.mallard.chain.InboxState;
+import dev.mallard.stake.StreamId;
+import java.util.List;
+import java.util.OptionalLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the Inbox's events of one stream, and remembers the last block that was read. The events
+ * serve only for display and as a hint of which replica is submitting deliveries, so blocks that
+ * the RPC has pruned are skipped.
+ */
+final class InboxEventCursor {
+  private static final Logger LOG = LoggerFactory.getLogger(InboxEventCursor.class);
+
+  /** The number of blocks in a query for Inbox events, unless the last queries found few. */
+  private static final int PAGE_BLOCKS_MIN = 100;
+
+  /** The number of blocks up to which a query doubles, if one request can read many blocks. */
+  private static final int PAGE_BLOCKS_MAX = 2_000;
+
+  /** A query that returns fewer events than this is followed by a wider one. */
+  private static final int FEW_EVENTS = 64;
+
+  /**
+   * The number of consecutive failures that are treated as transient, before the cursor checks for
+   * pruning.
+   */
+  static final int FAILURES_MAX = 2;
+
+  /**
+   * The number of newest blocks that are never skipped as pruned. It is also the safety margin that
+   * is skipped beyond the last pruned block.
+   */
+  private static final int RECENT_BLOCKS = 16;
+
+  /** The number of blocks without a delivery that a sweep collects for one query. */
+  private static final int SWEEP_BLOCKS = 64;
+
+  /** Receives all events of an inclusive range of blocks. */
+  @FunctionalInterface
+  interface Sink {
+    void accept(long first, long last, List<InboxEvent> events);
+  }
+
+  private final ChainConnector chain;
+  private final StreamId incoming;
+  private final int pageBlocksMax;
+  private int pageBlocks = PAGE_BLOCKS_MIN;
+  private long lastReadBlock;
+  private long count = -1;
+  private int failures;
+  private boolean confirmsEmptyPages;
+
+  /** The first block of the last page, if its query has returned no events. */
+  private OptionalLong emptyFrom = OptionalLong.empty();
+
+  InboxEventCursor(ChainConnector chain, StreamId incoming, long from, boolean hasRangeQueries) {
+    this.pageBlocksMax = hasRangeQueries ? PAGE_BLOCKS_MAX : PAGE_BLOCKS_MIN;
+    this.chain = chain;
+    this.incoming = incoming;
+    this.lastReadBlock = from - 1;
+  }
+
+  long nextBlock() {
+    return lastReadBlock + 1;
+  }
+
+  /**
+   * Returns the number of blocks that must still be queried to reach an Inbox state, or 0 if one
+   * page covers them.
+   */
+  long backlog(InboxState inbox, boolean isAnyAwaited) {
+    long unread = lastReadBlock < 0 ? 0 : inbox.at().number() - lastReadBlock;
+    boolean mayHaveEvents = isAnyAwaited || count != inbox.count();
+    return mayHaveEvents && unread > PAGE_BLOCKS_MIN
+        ? Math.min(unread, LinkFollower.EVENT_CATCHUP_BLOCKS_MAX)
+        : 0;
+  }
+
+  /** Returns another cursor of the same stream, which starts a few blocks before {@code head}. */
+  InboxEventCursor near(long head) {
+    return new InboxEventCursor(chain, incoming, head - RECENT_BLOCKS, false);
+  }
+
+  boolean isAt(InboxEventCursor other) {
+    return lastReadBlock == other.lastReadBlock;
+  }
+
+  /** Returns whether the Inbox has accepted entries, or enough unread blocks have accumulated. */
+  boolean isSweepDue(InboxState inbox) {
+    return count != inbox.count() || inbox.at().number() - lastReadBlock >= SWEEP_BLOCKS;
+  }
+
+  /**
+   * Has each query also cover the page before it, if that seemed empty. No state shows that a
+   * response lacks a retry or a release, and a wider query costs less than a second one.
+   */
+  void confirmEmptyPages() {
+    confirmsEmptyPages = true;
+  }
+
+  /** Returns whether the last page seemed empty, on a chain where no further block need follow. */
+  boolean needsSecondQuery() {
+    return emptyFrom.isPresent() && !chain.hasEmptyBlocks();
+  }
+
+  void moveTo(InboxEventCursor other) {
+    lastReadBlock = other.lastReadBlock;
+    count = other.count;
+  }
+
+  /**
+   * Reads one page of events towards the block of the given Inbox state, passes them to the sink,
+   * and returns whether that block is reached. Most events occur only when the Inbox accepts
+   * entries, so the query is skipped while the Inbox's entry count is unchanged.
+   *
+   * @param head the number of the latest block
+   * @param isAnyAwaited whether to query even so, because an event without a delivery is expected,
+   *     such as a retry or the release of a payout
+   */
+  boolean read(InboxState inbox, long head, boolean isAnyAwaited, Sink sink)
+      throws ChainUnavailableException {
+    long to = inbox.at().number();
+    boolean mayHaveEvents = isAnyAwaited || count != inbox.count();
+    long from =
+        lastReadBlock < 0
+            ? to
+            : Math.max(lastReadBlock + 1, to - LinkFollower.EVENT_CATCHUP_BLOCKS_MAX);
+    if (mayHaveEvents && from <= to) {
+      long end = Math.min(to, from + pageBlocks - 1);
+      try {
+        List<InboxEvent> events = readPage(from, end, sink);
+        failures = 0;
+        pageBlocks =
+            end < to && events.size() < FEW_EVENTS
+                ? Math.min(pageBlocksMax, 2 * pageBlocks)
+                : PAGE_BLOCKS_MIN;
+      } catch (ChainUnavailableException e) {
+        pageBlocks = PAGE_BLOCKS_MIN;
+        long recent = head - RECENT_BLOCKS;
+        if (++failures <= FAILURES_MAX || from >= recent || isServed(from) || !isServed(recent)) {
+          throw e;
+        }
+        end = lastPruned(from, recent);
+        LOG.info(
+            "stream {}: the Inbox's events in blocks {}..{} are pruned, which leaves a gap in"
+                + " the message index",
+            incoming,
+            from,
+            end);
+      }
+      lastReadBlock = end;
+      if (end < to) {
+        return false;
+      }
+    } else if (from <= to) {
+      sink.accept(lastReadBlock + 1, to, List.of());
+      emptyFrom = OptionalLong.empty();
+    } else if (needsSecondQuery()) {
+      readLastPageAgain(sink);
+    }
+    lastReadBlock = Math.max(lastReadBlock, to);
+    count = inbox.count();
+    return true;
+  }
+
+  private List<InboxEvent> readPage(long from, long end, Sink sink)
+      throws ChainUnavailableException {
+    long first = from == lastReadBlock + 1 ? emptyFrom.orElse(from) : from;
+    // The earlier page may be pruned by now, so a query that fails is repeated without it.
+    emptyFrom = OptionalLong.empty();
+    List<InboxEvent> events = chain.inboxEvents(incoming, first, end);
+    sink.accept(events.isEmpty() ? from : first, end, events);
+    if (confirmsEmptyPages && events.isEmpty()) {
+      emptyFrom = OptionalLong.of(from);
+    }
+    return events;
+  }
+
+  private void readLastPageAgain(Sink sink) throws ChainUnavailableException {
+    long first = emptyFrom.orElseThrow();
+    emptyFrom = OptionalLong.empty();
+    sink.accept(first, lastReadBlock, chain.inboxEvents(incoming, first, lastReadBlock));
+  }
+
+  /**
+   * Returns the last block whose events are skipped because the RPC has pruned them. It bisects
+   * between a block that is {@code pruned} and one that is still {@code served}, and then skips a
+   * few more blocks, because the RPC keeps pruning meanwhile.
+   */
+  private long lastPruned(long pruned, long served) {
+    long low = pruned;
+    long high = served;
+    while (high - low > 1) {
+      long middle = low + (high - low) / 2;
+      if (isServed(middle)) {
+        high = middle;
+      } else {
+        low = middle;
+      }
+    }
+    return Math.min(served - 1, low + RECENT_BLOCKS);
+  }
+
+  private boolean isServed(long block) {
+    try {
+      var _ = chain.inboxEvents(incoming, block, block);
+      return true;
+    } catch (ChainUnavailableException e) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,195 @@
+package dev.mallard.node.index;
+
+import dev.mallard.chain.InboxEvent;
+import dev.mallard.node.store.index.IndexWriter;
+import dev.mallard.node.store.index.MessageIndex;
+import dev.mallard.node.store.index.coverage.Ranges;
+import dev.mallard.stake.StreamId;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Writes the events of one link to the index, together with the finalized blocks that they cover.
+ * The public methods receive what the follower reads, on its event worker, and never block.
+ */
+public final class EventLog {
+  /** More unread blocks than these are a backlog; fewer may wait for the follower's next sweep. */
+  private static final int SWEPT_BLOCKS_MAX = 256;
+
+  private final MessageIndex index;
+  private final StreamId incoming;
+  private final ChainCounts counts;
+  private final EventWatch watch;
+  private final EventProjection projection;
+  private final EarlyReceipts earlyReceipts = new EarlyReceipts();
+
+  /** The newest finalized block that the follower has reported. */
+  private volatile long reportedTo = -1;
+
+  /** The newest block whose facts the index's queue has refused. */
+  private volatile long droppedTo;
+
+  /** The newest block whose facts the queue has refused before it was finalized. */
+  private volatile long deferredTo = -1;
+
+  /** The block at which the follower last caught up; {@link Long#MAX_VALUE} while it is behind. */
+  private volatile long caughtUpAt = Long.MAX_VALUE;
+
+  /** The number of leading incoming entries whose events the follower has passed. */
+  private volatile long settledCount;
+
+  EventLog(LinkIndex.Setup link, ChainCounts counts, EventWatch watch) {
+    this.index = link.index();
+    this.incoming = link.incoming();
+    this.counts = counts;
+    this.watch = watch;
+    this.projection = new EventProjection(incoming, link.capabilities().executesInAnyOrder());
+  }
+
+  /** Records events of the newest blocks, unless they are recorded as finalized already. */
+  public void onLatest(List<InboxEvent> events, long wallMillis) {
+    for (List<InboxEvent> block : byBlock(events).tailMap(reportedTo, false).values()) {
+      block.forEach(watch::onEvent);
+      // Refused events are read again once they are finalized. Until then, receipts are left out:
+      // without the failed response before it, a receipt would show as a refund.
+      List<InboxEvent> shown =
+          block.stream()
+              .filter(it -> deferredTo <= reportedTo || !(it instanceof InboxEvent.ReceiptReceived))
+              .toList();
+      if (!index.offer(
+          facts -> shown.forEach(it -> projection.applyUnfinalized(facts, it, wallMillis)))) {
+        deferredTo = Math.max(deferredTo, EventProjection.block(block.getFirst()));
+      }
+    }
+  }
+
+  /** Records all events of an inclusive range of finalized blocks. */
+  public void onFinalized(long first, long last, List<InboxEvent> events, long wallMillis) {
+    // No event precedes the Inbox's first entry.
+    long from = first <= counts.emptyUntil() + 1 ? 0 : first;
+    // Each block is queued alone, because a whole page may exceed the queue's capacity.
+    for (Map.Entry<Long, List<InboxEvent>> block : byBlock(events).entrySet()) {
+      offer(from, block.getKey(), block.getValue(), wallMillis);
+      from = block.getKey() + 1;
+    }
+    if (from <= last) {
+      offer(from, last, List.of(), wallMillis);
+    }
+    reportedTo = last;
+    watch.onSwept();
+  }
+
+  /**
+   * Notes that the follower has caught up, and has passed the first {@code count} entries' events.
+   */
+  public void onSettled(long count, long wallMillis) {
+    settledCount = count;
+    caughtUpAt = Math.min(caughtUpAt, reportedTo);
+    releaseReceipts(live(wallMillis));
+  }
+
+  /** Notes that the follower has a backlog, or cannot read events. */
+  public void onLate() {
+    caughtUpAt = Long.MAX_VALUE;
+  }
+
+  /** Writes the events of a gap, and returns whether they are stored. Blocks. */
+  boolean fill(long first, long last, List<InboxEvent> events) {
+    boolean isStored = record(first, last, events, backfill());
+    releaseReceipts(backfill());
+    return isStored;
+  }
+
+  /** Returns whether {@link #fill} must wait until the chain has settled more entries. */
+  boolean isBlocked() {
+    return earlyReceipts.isFull();
+  }
+
+  /** Returns the unread blocks that the follower has passed, and leaves to the backfill. */
+  Ranges passedGaps(long from) {
+    Ranges read = read();
+    return read.missing(from, Math.max(read.highest(), droppedTo));
+  }
+
+  /** Returns {@link #passedGaps} and the follower's backlog. */
+  Ranges gaps(long from, long finalized) {
+    Ranges read = read();
+    long due =
+        finalized - read.highest() > SWEPT_BLOCKS_MAX ? finalized : Math.min(caughtUpAt, finalized);
+    return read.missing(from, Math.max(due, Math.max(read.highest(), droppedTo)));
+  }
+
+  private Ranges read() {
+    List<Long> held = earlyReceipts.blocks();
+    Ranges read = index.coverage(incoming).blocks();
+    for (long block : held) {
+      read = read.with(block, block);
+    }
+    return read;
+  }
+
+  private void offer(long first, long last, List<InboxEvent> events, long wallMillis) {
+    if (!record(first, last, events, live(wallMillis))) {
+      droppedTo = last;
+    }
+  }
+
+  private boolean record(long first, long last, List<InboxEvent> events, Sink sink) {
+    events.forEach(watch::onEvent);
+    if (!projection.executesInAnyOrder()) {
+      return sink.store(Ranges.of(first, last), events);
+    }
+    List<InboxEvent> runs =
+        events.stream().flatMap(it -> EarlyReceipts.split(it).stream()).toList();
+    Map<Long, List<InboxEvent>> early =
+        byBlock(runs.stream().filter(EarlyReceipts::mustWait).toList());
+    Ranges complete = Ranges.of(first, last);
+    for (long block : early.keySet()) {
+      complete = complete.without(block, block);
+    }
+    if (!sink.store(complete, runs.stream().filter(it -> !EarlyReceipts.mustWait(it)).toList())) {
+      return false;
+    }
+    long accepted = counts.inbox().map(inbox -> inbox.state().count()).orElseThrow();
+    early.forEach((block, held) -> earlyReceipts.hold(block, held, accepted));
+    return true;
+  }
+
+  private void releaseReceipts(Sink sink) {
+    earlyReceipts
+        .takeSettled(settledCount)
+        .forEach((block, runs) -> {
+          boolean _ = sink.store(Ranges.of(block, block), runs); // If refused, it is a gap.
+        });
+  }
+
+  /** Stores blocks and their events together, and returns whether the index took them. */
+  @FunctionalInterface
+  private interface Sink {
+    boolean store(Ranges blocks, List<InboxEvent> events);
+  }
+
+  private Sink live(long wallMillis) {
+    return (blocks, events) -> index.offer(facts(blocks, events, wallMillis));
+  }
+
+  private Sink backfill() {
+    return (blocks, events) -> index.write(facts(blocks, events, EventProjection.UNSEEN));
+  }
+
+  private Consumer<IndexWriter> facts(Ranges blocks, List<InboxEvent> events, long wallMillis) {
+    return facts -> {
+      events.forEach(event -> projection.applyFinalized(facts, event, wallMillis));
+      blocks.list().forEach(range -> facts.onBlocksRead(incoming, range.first(), range.last()));
+    };
+  }
+
+  private static NavigableMap<Long, List<InboxEvent>> byBlock(List<InboxEvent> events) {
+    return events.stream()
+        .collect(Collectors.groupingBy(EventProjection::block, TreeMap::new, Collectors.toList()));
+  }
+}

@@ -1,0 +1,109 @@
+package dev.mallard.node.index;
+
+import dev.mallard.chain.InboxEvent;
+import dev.mallard.node.store.index.MessageIndex;
+import dev.mallard.node.store.index.MessageRecord;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.stake.StreamId;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * Decides how soon the follower reads blocks without a delivery, which can hold a retry or the
+ * release of a payout. It affects only how quickly such an event shows. Thread-safe.
+ */
+public final class EventWatch {
+  /** The longest time for which a finalized block without a delivery stays unread. */
+  static final long SWEEP_MILLIS = 120_000;
+
+  /** How long every block is read at once after a sign that such an event may follow. */
+  static final long WATCH_MILLIS = 600_000;
+
+  private final MessageIndex index;
+  private final StreamId incoming;
+  private final LongSupplier clock;
+  private final long sweepMillis;
+  private volatile boolean isSweepWanted;
+  private volatile long sweptMillis;
+  private volatile long watchedUntil = Long.MIN_VALUE;
+
+  /** The end of the watch after which the index last had no open delay. */
+  private volatile long checkedUntil = Long.MAX_VALUE;
+
+  EventWatch(LinkIndex.Setup link, boolean hasContracts) {
+    this.index = link.index();
+    this.incoming = link.incoming();
+    this.clock = link.clock();
+    // Without range queries, a block costs no request only while the connector has it cached.
+    this.sweepMillis = link.capabilities().hasRangeQueries() ? SWEEP_MILLIS : 0;
+    this.isSweepWanted = hasContracts;
+    this.sweptMillis = clock.getAsLong();
+  }
+
+  /** Implements {@code LinkListener.isAwaitingEvents}. May read the index. */
+  public boolean isAwaitingEvents() {
+    long until = watchedUntil;
+    if (clock.getAsLong() >= until && until != checkedUntil) {
+      checkedUntil = until;
+      if (hasOpenFact(/* isStart= */ until == Long.MIN_VALUE)) {
+        watch();
+      }
+    }
+    return clock.getAsLong() < watchedUntil;
+  }
+
+  /** Implements {@code LinkListener.isSweepWanted}. */
+  public boolean isSweepWanted() {
+    return isSweepWanted;
+  }
+
+  /** Implements {@code LinkListener.isSweepDue}. */
+  public boolean isSweepDue() {
+    long now = clock.getAsLong();
+    return now < watchedUntil || now - sweptMillis >= sweepMillis;
+  }
+
+  /** Notes that a client has read a message, and may be about to retry or claim it. */
+  public void onRead(MessageRecord message) {
+    if (message.stream().equals(incoming)
+        ? message.isRetryable()
+        : message.status().untakenAnswer().isPresent() || message.awaitsClaim()) {
+      watch();
+    }
+  }
+
+  void onSwept() {
+    sweptMillis = clock.getAsLong();
+  }
+
+  void onEvent(InboxEvent event) {
+    if (event instanceof InboxEvent.EntryFailed
+        || event instanceof InboxEvent.TransferDelayed
+        || (event instanceof InboxEvent.AnswerReceived answer && !answer.handled())) {
+      watch();
+    } else if (event instanceof InboxEvent.Retried) {
+      // The index would retract the retry if the follower skipped its finalized block.
+      isSweepWanted = true;
+    }
+  }
+
+  private void watch() {
+    isSweepWanted = true;
+    watchedUntil = clock.getAsLong() + WATCH_MILLIS;
+  }
+
+  /** A response may never be retried, so it counts only once after a start. */
+  private boolean hasOpenFact(boolean isStart) {
+    try {
+      for (StreamId stream : List.of(incoming, incoming.reverse())) {
+        if (!index.delayed(stream, /* isFinal= */ true).isEmpty()
+            || !index.delayed(stream, /* isFinal= */ false).isEmpty()) {
+          return true;
+        }
+      }
+      return isStart && !index.unhandledResponses(incoming.reverse()).isEmpty();
+    } catch (StoreException unreadable) { // The REST API reports this when it reads the index.
+      return false;
+    }
+  }
+}

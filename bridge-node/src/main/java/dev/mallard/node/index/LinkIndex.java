@@ -1,0 +1,149 @@
+package dev.mallard.node.index;
+
+import dev.mallard.bridge.family.model.traits.Capabilities;
+import dev.mallard.chain.ChainHistory;
+import dev.mallard.chain.InboxState;
+import dev.mallard.chain.OutboxCursor;
+import dev.mallard.node.status.IndexStatus;
+import dev.mallard.node.status.IndexStatus.StreamIndex;
+import dev.mallard.node.store.index.MessageIndex;
+import dev.mallard.node.store.index.coverage.Ranges;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
+
+/** Indexes the two streams with one remote chain, and knows their gaps. */
+public final class LinkIndex {
+  /** How far the events are read ahead of the incoming entries, which come in whole bundles. */
+  private static final int DATED_ENTRIES = 1_024;
+
+  /**
+   * The index and the streams.
+   *
+   * @param capabilities those of the local chain
+   * @param rewoundAt the block of the Inbox's last rewind, or 0. Earlier events may concern forged
+   *     entries
+   * @param clock a monotonic time in milliseconds
+   */
+  public record Setup(
+      MessageIndex index,
+      StreamId incoming,
+      Capabilities capabilities,
+      long rewoundAt,
+      LongSupplier clock) {}
+
+  /** The local chain as a source of past events and outgoing entries. */
+  public record PastChain(ChainHistory history, OutgoingStream outgoing) {}
+
+  private final Setup link;
+  private final ChainCounts counts = new ChainCounts();
+  private final EventWatch watch;
+  private final EventLog events;
+  private final BlockGaps blocks;
+  private final EntryGaps incoming;
+  private final EntryGaps outgoing;
+
+  /**
+   * Creates the index of a link. Blocks on a disk read.
+   *
+   * @param chain empty if the connector cannot read past blocks
+   * @param others supplies incoming entries, and the outgoing entries that the chain has pruned
+   */
+  public LinkIndex(Setup link, Optional<PastChain> chain, EntrySource others) {
+    this.link = link;
+    this.watch = new EventWatch(link, chain.isPresent());
+    this.events = new EventLog(link, counts, watch);
+    this.blocks = new BlockGaps(link, chain.map(PastChain::history), counts, events);
+    this.incoming = new EntryGaps(link.index(), link.incoming(), List.of(others));
+    List<EntrySource> sources = new ArrayList<>(List.of(others));
+    chain.ifPresent(past -> sources.addFirst(new SentEntries(link, past, counts)));
+    this.outgoing = new EntryGaps(link.index(), link.incoming().reverse(), sources);
+  }
+
+  /** Creates an index that records only what the follower reads, as a simulation needs. */
+  public static LinkIndex withoutBackfill(
+      MessageIndex index, StreamId incoming, Capabilities capabilities, LongSupplier clock) {
+    return new LinkIndex(
+        new Setup(index, incoming, capabilities, 0, clock), Optional.empty(), EntrySource.NONE);
+  }
+
+  public ChainCounts counts() {
+    return counts;
+  }
+
+  public EventWatch watch() {
+    return watch;
+  }
+
+  public EventLog events() {
+    return events;
+  }
+
+  /**
+   * Returns the block from which the follower reads events after a start; 0 for the newest block.
+   *
+   * @param cursor the Outbox's stored cursor, which does not wait for events and may be far ahead
+   */
+  public long resume(Optional<OutboxCursor> cursor) {
+    cursor.ifPresent(counts::onStoredCursor);
+    long read = link.index().coverage(link.incoming()).blocks().highest();
+    long atCursor = cursor.map(stored -> stored.block().number()).orElse(0L);
+    long from = read == 0 || atCursor == 0 ? Math.max(read, atCursor) : Math.min(read, atCursor);
+    return from == 0 ? 0 : Math.max(from, link.rewoundAt());
+  }
+
+  /** Returns the status of the outgoing and the incoming stream. Never blocks. */
+  public List<StreamIndex> status() {
+    StreamId in = link.incoming();
+    Optional<ChainCounts.Inbox> known = counts.inbox();
+    if (known.isEmpty()) {
+      return List.of(StreamIndex.unread(in.reverse()), StreamIndex.unread(in));
+    }
+    ChainCounts.Inbox inbox = known.get();
+    List<IndexStatus.Gap> unread = blocks.status(inbox.block());
+    long sent = counts.outgoing(inbox.block());
+    long accepted = inbox.state().count();
+    return List.of(
+        new StreamIndex(
+            in.reverse(),
+            OptionalLong.of(sent),
+            0,
+            outgoing.status(sent, sent > counts.outgoingRead()),
+            unread),
+        new StreamIndex(
+            in,
+            OptionalLong.of(accepted),
+            inbox.settled(),
+            incoming.status(accepted, /* isBehind= */ false),
+            unread));
+  }
+
+  List<Backfill.Task> tasks() {
+    return List.of(blocks::step, this::fillOutgoing, this::fillIncoming);
+  }
+
+  private boolean fillOutgoing(long nowMillis) throws IOException {
+    Optional<OutboxCursor> read = counts.cursor();
+    return counts.inbox().isPresent()
+        && read.isPresent()
+        && outgoing.step(read.get().count(), read.get().acc(), _ -> true, nowMillis);
+  }
+
+  private boolean fillIncoming(long nowMillis) throws IOException {
+    Optional<InboxState> inbox = counts.inbox().map(ChainCounts.Inbox::state);
+    return inbox.isPresent()
+        && incoming.step(inbox.get().count(), inbox.get().acc(), this::isDated, nowMillis);
+  }
+
+  /** The index dates an incoming entry by its delivery, so the events must be read first. */
+  private boolean isDated(Ranges.Range gap) throws IOException {
+    long oldest = Math.max(gap.first(), gap.last() - DATED_ENTRIES);
+    return blocks.status(counts.inbox().orElseThrow().block()).stream()
+            .noneMatch(unread -> unread.reason() == IndexStatus.Reason.NOT_READ)
+        || !link.index().facts(link.incoming(), oldest).isEmpty();
+  }
+}

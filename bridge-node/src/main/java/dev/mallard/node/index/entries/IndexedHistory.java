@@ -1,0 +1,43 @@
+package dev.mallard.node.index.entries;
+
+import dev.mallard.chain.MessageId;
+import dev.mallard.node.link.LocalHistory;
+import dev.mallard.node.status.IndexStatus;
+import dev.mallard.stake.StreamId;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+
+/** Shows a replica the gaps of the message index. */
+public record IndexedHistory(Supplier<IndexStatus> status) implements LocalHistory {
+  @Override
+  public boolean isPending(MessageId incoming, boolean predatesStart) {
+    IndexStatus.StreamIndex index = of(incoming.stream());
+    if (index.count().isEmpty() || incoming.index() <= index.settled()) {
+      return false;
+    }
+    // An accepted entry may have been settled out of order, within a gap ([AVM-4]). Lost blocks are
+    // taken to precede the start; otherwise no accepted entry would be pending on a pruned chain.
+    return incoming.index() > index.count().getAsLong()
+        || index
+            .missingEventsSince(0)
+            .filter(gap -> predatesStart || gap == IndexStatus.Reason.NOT_READ)
+            .isEmpty();
+  }
+
+  @Override
+  public OptionalLong count(StreamId stream) {
+    return of(stream).count();
+  }
+
+  @Override
+  public Events eventsSince(StreamId stream, long chainMillis) {
+    return of(stream)
+        .missingEventsSince(chainMillis)
+        .map(reason -> reason == IndexStatus.Reason.NOT_READ ? Events.UNREAD : Events.LOST)
+        .orElse(Events.INDEXED);
+  }
+
+  private IndexStatus.StreamIndex of(StreamId stream) {
+    return status.get().of(stream).orElseGet(() -> IndexStatus.StreamIndex.unread(stream));
+  }
+}

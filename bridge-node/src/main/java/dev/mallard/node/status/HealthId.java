@@ -1,0 +1,36 @@
+package dev.mallard.node.status;
+
+import dev.mallard.node.status.NodeStatus.Health;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.util.Optional;
+
+/** The code, name and subject of a health check. It creates the check's results. */
+public record HealthId(
+    HealthCode code, String component, Optional<RsmId> chain, Optional<StreamId> stream) {
+  public Health passing(String detail) {
+    return result(true, detail, "", false);
+  }
+
+  public Health failing(String detail, String remedy) {
+    return result(false, detail, remedy, false);
+  }
+
+  /** Returns a result that passes, but needs an operator's attention. */
+  public Health notice(String detail, String remedy) {
+    return result(true, detail, remedy, true);
+  }
+
+  /** Returns a result with the fields that {@link Health} describes. */
+  public Health result(boolean ok, String detail, String remedy, boolean isNotice) {
+    return new Health(
+        component,
+        ok,
+        detail,
+        remedy,
+        isNotice,
+        code.id(),
+        chain.map(RsmId::value),
+        stream.map(StreamId::toString));
+  }
+}

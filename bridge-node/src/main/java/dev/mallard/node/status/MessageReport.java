@@ -1,0 +1,81 @@
+package dev.mallard.node.status;
+
+import dev.mallard.bridge.family.model.traits.Capabilities;
+import dev.mallard.chain.TransferDelay;
+import dev.mallard.node.store.index.MessageRecord;
+import dev.mallard.node.store.index.MessageStage;
+import dev.mallard.picsou.internal.replica.stream.Wait;
+import java.time.Instant;
+import java.util.Optional;
+
+/** A stored message with this node's conclusions about it. */
+public record MessageReport(MessageRecord message, MessageVerdict verdict, Wait waiting) {
+  private static final String UNPAYABLE =
+      "its refund could not be paid, as when its owner has opted out or is frozen, or payouts are"
+          + " paused; `mallard release` pays it once that is fixed, or to another account that the owner names";
+
+  /**
+   * Derives what a message is waiting for.
+   *
+   * @param stream what this node's side of the message's stream is waiting for
+   */
+  static MessageReport of(
+      MessageRecord message,
+      MessageVerdict verdict,
+      Wait stream,
+      boolean isSource,
+      Capabilities source) {
+    MessageFacts facts = verdict.facts();
+    Optional<TransferDelay> delay =
+        message.status().delay().filter(_ -> message.delayedOn().isPresent());
+    Wait waiting;
+    if (stream.kind() == Wait.Kind.NODE && !verdict.isFinal()) {
+      waiting = stream;
+    } else if (verdict.status() == MessageStatus.UNKNOWN) {
+      // Any other wait may have ended long ago.
+      waiting =
+          verdict
+              .unknown()
+              .filter(Unknown.REMOTE_ASKED::equals)
+              .map(asked -> Wait.of(Wait.Kind.REMOTE_STATUS, asked.detail()))
+              .orElse(Wait.NONE);
+    } else if (delay.isPresent()) {
+      waiting = Wait.of(Wait.Kind.RELEASE, describe(delay.get(), !facts.isExecuted(), source));
+    } else if (facts.has(MessageStage.EXECUTED) || facts.has(MessageStage.RECEIPT)) {
+      waiting =
+          facts.awaitsReceipt()
+                  && !facts.has(MessageFacts.Flag.RESPONSE_FAILED)
+                  && verdict.unknown().isEmpty()
+              ? Wait.of(Wait.Kind.RECEIPT, "it was delivered; waiting for the receipt")
+              : Wait.NONE;
+    } else {
+      waiting = isSource ? inFlightAtSource(facts, stream) : stream;
+    }
+    return new MessageReport(message, verdict, waiting);
+  }
+
+  private static Wait inFlightAtSource(MessageFacts facts, Wait stream) {
+    return switch (facts.lastStage()) {
+      case SENT -> Wait.of(Wait.Kind.FINALITY, "its block is not final yet");
+      case QUACKED ->
+          Wait.of(Wait.Kind.EXECUTION, "the destination holds it; waiting for execution");
+      default -> stream;
+    };
+  }
+
+  private static String describe(TransferDelay open, boolean isRefund, Capabilities source) {
+    if (open.state() == TransferDelay.State.LIMIT) {
+      return (isRefund ? "its refund" : "its payout")
+          + " is delayed by the rate limit until "
+          + Instant.ofEpochMilli(open.untilMillis())
+          + "; then any account can release the tokens";
+    }
+    if (!isRefund) {
+      return "its payout was delayed by a pause; any account can release the tokens after the pause";
+    }
+    return source.pauseDelaysPayouts()
+        ? "its refund is delayed by a pause, or because the refund address could not receive it;"
+            + " any account can release the tokens once they can be paid"
+        : UNPAYABLE;
+  }
+}

@@ -1,0 +1,145 @@
+package dev.mallard.node.store.index;
+
+import dev.mallard.bridge.family.model.transfer.TransferAccounts;
+import dev.mallard.chain.EntryFact.Refund;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.Outcome;
+import dev.mallard.chain.TokenTransfer;
+import dev.mallard.chain.TransferDelay;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * This node's view of one message. It serves queries by users and programs; safety never depends on
+ * it.
+ *
+ * @param sequence the number of the bundle that carries the message; 0 until its block is finalized
+ * @param epoch the epoch whose validators certify that bundle; 0 until its block is finalized
+ * @param transfer the token transfer in the payload, if a TokenBridge sent the message
+ */
+public record MessageRecord(
+    StreamId stream,
+    long index,
+    long sequence,
+    long epoch,
+    Bytes sender,
+    Bytes recipient,
+    int flags,
+    long deadlineSeconds,
+    int payloadBytes,
+    Optional<TokenTransfer> transfer,
+    Optional<Hash32> sourceTransaction,
+    MessageOutcome status,
+    TransferAccounts accounts) {
+
+  /**
+   * Returns the name of the source's record of a transfer, which an application sends in place of
+   * the refund address ([AVM-6]).
+   */
+  public Optional<BridgeAddress> ticket() {
+    return transfer
+        .filter(_ -> TransferAccounts.isApplication(sender))
+        .map(TokenTransfer::refundTo);
+  }
+
+  MessageRecord withTransfer(Optional<TokenTransfer> other, TransferAccounts known) {
+    return new MessageRecord(
+        stream,
+        index,
+        sequence,
+        epoch,
+        sender,
+        recipient,
+        flags,
+        deadlineSeconds,
+        payloadBytes,
+        other,
+        sourceTransaction,
+        status,
+        known);
+  }
+
+  /** Returns a copy with the given source transaction and progress. */
+  MessageRecord with(Optional<Hash32> transaction, MessageOutcome newStatus) {
+    return new MessageRecord(
+        stream,
+        index,
+        sequence,
+        epoch,
+        sender,
+        recipient,
+        flags,
+        deadlineSeconds,
+        payloadBytes,
+        transfer,
+        transaction,
+        newStatus,
+        accounts);
+  }
+
+  /** Returns a copy without the given flag. */
+  public MessageRecord without(int flag) {
+    return new MessageRecord(
+        stream,
+        index,
+        sequence,
+        epoch,
+        sender,
+        recipient,
+        flags & ~flag,
+        deadlineSeconds,
+        payloadBytes,
+        transfer,
+        sourceTransaction,
+        status,
+        accounts);
+  }
+
+  /** Returns the message's id for display: stream and index, as in {@code 31337-31338-7}. */
+  public String id() {
+    return stream + "-" + index;
+  }
+
+  /** Returns whether any of the given flags is set. */
+  public boolean has(int anyFlag) {
+    return (flags & anyFlag) != 0;
+  }
+
+  /**
+   * Returns whether the sender asked to be notified of this message's outcome ([DLV-4]). A request
+   * that applies only to failure or expiry counts unless the message is known to have executed
+   * successfully.
+   */
+  public boolean isAnswered() {
+    return has(
+        status.isExecuted() ? OutboxEntry.RECEIPT : OutboxEntry.RECEIPT | OutboxEntry.REFUND);
+  }
+
+  /** Returns whether the message has failed but can still be retried. */
+  public boolean isRetryable() {
+    return has(OutboxEntry.KEEP) && status.outcome().equals(Optional.of(Outcome.FAILED));
+  }
+
+  /**
+   * Returns the chain on which the message's tokens are currently delayed: the destination for a
+   * payout, or the source for a refund.
+   */
+  public Optional<RsmId> delayedOn() {
+    return status.delay().filter(TransferDelay::isOpen).isEmpty()
+        ? Optional.empty()
+        : status.outcome().map(o -> status.isExecuted() ? stream.destination() : stream.source());
+  }
+
+  /** Returns whether the delayed tokens were cancelled, and no refund is known to be paid. */
+  public boolean awaitsClaim() {
+    return status.refund() != Refund.PAID
+        && status
+            .delay()
+            .filter(delay -> delay.state() == TransferDelay.State.CANCELLED)
+            .isPresent();
+  }
+}

@@ -1,0 +1,208 @@
+package dev.mallard.node.store.index.coverage;
+
+import dev.mallard.node.store.index.rows.IndexBatch;
+import dev.mallard.node.store.index.rows.RowKind;
+import dev.mallard.picsou.internal.kv.RecordReader;
+import dev.mallard.picsou.internal.kv.RecordWriter;
+import dev.mallard.picsou.internal.kv.StoreDatabase;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.kv.StoreKeys;
+import dev.mallard.stake.StreamId;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * Stores each stream's {@link Coverage} and progress records, in the same batch as the facts that
+ * they describe. Only {@link #written} and {@link #progress} are thread-safe.
+ */
+public final class CoverageTable implements IndexBatch.Participant {
+  /** Beyond this many ranges, the lowest one is forgotten and so becomes a gap again ([G-4]). */
+  static final int RANGES_MAX = 1_024;
+
+  private static final int VERSION = 1;
+  private static final int RECORD_BYTES_MAX = 64 << 10;
+
+  private final StoreDatabase database;
+  private final IndexBatch batch;
+  private final Coverage empty;
+  private final RecordWriter out = new RecordWriter(RECORD_BYTES_MAX, ByteBuffer::allocate);
+  private final Map<StreamId, Coverage> written = new ConcurrentHashMap<>();
+  private final Map<StreamId, Coverage> pending = new HashMap<>();
+
+  public CoverageTable(StoreDatabase database, IndexBatch batch, long messagesMax) {
+    this.database = database;
+    this.batch = batch;
+    this.empty = new Coverage(Ranges.NONE, Ranges.NONE, 1, messagesMax);
+    batch.join(this);
+  }
+
+  /** Loads the stored rows. If the history setting has grown, the pruned history becomes a gap. */
+  public void recover() throws StoreException {
+    Map<StreamId, Coverage> stored = new HashMap<>();
+    database.scan(
+        RowKind.FAMILY,
+        RowKind.COVERAGE.key(),
+        RowKind.COVERAGE.end(),
+        row -> {
+          stored.put(RowKind.streamOf(row.key()), decode(database, row.key(), row.value()));
+          return true;
+        });
+    stored.forEach((stream, old) -> set(stream, old.entries(), old.blocks(), old.floor()));
+    if (stored.values().stream()
+        .anyMatch(old ->
+            old.messagesMax() < empty.messagesMax() && old.keptFrom(old.entries().highest()) > 1)) {
+      forgetPruning();
+    } else if (stored.values().stream().anyMatch(old -> old.messagesMax() < empty.messagesMax())) {
+      // A reader may have stopped at the old setting, though no source had the entries.
+      RowKind.PROGRESS.deleteAll(batch);
+    }
+  }
+
+  /**
+   * Returns the highest finalized block whose events a snapshot has for a stream and its reverse,
+   * or 0 if it has none.
+   */
+  public static long finalizedTo(StoreDatabase snapshot, StreamId stream) throws StoreException {
+    long highest = 0;
+    for (StreamId direction : List.of(stream, stream.reverse())) {
+      byte[] key = RowKind.COVERAGE.key(StoreKeys.stream(direction));
+      Optional<byte[]> row = snapshot.get(RowKind.FAMILY, key);
+      if (row.isPresent()) {
+        highest = Math.max(highest, decode(snapshot, key, row.get()).blocks().highest());
+      }
+    }
+    return highest;
+  }
+
+  /** Resets the floors. The blocks must be read again too, because pruning deleted their facts. */
+  public void forgetPruning() throws StoreException {
+    streams().forEach(stream -> set(stream, current(stream).entries(), Ranges.NONE, 1));
+    RowKind.PROGRESS.deleteAll(batch);
+  }
+
+  public Set<StreamId> streams() {
+    Set<StreamId> all = new HashSet<>(written.keySet());
+    all.addAll(pending.keySet());
+    return all;
+  }
+
+  public Coverage written(StreamId stream) {
+    return written.getOrDefault(stream, empty);
+  }
+
+  /** Returns a stream's coverage including the pending batch. */
+  public Coverage current(StreamId stream) {
+    return pending.getOrDefault(stream, written(stream));
+  }
+
+  public void addEntries(StreamId stream, long first, long last) {
+    Coverage old = current(stream);
+    set(stream, old.entries().with(Math.max(first, old.floor()), last), old.blocks(), old.floor());
+  }
+
+  public void addBlocks(StreamId stream, long first, long last) {
+    Coverage old = current(stream);
+    set(stream, old.entries(), old.blocks().with(first, last), old.floor());
+  }
+
+  /** Records that a stream has no stored entry after {@code count}. */
+  public void truncate(StreamId stream, long count) {
+    Coverage old = current(stream);
+    set(
+        stream,
+        old.entries().without(count + 1, Long.MAX_VALUE),
+        old.blocks(),
+        Math.min(old.floor(), count + 1));
+  }
+
+  /** Raises a stream's floor above a pruned entry. */
+  public void onPruned(StreamId stream, long index) {
+    Coverage old = current(stream);
+    set(stream, old.entries().without(0, index), old.blocks(), Math.max(old.floor(), index + 1));
+  }
+
+  public Optional<Bytes> progress(StreamId stream, String name) throws StoreException {
+    return database.get(RowKind.FAMILY, progressKey(stream, name)).map(Bytes::wrap);
+  }
+
+  /** Stores a progress record, or deletes it if it is empty. */
+  public void putProgress(StreamId stream, String name, Bytes record) throws StoreException {
+    if (record.isEmpty()) {
+      batch.rows().delete(RowKind.FAMILY, progressKey(stream, name));
+    } else {
+      batch.rows().put(RowKind.FAMILY, progressKey(stream, name), record.toArray());
+    }
+  }
+
+  public void deleteProgress(StreamId stream) throws StoreException {
+    batch
+        .rows()
+        .deleteRange(
+            RowKind.FAMILY,
+            progressKey(stream, ""),
+            RowKind.PROGRESS.key(StoreKeys.streamEnd(stream)));
+  }
+
+  @Override
+  public void beforeWrite() throws StoreException {
+    for (Map.Entry<StreamId, Coverage> changed : pending.entrySet()) {
+      Coverage coverage = changed.getValue();
+      out.begin(VERSION);
+      for (Ranges ranges : List.of(coverage.entries(), coverage.blocks())) {
+        out.u16(ranges.list().size());
+        ranges.list().forEach(range -> out.u64(range.first()).u64(range.last()));
+      }
+      out.u64(coverage.floor()).u64(coverage.messagesMax());
+      batch
+          .rows()
+          .put(
+              RowKind.FAMILY,
+              RowKind.COVERAGE.key(StoreKeys.stream(changed.getKey())),
+              out.endArray());
+    }
+  }
+
+  @Override
+  public void afterWrite() {
+    written.putAll(pending);
+    pending.clear();
+  }
+
+  private void set(StreamId stream, Ranges entries, Ranges blocks, long floor) {
+    pending.put(
+        stream, new Coverage(bounded(entries), bounded(blocks), floor, empty.messagesMax()));
+  }
+
+  private static Ranges bounded(Ranges ranges) {
+    int size = ranges.list().size();
+    return size <= RANGES_MAX ? ranges : new Ranges(ranges.list().subList(size - RANGES_MAX, size));
+  }
+
+  private static byte[] progressKey(StreamId stream, String name) {
+    return RowKind.PROGRESS.key(StoreKeys.stream(stream), name.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static Coverage decode(StoreDatabase database, byte[] key, byte[] row)
+      throws StoreException {
+    return database
+        .reader(RowKind.FAMILY, key, row)
+        .decodeAll(VERSION, in -> new Coverage(readRanges(in), readRanges(in), in.u64(), in.u64()));
+  }
+
+  private static Ranges readRanges(RecordReader in) throws StoreException {
+    List<Ranges.Range> ranges = new ArrayList<>();
+    for (int left = in.u16(); left > 0; left--) {
+      ranges.add(new Ranges.Range(in.u64(), in.u64()));
+    }
+    return new Ranges(ranges);
+  }
+}

@@ -1,5 +1,0 @@
-/** The built-in chain families and ledgers, registered in the same way as plug-ins. */
-@NullMarked
-package dev.mallard.provider;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The write batch of the message index, and the auxiliary rows that order and locate messages. */
-@NullMarked
-package dev.mallard.store.index.rows;
-
-import org.jspecify.annotations.NullMarked;

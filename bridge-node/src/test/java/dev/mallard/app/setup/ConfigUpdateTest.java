@@ -1,0 +1,72 @@
+package dev.mallard.app.setup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class ConfigUpdateTest {
+  private static final String GENERATED =
+      "[chain]\nrpc-urls = [\"http://secret\"]\n[net]\nendpoint = \"b:2\"\nport = 2\n";
+
+  @TempDir private Path folder = Path.of("");
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "chain.rpc-urls = [\"a\"]",
+        "chain = { rpc-urls = [\"a\"] }",
+        "[chain]\nrpc-urls = [\n\"a\"\n]",
+        "[chain]\nrpc-urls = [\"a\", \"b\"]"
+      })
+  void aValueThatCannotBeReplacedSafelyIsRefused(String text) throws IOException {
+    ConfigUpdate update = update(text);
+    IOException refusal =
+        assertThrows(IOException.class, () -> update.adopt("--rpc", "chain", "rpc-urls"));
+    assertFalse(refusal.toString().contains("secret"));
+    assertEquals(text, update.text());
+  }
+
+  @Test
+  void aMissingKeyIsAddedToItsTable() throws IOException {
+    ConfigUpdate update = update("[chain]\nid = 1\n");
+    update.adopt("--rpc", "chain", "rpc-urls");
+    assertEquals("[chain]\nrpc-urls = [\"http://secret\"]\nid = 1\n", update.text());
+  }
+
+  @Test
+  void aMissingOptionalTableIsAdded() throws IOException {
+    ConfigUpdate update = update("[chain]\nid = 1");
+    update.adoptOptional("--port", "net", "port");
+    update.adoptOptional("--endpoint", "net", "endpoint");
+    assertEquals("[chain]\nid = 1\n[net]\nendpoint = \"b:2\"\nport = 2\n", update.text());
+  }
+
+  @Test
+  void aListeningPortBehindNatIsKept() throws IOException {
+    ConfigUpdate update = update("[net]\nendpoint = \"a:1\"\nport = 9\n");
+    update.adoptEndpoint();
+    assertEquals("[net]\nendpoint = \"b:2\"\nport = 9\n", update.text());
+  }
+
+  @Test
+  void anEditMadeMeanwhileIsKept() throws IOException {
+    ConfigUpdate update = update("[chain]\nid = 1\n");
+    update.adopt("--rpc", "chain", "rpc-urls");
+    Path file = Files.writeString(folder.resolve("node.toml"), "# Edited.");
+    assertThrows(IOException.class, update::save);
+    assertEquals("# Edited.", Files.readString(file));
+  }
+
+  private ConfigUpdate update(String text) throws IOException {
+    return new ConfigUpdate(Files.writeString(folder.resolve("node.toml"), text), GENERATED);
+  }
+}

@@ -1,0 +1,141 @@
+package dev.mallard.app.setup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.family.chain.ChainListing;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Tests that chain files are read after users have saved and edited them, and that secrets stay out
+ * of them.
+ */
+final class SavedChainFileTest {
+  private static final ChainFile CHAIN = SetupSample.chain(1);
+
+  @TempDir private Path folder;
+
+  private Path file() {
+    return folder.resolve("a.toml");
+  }
+
+  private String refusal(String text) throws IOException {
+    Files.writeString(file(), text);
+    return assertThrows(IOException.class, () -> ChainFile.read(file())).getMessage();
+  }
+
+  private static String with(String key, String value) {
+    return CHAIN.toToml().replaceFirst("(?m)^" + key + " = .*$", key + " = " + value);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void windowsEncodingsAreRead(String charset) throws IOException {
+    Files.writeString(
+        file(), "\ufeff" + CHAIN.toToml().replace("\n", "\r\n"), Charset.forName(charset));
+    assertEquals(CHAIN, ChainFile.read(file()));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "tokens|\"0x5555555555555555555555555555555555555555\"|write a list",
+        "tokens|[\"0x555555555555555555555555555555555555555\"]|39 digits",
+        "bridge|\"0x17c5185167401eD00cF5F5b2fc97D9BBfDb7D026\"|checksum"
+      })
+  void aTypoIsReported(String key, String value, String cause) throws IOException {
+    assertTrue(refusal(with(key, value)).contains(cause));
+  }
+
+  @Test
+  void carriageReturnsAndQuotedNumbersAreRead() throws IOException {
+    for (String text : List.of(CHAIN.toToml().replace('\n', '\r'), with("id", "\"1\""))) {
+      Files.writeString(file(), text);
+      assertEquals(CHAIN, ChainFile.read(file()));
+    }
+  }
+
+  @Test
+  void copyAndPasteArtifactsAreReported() throws IOException {
+    assertTrue(refusal("```toml\n" + CHAIN.toToml() + "```\n").contains("Markdown code fence"));
+    assertTrue(refusal(with("id", "\u00a01")).contains("U+00A0"));
+    assertTrue(refusal(with("rpc", "“http://host”")).contains("typographic quotes"));
+  }
+
+  @Test
+  void aGatewayIsKeptThroughEveryChangeAndMustBeAnAddress() throws IOException {
+    ChainFile with = CHAIN.withGateway(CHAIN.inbox());
+    with.withRpc(with.rpc())
+        .with(with.profile())
+        .with(with.listing())
+        .withTokens(List.of())
+        .write(file());
+    assertEquals(with, ChainFile.read(file()));
+    assertTrue(refusal(CHAIN.toToml() + "gateway = \"0x12\"").contains("gateway"));
+  }
+
+  @Test
+  void aHugeFileAndAFolderAreRefused() throws IOException {
+    assertTrue(refusal("#".repeat(2 << 20)).contains("is larger than"));
+    assertTrue(
+        assertThrows(IOException.class, () -> ChainFile.read(folder))
+            .getMessage()
+            .contains("is a folder"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"http://u:secret@host", "http://host/v3/secret", "http://host?k=secret"})
+  void aPrivateUrlStaysBesideThePublicFile(URI url) throws IOException {
+    CHAIN.withRpc(url).write(file());
+    assertFalse(
+        Files.readString(file()).contains("secret@")
+            || Files.readString(file()).contains(url.toString()));
+    assertEquals(url, ChainFile.read(file()).rpc());
+    assertEquals(URI.create("http://host"), ChainFile.read(file()).publicRpc());
+    Path secret = folder.resolve("a.rpc");
+    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(secret)));
+    Files.delete(secret);
+    assertEquals(URI.create("http://host"), ChainFile.read(file()).rpc());
+  }
+
+  @Test
+  void aReleasedFileWithAnAccessKeyStillWorksAndIsNotPublished() throws IOException {
+    Files.writeString(file(), with("rpc", "\"https://u:p@host/v3/key\""));
+    assertEquals(URI.create("https://u:p@host/v3/key"), ChainFile.read(file()).rpc());
+    assertEquals(URI.create("https://host"), ChainFile.read(file()).publicRpc());
+  }
+
+  @Test
+  void aListingIsReadAsItWasWritten() throws IOException {
+    URI open = URI.create("https://rpc.example/eth");
+    ChainFile listed =
+        CHAIN.with(
+            new ChainListing(
+                Optional.of(open),
+                Optional.of("A \"test\" \\ chain"),
+                Optional.of("ETH"),
+                Optional.of("Ether"),
+                Optional.of(URI.create("https://scan.example"))));
+    listed.write(file());
+    assertEquals(listed, ChainFile.read(file()));
+    Files.delete(folder.resolve("a.rpc"));
+    assertEquals(listed.withRpc(open), ChainFile.read(file()));
+    assertEquals(open, ChainFile.read(file()).publicRpc());
+  }
+}

@@ -1,0 +1,122 @@
+package dev.mallard.bridge.flow.guide;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.FakePorts;
+import dev.mallard.bridge.family.model.guide.Quote;
+import dev.mallard.bridge.family.model.stream.InboxStream;
+import dev.mallard.bridge.family.model.stream.StreamPosition;
+import dev.mallard.chain.MessageId;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+final class OverdueSearchTest {
+  private final AtomicLong nanos = new AtomicLong();
+  private final AtomicLong accepted = new AtomicLong();
+  private final AtomicInteger blockSearches = new AtomicInteger();
+  private final CompletableFuture<Duration> age = new CompletableFuture<>();
+  private volatile boolean isDown;
+  private final OverdueSearch search =
+      new OverdueSearch(
+          FakePorts.of(Deployment.class, () -> {}, new Source()),
+          FakePorts.of(Deployment.class, () -> {}, new Destination()),
+          nanos::get);
+
+  @Test
+  void aResultIsCachedAndAnOverdueMessageIsSearchedOnce() throws Exception {
+    age.complete(Duration.ofMinutes(47));
+    assertTrue(result().orElseThrow().text().contains("47 minutes"));
+    nanos.addAndGet(Duration.ofMinutes(3).toNanos());
+    assertTrue(result().orElseThrow().text().contains("50 minutes"));
+
+    accepted.set(1);
+    assertTrue(result().isPresent());
+    nanos.addAndGet(OverdueSearch.TTL.toNanos());
+    assertEquals(Optional.empty(), result());
+    assertEquals(1, blockSearches.get());
+  }
+
+  @Test
+  void aSlowSearchIsNeitherAwaitedNorRepeated() throws Exception {
+    OverdueSearch.Run first = search.start();
+    nanos.addAndGet(OverdueSearch.WAIT.plus(OverdueSearch.TTL).toNanos());
+    assertEquals(Optional.empty(), search.await(first));
+    assertSame(first, search.start());
+
+    age.complete(Duration.ofMinutes(47));
+    assertTrue(result().isPresent());
+  }
+
+  @Test
+  void aFailureGivesNoWarningAndIsCachedToo() {
+    age.completeExceptionally(new IOException("unreachable"));
+    OverdueSearch.Run first = search.start();
+
+    assertEquals(Optional.empty(), search.await(first));
+    assertSame(first, search.start());
+  }
+
+  @Test
+  void aWarningOutlastsFailedSearchesForAWhile() throws Exception {
+    age.complete(Duration.ofMinutes(47));
+    Quote.Warning found = result().orElseThrow();
+
+    isDown = true;
+    nanos.addAndGet(Duration.ofMinutes(9).toNanos());
+    assertEquals(Optional.of(found), search.await(search.start()));
+    nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+    assertEquals(Optional.empty(), search.await(search.start()));
+  }
+
+  private Optional<Quote.Warning> result() throws Exception {
+    OverdueSearch.Run run = search.start();
+    run.task().get();
+    return search.await(run);
+  }
+
+  /** A chain that has sent one message. */
+  public final class Source {
+    public RsmId id() {
+      return new RsmId(1);
+    }
+
+    public StreamPosition stream(RsmId destination) {
+      return new StreamPosition(BigInteger.ONE, Hash32.ZERO);
+    }
+
+    public Optional<Duration> overdue(MessageId id) {
+      blockSearches.incrementAndGet();
+      return Optional.of(age.join());
+    }
+  }
+
+  /** That message's destination. */
+  public final class Destination {
+    public RsmId id() {
+      return new RsmId(2);
+    }
+
+    public String label() {
+      return "chain 2";
+    }
+
+    public InboxStream stream(RsmId source) throws IOException {
+      if (isDown) {
+        throw new IOException("unreachable");
+      }
+      return new InboxStream(
+          new StreamPosition(BigInteger.valueOf(accepted.get()), Hash32.ZERO), 0, BigInteger.ONE);
+    }
+  }
+}
