@@ -155,6 +155,11 @@ final class CampaignTest {
   }
 
   @Test
+  void aProbeForMoreGasKeepsItsLimitTight() {
+    requireClean(pinned(650, Part.RESTART, Part.STATE, Part.MIN_GAS, Part.HALT));
+  }
+
+  @Test
   void aRunIsRepeatable() {
     Schedule schedule =
         schedule(Cadence.PERIODIC, 2, 2, 1, fault(Part.NOISE, Mode.ERROR, 30, 20, 0));

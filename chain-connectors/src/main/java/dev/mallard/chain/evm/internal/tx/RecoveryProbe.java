@@ -32,6 +32,9 @@ final class RecoveryProbe {
   /** Whether {@link #simulation} is that of the refused delivery, and not of a later one. */
   private volatile boolean isRefusedSimulated;
 
+  /** The gas limit that {@link #isAcceptedWithMoreGas} has tried last, or 0. */
+  private volatile long raisedGas;
+
   /** The newest deliveries that a pool has accepted, by their first entry. */
   private final NavigableMap<Long, Size> accepted = new ConcurrentSkipListMap<>();
 
@@ -67,6 +70,7 @@ final class RecoveryProbe {
     copy.simulation = simulation;
     copy.simulationGasMax = simulationGasMax;
     copy.refused = refused;
+    copy.raisedGas = raisedGas;
     copy.isRefusedSimulated = isRefusedSimulated;
     copy.accepted.putAll(accepted);
     return copy;
@@ -91,6 +95,7 @@ final class RecoveryProbe {
             nonce -> {
               refused = Optional.of(new Refused(call, nonce, gasMin, isSplittable));
               isRefusedSimulated = true;
+              raisedGas = 0;
             });
     if (attempt.submission().filter(Submission.Sent.class::isInstance).isPresent()) {
       refused = Optional.empty();
@@ -154,27 +159,25 @@ final class RecoveryProbe {
           "the chain rejects the transaction: " + refusal.get().refusal());
     }
     refused = Optional.empty();
+    raisedGas = 0;
     queue.health().onAccepted();
   }
 
   /**
-   * Offers a delivery that can no longer be simulated with much more gas. An error of unknown
-   * wording may mean that the chain now demands more, which the next delivery's estimate would
-   * meet.
+   * Offers a delivery that can no longer be simulated with more gas. An error of unknown wording
+   * may mean that the chain now demands more, which the next delivery's estimate would meet. Each
+   * probe adds a quarter, because some chains charge for unused gas.
    */
   private boolean isAcceptedWithMoreGas(Refused delivery) throws ChainUnavailableException {
     long gas = delivery.call().gas();
+    long next = Math.max(gas, raisedGas) * 5 / 4;
     long most = Math.min(queue.gasMax(), GAS_FACTOR * gas);
-    for (long extra = most - gas; extra > gas / 8; extra /= 2) {
-      Optional<SendVerdict> verdict =
-          queue
-              .offerAgain(delivery.call().withGas(gas + extra), delivery.nonce())
-              .map(TransactionSender.Broadcast::verdict);
-      if (verdict.filter(it -> it.isTooLarge() || it == SendVerdict.CANNOT_PAY).isEmpty()) {
-        return verdict.equals(Optional.of(SendVerdict.ACCEPTED));
-      }
-    }
-    return false;
+    raisedGas = next < most ? next : 0;
+    return most > gas
+        && queue
+            .offerAgain(delivery.call().withGas(Math.min(next, most)), delivery.nonce())
+            .filter(sent -> sent.verdict() == SendVerdict.ACCEPTED)
+            .isPresent();
   }
 
   /**

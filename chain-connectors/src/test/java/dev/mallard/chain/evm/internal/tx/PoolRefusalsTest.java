@@ -302,9 +302,8 @@ final class PoolRefusalsTest {
     assertTrue(submitter.hasRecovered());
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {2, 100})
-  void aProbeWithoutAnEstimateTriesMoreGasAfterAnUnclearError(int factorMax) throws Exception {
+  @Test
+  void aProbeWithoutAnEstimateRaisesItsGasInStepsAfterAnUnclearError() throws Exception {
     List<BigInteger> limits = new ArrayList<>();
     proxy.refuse(sent -> limits.add(sent.getGasLimit()), "out of gas quota");
     assertTrue(problem().contains("out of gas quota"));
@@ -314,20 +313,12 @@ final class PoolRefusalsTest {
         response.putObject("error").put("message", "execution reverted");
       }
     });
-    assertThrows(ChainUnavailableException.class, submitter::hasRecovered);
-    acceptGasBetween(refused * 5 / 4, refused * factorMax, "");
-    assertTrue(submitter.hasRecovered());
-  }
-
-  private void acceptGasBetween(long min, long max, String refusal) {
     proxy.refuse(
-        sent -> {
-          long gas = sent.getGasLimit().longValueExact();
-          acceptGasBetween(
-              min, max, gas < min ? "too little gas for data" : "exceeds block gas limit");
-          return gas < min || gas > max;
-        },
-        refusal);
+        sent -> limits.add(sent.getGasLimit()) && sent.getGasLimit().longValue() < refused * 3 / 2,
+        "too little gas for data");
+    assertThrows(ChainUnavailableException.class, submitter::hasRecovered);
+    assertTrue(submitter.hasRecovered());
+    assertTrue(limits.getLast().longValue() < refused * 2, limits::toString);
   }
 
   @Test
