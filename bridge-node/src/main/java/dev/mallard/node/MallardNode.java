@@ -6,7 +6,6 @@ import dev.mallard.bridge.family.model.guide.BridgeGuide;
 import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ValidatorList;
-import dev.mallard.chain.http.internal.VertxSetup;
 import dev.mallard.chain.spi.NodeService;
 import dev.mallard.config.KeyLocation;
 import dev.mallard.config.NodeConfig;
@@ -25,6 +24,7 @@ import dev.mallard.node.store.BridgeStore;
 import dev.mallard.node.thread.PooledCallThreads;
 import dev.mallard.node.watchdog.Watchdog;
 import dev.mallard.picsou.internal.host.MemoryBudget;
+import dev.mallard.picsou.internal.host.PeerVertx;
 import dev.mallard.picsou.internal.journal.StoreIdentity;
 import dev.mallard.picsou.internal.net.connection.PeerTraffic;
 import dev.mallard.picsou.internal.sign.BridgeSigner;
@@ -33,7 +33,6 @@ import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.picsou.internal.wire.Release;
 import dev.mallard.stake.StreamId;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.InstantSource;
@@ -51,8 +50,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class MallardNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MallardNode.class);
-  private static final int EVENT_LOOPS = 2;
-  private static final long BLOCKED_CHECK_MILLIS = 15_000;
   private static final int HEALTH_MILLIS = 5_000;
 
   private final ChainConnector chain;
@@ -110,7 +107,7 @@ public final class MallardNode implements AutoCloseable {
     // This can fail, so it comes before Vert.x starts its threads.
     ValidatorList registry = NodeUpkeep.validatorList(config, chain);
     ChainStatus chainStatus = chainStatus(config, key, chain);
-    this.vertx = startVertx();
+    this.vertx = PeerVertx.start();
     this.view =
         new LiveView(
             config.chain().id(),
@@ -179,17 +176,6 @@ public final class MallardNode implements AutoCloseable {
                     "Tasks queued on event loops and workers.",
                     queuedTasks())),
         System::currentTimeMillis);
-  }
-
-  private static Vertx startVertx() {
-    return VertxSetup.builder(
-            new VertxOptions()
-                .setEventLoopPoolSize(EVENT_LOOPS)
-                .setWorkerPoolSize(EVENT_LOOPS)
-                .setInternalBlockingPoolSize(EVENT_LOOPS)
-                .setBlockedThreadCheckInterval(BLOCKED_CHECK_MILLIS)
-                .setPreferNativeTransport(true))
-        .build();
   }
 
   private static List<StreamId> streams(NodeConfig config) {
@@ -305,7 +291,7 @@ public final class MallardNode implements AutoCloseable {
     services.forEach(NodeService::close);
     chain.close();
     store.close();
-    closeQuietly(() -> Blocking.await(vertx.close()));
+    PeerVertx.close(vertx);
   }
 
   private interface Closing {

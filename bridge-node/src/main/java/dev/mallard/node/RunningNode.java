@@ -21,6 +21,7 @@ import dev.mallard.node.watchdog.Watchdog;
 import dev.mallard.picsou.internal.certify.Routing;
 import dev.mallard.picsou.internal.deliver.DeliveryLimits;
 import dev.mallard.picsou.internal.host.MemoryBudget;
+import dev.mallard.picsou.internal.host.PeerVertx;
 import dev.mallard.picsou.internal.host.ReplicaHost;
 import dev.mallard.picsou.internal.host.ThreadWorkers;
 import dev.mallard.picsou.internal.kv.StoreException;
@@ -136,7 +137,7 @@ final class RunningNode implements AutoCloseable {
                 config.net().endpoint().or(() -> endpoint(local, key.address())),
                 config.net().listenHost(),
                 config.net().port(),
-                config.dataFolder().resolve("contacts"),
+                Optional.of(config.dataFolder().resolve("contacts")),
                 budget.net(config.net().protection()),
                 config.net().protection()),
             scheme,
@@ -203,7 +204,7 @@ final class RunningNode implements AutoCloseable {
   /** Starts the peer network and the chain follower, which need no remote chain. */
   void start() throws IOException {
     host.router().attach(chain::attach, host.transport());
-    Blocking.await(network.start());
+    PeerVertx.await(network.start());
     watchdog.watchFollower(monitor);
     followerThread.start();
     indexer.start();

@@ -25,6 +25,7 @@ import dev.mallard.picsou.internal.certify.SignedAttestation;
 import dev.mallard.picsou.internal.certify.Validators;
 import dev.mallard.picsou.internal.deliver.DeliveryLimits;
 import dev.mallard.picsou.internal.host.LoopLimits;
+import dev.mallard.picsou.internal.host.PeerVertx;
 import dev.mallard.picsou.internal.host.ThreadLoop;
 import dev.mallard.picsou.internal.host.ThreadWorkers;
 import dev.mallard.picsou.internal.journal.StoreIdentity;
@@ -114,7 +115,7 @@ class ByzantinePeerTest {
   void close() throws IOException {
     log.close();
     workers.close();
-    Blocking.await(vertx.close());
+    PeerVertx.await(vertx.close());
   }
 
   @Test
@@ -173,8 +174,8 @@ class ByzantinePeerTest {
         router.bind(network);
         router.add(replica);
         replica.start();
-        Blocking.await(attacker.start());
-        Blocking.await(network.start());
+        PeerVertx.await(attacker.start());
+        PeerVertx.await(network.start());
         waitFor("connected", () -> attacker.isConnected(victim));
         long startNanos = System.nanoTime();
         flood(attacker, victim, invalidMessages);
@@ -218,7 +219,7 @@ class ByzantinePeerTest {
                 Optional.empty(),
                 HOST,
                 endpoints.get(self).port(),
-                folder.resolve("contacts of " + own.indexOf(self).orElseThrow()),
+                Optional.of(folder.resolve("contacts of " + own.indexOf(self).orElseThrow())),
                 NetLimits.defaults(),
                 Protection.SIGNED),
             listener,

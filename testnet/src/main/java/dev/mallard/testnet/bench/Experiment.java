@@ -46,7 +46,9 @@ record Experiment(
                       Protocol.PLAIN,
                       Protocol.SIGNATURES,
                       Protocol.DISK,
-                      Protocol.ALL_TO_ALL)
+                      Protocol.ALL_TO_ALL,
+                      Protocol.ALL_TO_ALL_DISK,
+                      Protocol.LEADER_TO_LEADER)
                   .contains(cell.protocol());
       case NIC -> cell.protocol() == Protocol.PLAIN && cell.replicas() == 19;
       case OVERLOAD -> true;

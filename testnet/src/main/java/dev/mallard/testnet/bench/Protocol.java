@@ -15,6 +15,7 @@ public enum Protocol {
   DISK,
   ONE_SHOT,
   ALL_TO_ALL,
+  ALL_TO_ALL_DISK,
   LEADER_TO_LEADER,
   ONE_TO_QUORUM,
   KAFKA;
@@ -28,15 +29,16 @@ public enum Protocol {
       case DISK -> MallardContender.DURABLE;
       case ONE_SHOT -> DirectContender.ONE_SHOT;
       case ALL_TO_ALL -> DirectContender.ALL_TO_ALL;
+      case ALL_TO_ALL_DISK -> DirectContender.ALL_TO_ALL_DURABLE;
       case LEADER_TO_LEADER -> DirectContender.LEADERS;
       case ONE_TO_QUORUM -> DirectContender.ONE_TO_U_AND_ONE;
       case KAFKA -> KafkaContender.KAFKA;
     };
   }
 
-  /** Returns whether this is a baseline that sends over Mallard's peer network. */
+  /** Returns whether this is a baseline that only sends over Mallard's peer network. */
   boolean isDirect() {
-    return contender() instanceof DirectContender;
+    return contender() instanceof DirectContender && this != ALL_TO_ALL_DISK;
   }
 
   @Override

@@ -23,6 +23,7 @@ import dev.mallard.testnet.bench.report.BenchReport;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -205,10 +206,10 @@ final class MeasurementTest {
     assertEquals(entries, BundleLimits.V1.cut(two, 0));
     assertEquals(3L * entries, two.getLast().index());
     assertEquals(messagesOf123, batches.messagesUpTo(123));
-    assertTrue(batches.matches(2, Bytes.wrap(body)));
-    assertFalse(batches.matches(3, Bytes.wrap(body)));
+    assertTrue(batches.matches(2, Bytes.wrap(body), ByteBuffer.wrap(batches.batch(1).toArray())));
+    assertFalse(batches.matches(3, Bytes.wrap(body), ByteBuffer.wrap(batches.batch(1).toArray())));
     body[body.length - 1]++;
-    assertFalse(batches.matches(2, Bytes.wrap(body)));
+    assertFalse(batches.matches(2, Bytes.wrap(body), ByteBuffer.wrap(batches.batch(1).toArray())));
   }
 
   @Test
@@ -223,7 +224,7 @@ final class MeasurementTest {
     assertEquals(2L * batches.messages(), sink.messages());
     byte[] wrong = batches.batch(3).toArray();
     wrong[wrong.length - 1]++;
-    assertFalse(batches.matches(3, Bytes.wrap(wrong)));
+    assertFalse(batches.matches(3, Bytes.wrap(wrong), ByteBuffer.wrap(batches.batch(1).toArray())));
     assertThrows(IllegalStateException.class, () -> sink.accept(3, Bytes.wrap(wrong)));
     assertThrows(IllegalStateException.class, () -> sink.accept(4, batches.batch(3)));
   }

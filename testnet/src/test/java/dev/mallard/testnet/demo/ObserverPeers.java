@@ -90,7 +90,7 @@ public final class ObserverPeers implements AutoCloseable {
                 Optional.empty(),
                 "127.0.0.1",
                 node.peerPort(),
-                folder.resolve("contacts"),
+                Optional.of(folder.resolve("contacts")),
                 NetLimits.defaults(),
                 Protection.SIGNED),
             observed.listener(),

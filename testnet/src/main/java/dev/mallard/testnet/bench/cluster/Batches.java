@@ -5,14 +5,11 @@ import dev.mallard.chain.TableUpdate;
 import dev.mallard.picsou.internal.buffer.PooledBytes;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.StakeTable;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.tuweni.bytes.Bytes;
@@ -36,17 +33,14 @@ public class Batches {
 
   private static final Bytes ZERO_ADDRESS = Bytes.wrap(new byte[20]);
 
-  private static final VarHandle LONG =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
-
   private final int messageBytes;
   private final int messages;
 
   /** The template of a batch, in which the message numbers are not yet set. */
   private final byte[] pattern;
 
-  /** The encoded validator set updates, by the number of the batch that each replaces. */
-  private final NavigableMap<Long, Bytes> tables = new ConcurrentSkipListMap<>();
+  /** The validator set updates, by the number of the batch that each replaces. */
+  private final NavigableMap<Long, StakeTable> tables = new ConcurrentSkipListMap<>();
 
   /**
    * Creates a generator whose batches hold as many messages as fit in 256 KiB, and at least one.
@@ -86,7 +80,21 @@ public class Batches {
 
   /** Replaces a batch with a validator set update. No replica may have read that batch yet. */
   public void replace(long number, StakeTable next) {
-    tables.put(number, TableUpdate.write(next, Long.MAX_VALUE));
+    tables.put(number, next);
+  }
+
+  /** Returns the validator set whose update replaces the given batch, if any. */
+  public final Optional<StakeTable> table(long number) {
+    return Optional.ofNullable(tables.get(number));
+  }
+
+  private Optional<Bytes> update(long number) {
+    return table(number).map(next -> TableUpdate.write(next, Long.MAX_VALUE));
+  }
+
+  /** Returns the size of a batch. */
+  public int batchBytes() {
+    return pattern.length;
   }
 
   /** Returns the epoch that is in force after the given batch. */
@@ -114,11 +122,10 @@ public class Batches {
 
   /** Returns the log entries of the given batch. */
   public List<OutboxEntry> entries(long number) {
-    Bytes table = tables.get(number);
     return List.of(
-        table == null
-            ? entry(number, 0, batch(number))
-            : entry(entriesUpTo(number), OutboxEntry.SYSTEM, table));
+        update(number)
+            .map(table -> entry(entriesUpTo(number), OutboxEntry.SYSTEM, table))
+            .orElseGet(() -> entry(number, 0, batch(number))));
   }
 
   /** Returns whether a validator set update replaces the given batch. */
@@ -141,7 +148,12 @@ public class Batches {
 
   /** Returns the bytes of the given batch in pooled memory, which the caller owns. */
   public PooledBytes pooledBatch(long number) {
-    return PooledBytes.write(pattern.length, out -> putNumbers(out.put(pattern), number));
+    return PooledBytes.write(pattern.length, out -> write(number, out));
+  }
+
+  /** Puts the given batch into a buffer whose position is 0. */
+  public void write(long number, ByteBuffer out) {
+    putNumbers(out.put(pattern), number);
   }
 
   private void putNumbers(ByteBuffer batch, long number) {
@@ -152,34 +164,18 @@ public class Batches {
   }
 
   /**
-   * Returns whether the received bytes match the batch with the given number, or the validator set
-   * update that replaced it.
+   * Returns whether received bytes are the given batch.
    *
-   * @param received a bundle's body; any leading bytes that the encoding puts before the batch are
-   *     ignored
+   * @param scratch the bytes of any batch, which this call changes
    */
-  public boolean matches(long number, Bytes received) {
-    Bytes table = tables.get(number);
-    if (table != null) {
-      return received.size() >= table.size()
-          && received.slice(received.size() - table.size()).equals(table);
-    }
-    return received.size() >= pattern.length
-        && PooledBytes.read(
-            received, (array, at, length) -> matches(number, array, at + length - pattern.length));
+  public boolean matches(long number, Bytes received, ByteBuffer scratch) {
+    return PooledBytes.read(
+        received,
+        (array, at, length) -> matches(number, ByteBuffer.wrap(array, at, length), scratch));
   }
 
-  private boolean matches(long number, byte[] batch, int begin) {
-    long first = (number - 1) * messages;
-    boolean matches = true;
-    for (int i = 0; matches && i < messages; i++) {
-      int at = begin + i * messageBytes;
-      int end = at + messageBytes;
-      matches =
-          (long) LONG.get(batch, at) == first + i + 1
-              && Arrays.equals(
-                  batch, at + NUMBER_BYTES, end, pattern, at - begin + NUMBER_BYTES, end - begin);
-    }
-    return matches;
+  final boolean matches(long number, ByteBuffer received, ByteBuffer scratch) {
+    putNumbers(scratch, number);
+    return scratch.equals(received);
   }
 }

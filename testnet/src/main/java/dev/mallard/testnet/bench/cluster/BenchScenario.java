@@ -73,6 +73,11 @@ public record BenchScenario(
     return stakes.size();
   }
 
+  /** Returns whether the replicas with the given index crash before the start. */
+  public boolean isCrashed(int index) {
+    return falseAck.isEmpty() && isFaulty(index);
+  }
+
   /** Returns whether the replica with the given index is faulty. */
   public boolean isFaulty(int index) {
     return index >= stakes.size() - faulty;

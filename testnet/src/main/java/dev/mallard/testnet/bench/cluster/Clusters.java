@@ -20,6 +20,8 @@ import dev.mallard.stake.registry.RegistryEntry;
 import dev.mallard.testnet.bench.network.CrossTraffic;
 import dev.mallard.testnet.bench.network.Hosts;
 import dev.mallard.testnet.localnet.process.Await;
+import io.netty.channel.Channel;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -28,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -98,7 +101,7 @@ public final class Clusters implements AutoCloseable {
 
   /**
    * Starts all replicas, waits until each is connected to all others, and then crashes those that
-   * the scenario wants offline.
+   * the scenario wants offline. A contender with its own network does that itself.
    *
    * @param folder the folder for the replicas' files
    */
@@ -110,15 +113,12 @@ public final class Clusters implements AutoCloseable {
     Clusters clusters = new Clusters(hosts, scenario.stakes(), protection, batches);
     boolean isConnected = false;
     try {
-      clusters.listen(clusters.destinations, clusters.destination, protection, folder);
-      clusters.destinations.forEach(replica ->
-          clusters.traffic.onListening(
-              hosts.address(clusters.hostNumber(replica)), replica.network().port()));
-      clusters.listen(clusters.sources, clusters.source, protection, folder);
-      clusters.connect();
-      clusters.all().stream()
-          .filter(replica -> scenario.falseAck().isEmpty() && scenario.isFaulty(replica.index()))
-          .forEach(Replica::crash);
+      if (!contender.hasOwnNetwork()) {
+        clusters.connect(protection, folder);
+        clusters.all().stream()
+            .filter(replica -> scenario.isCrashed(replica.index()))
+            .forEach(Replica::crash);
+      }
       isConnected = true;
       return clusters;
     } finally {
@@ -133,7 +133,7 @@ public final class Clusters implements AutoCloseable {
     for (Replica replica : replicas) {
       PeerNetwork network =
           new PeerNetwork(
-              hosts.vertx(hostNumber(replica)),
+              vertx(replica),
               new PeerNetworkOptions(
                   replica.key(),
                   table,
@@ -143,17 +143,11 @@ public final class Clusters implements AutoCloseable {
                   Optional.empty(),
                   hosts.address(hostNumber(replica)),
                   0,
-                  folder.resolve("contacts of " + replica.id().key()),
+                  Optional.of(folder.resolve("contacts of " + replica.id().key())),
                   limits(),
                   protection),
               replica,
-              socket -> {
-                // The source dials every lasting connection between the clusters, so it
-                // suffices to count the bytes on its sockets.
-                if (table.equals(source)) {
-                  traffic.watch(socket);
-                }
-              });
+              socket -> onPeerSocket(replica, socket));
       replica.bind(network);
       network.addPeers(table.equals(source) ? destination : source);
       run(
@@ -170,6 +164,23 @@ public final class Clusters implements AutoCloseable {
    */
   public Hosts hosts() {
     return hosts;
+  }
+
+  /** Returns the IP address of a replica's host. */
+  public String address(Replica replica) {
+    return hosts.address(hostNumber(replica));
+  }
+
+  /** Returns the event loops of a replica's host. */
+  public Vertx vertx(Replica replica) {
+    return hosts.vertx(hostNumber(replica));
+  }
+
+  /** Counts a source's sockets. That suffices, because it dials every lasting connection. */
+  public void onPeerSocket(Replica replica, Channel socket) {
+    if (sources.contains(replica)) {
+      traffic.watch(socket);
+    }
   }
 
   /** Runs a task on the given replica's host. */
@@ -201,14 +212,22 @@ public final class Clusters implements AutoCloseable {
         defaults.retry());
   }
 
-  private void connect() throws IOException {
+  private void connect(Protection protection, Path folder) throws IOException {
+    listen(destinations, destination, protection, folder);
+    destinations.forEach(
+        replica -> traffic.onListening(address(replica), replica.network().port()));
+    listen(sources, source, protection, folder);
     List<Registry> registries =
         List.of(registry(source, sources), registry(destination, destinations));
     for (Replica replica : all()) {
       registries.forEach(replica.network()::addRegistryEndpoints);
     }
-    if (!Await.until(
-        Duration.ofSeconds(SECONDS_MAX), () -> all().stream().allMatch(this::isConnected))) {
+    awaitConnected(this::isConnected);
+  }
+
+  /** Waits until every replica is connected to all others. */
+  public void awaitConnected(Predicate<Replica> isConnected) throws IOException {
+    if (!Await.until(Duration.ofSeconds(SECONDS_MAX), () -> all().stream().allMatch(isConnected))) {
       throw new IOException("not all replicas were connected within " + SECONDS_MAX + " s");
     }
   }

@@ -32,6 +32,11 @@ public interface Contender {
     return true;
   }
 
+  /** Returns whether the protocol connects its replicas itself, without {@link Replica#network}. */
+  default boolean hasOwnNetwork() {
+    return false;
+  }
+
   /** Returns the protection level of the replicas' connections. */
   Protection protection();
 

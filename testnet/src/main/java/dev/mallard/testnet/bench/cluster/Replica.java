@@ -35,6 +35,8 @@ public final class Replica implements PeerListener {
   private final AtomicReference<PeerListener> listener = new AtomicReference<>(DISCARDING);
   private final AtomicReference<@Nullable PeerNetwork> network = new AtomicReference<>();
 
+  private volatile boolean isAlive = true;
+
   Replica(ReplicaId id, int index, BridgeKey key, Sink sink) {
     this.id = id;
     this.index = index;
@@ -73,11 +75,12 @@ public final class Replica implements PeerListener {
   }
 
   boolean isAlive() {
-    return network.get() != null;
+    return isAlive;
   }
 
   /** Closes all of this replica's connections permanently. */
   public void crash() {
+    isAlive = false;
     PeerNetwork ended = network.getAndSet(null);
     if (ended != null) {
       ended.close();

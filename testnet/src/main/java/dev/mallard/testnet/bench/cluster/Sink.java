@@ -1,7 +1,9 @@
 package dev.mallard.testnet.bench.cluster;
 
+import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -11,10 +13,12 @@ import org.apache.tuweni.bytes.Bytes;
 public final class Sink {
   private final Batches batches;
   private final Set<Long> outOfOrder = new HashSet<>();
+  private final ByteBuffer scratch;
   private long last;
 
   public Sink(Batches batches) {
     this.batches = batches;
+    this.scratch = ByteBuffer.wrap(batches.batch(1).toArray());
   }
 
   /**
@@ -22,9 +26,19 @@ public final class Sink {
    *
    * @throws IllegalStateException if the bytes differ from those that the source generated
    */
-  public synchronized void accept(long number, Bytes batch) {
+  public void accept(long number, Bytes batch) {
+    accept(number, () -> batches.matches(number, batch, scratch));
+  }
+
+  /** Like {@link #accept(long, Bytes)}, for a buffer's remaining bytes. */
+  public void accept(long number, ByteBuffer batch) {
+    accept(number, () -> batches.matches(number, batch, scratch));
+  }
+
+  /** Like {@link #accept(long, Bytes)}, with the caller's own check. */
+  public synchronized void accept(long number, BooleanSupplier isIntact) {
     if (number > last && !outOfOrder.contains(number)) {
-      if (!batches.matches(number, batch)) {
+      if (!isIntact.getAsBoolean()) {
         throw new IllegalStateException("batch " + number + " arrived corrupted");
       }
       outOfOrder.add(number);

@@ -18,6 +18,7 @@ import dev.mallard.testnet.bench.cluster.Clusters;
 import dev.mallard.testnet.bench.cluster.Contender;
 import dev.mallard.testnet.bench.cluster.Replica;
 import dev.mallard.testnet.bench.cluster.SourceLimit;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -31,14 +32,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The baseline protocols of the Picsou paper (section 6), in which replicas send directly and
- * without acknowledgements. Nothing is signed or encrypted, so the protocols differ only in which
- * replicas send to which.
+ * without acknowledgements. Except for the durable one, they encrypt and store nothing, and differ
+ * only in which replicas send to which.
  */
 public enum DirectContender implements Contender {
   /** Each message is sent once, to one destination replica, which does not forward it. */
   ONE_SHOT("one shot", "no guarantee; the upper bound on throughput"),
   /** Every source replica sends every message to every destination replica. */
   ALL_TO_ALL("all to all", "no loss while one replica per side is up"),
+  /** All to all over TLS, with a {@link MatchingReceiver} at each destination replica. */
+  ALL_TO_ALL_DURABLE(
+      "all to all +disk",
+      "under 1/3 may be Byzantine; a delivered message survives a loss of power"),
   /** The source's leader sends to the destination's leader, which broadcasts to its cluster. */
   LEADERS("leader to leader", "no loss while both leaders are up and honest"),
   /**
@@ -69,7 +74,7 @@ public enum DirectContender implements Contender {
 
   @Override
   public Protection protection() {
-    return Protection.PLAIN;
+    return this == ALL_TO_ALL_DURABLE ? Protection.SIGNED : Protection.PLAIN;
   }
 
   @Override
@@ -94,7 +99,7 @@ public enum DirectContender implements Contender {
     return switch (this) {
       case ONE_SHOT ->
           next == sender ? new int[] {(int) (batch / replicas % replicas)} : new int[0];
-      case ALL_TO_ALL -> IntStream.range(0, replicas).toArray();
+      case ALL_TO_ALL, ALL_TO_ALL_DURABLE -> IntStream.range(0, replicas).toArray();
       case LEADERS -> new int[] {0};
       case ONE_TO_U_AND_ONE ->
           IntStream.range(0, quorumSize(clusters)).map(i -> (next + i) % replicas).toArray();
@@ -111,10 +116,14 @@ public enum DirectContender implements Contender {
 
   @Override
   public Running start(
-      Clusters clusters, BenchScenario scenario, Batches batches, SourceLimit limit, Path folder) {
+      Clusters clusters, BenchScenario scenario, Batches batches, SourceLimit limit, Path folder)
+      throws IOException {
     Routes running = new Routes(clusters);
     for (Replica replica : Clusters.alive(clusters.destinations()).toList()) {
-      replica.listen(running.receiver(replica));
+      replica.listen(
+          this == ALL_TO_ALL_DURABLE
+              ? running.matchingReceiver(replica, folder)
+              : running.receiver(replica));
     }
     List<Replica> senders = Clusters.alive(clusters.sources()).toList();
     for (Replica replica : hasLeader() ? senders.subList(0, 1) : senders) {
@@ -135,6 +144,7 @@ public enum DirectContender implements Contender {
     private final Clusters clusters;
     private final List<ExecutorService> threads = new ArrayList<>();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
+    private final List<MatchingReceiver> journals = new ArrayList<>();
     private volatile boolean isClosed;
 
     Routes(Clusters clusters) {
@@ -176,6 +186,24 @@ public enum DirectContender implements Contender {
       }
     }
 
+    Replica.Receiver matchingReceiver(Replica replica, Path folder) throws IOException {
+      MatchingReceiver receiver =
+          new MatchingReceiver(
+              replica,
+              clusters.source(),
+              folder.resolve("store of " + replica.id().key()),
+              thread(),
+              cause -> failure.compareAndSet(null, cause));
+      journals.add(receiver);
+      return (from, messages, processed) -> {
+        if (isClosed) {
+          processed.run();
+        } else {
+          receiver.onMessages(from, messages, processed);
+        }
+      };
+    }
+
     Replica.Receiver receiver(Replica replica) {
       ExecutorService worker = thread();
       return (from, messages, processed) -> {
@@ -215,6 +243,7 @@ public enum DirectContender implements Contender {
     public void close() {
       isClosed = true;
       threads.forEach(ExecutorService::close);
+      journals.forEach(MatchingReceiver::close);
     }
   }
 

@@ -4,6 +4,7 @@ import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.picsou.internal.bundle.EntriesCodec;
 import dev.mallard.testnet.bench.cluster.Batches;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -60,7 +61,7 @@ final class OutboxBatches extends Batches {
   }
 
   @Override
-  public boolean matches(long number, Bytes received) {
+  public boolean matches(long number, Bytes received, ByteBuffer scratch) {
     List<OutboxEntry> expected = entries(number);
     List<OutboxEntry> read =
         EntriesCodec.decode(received, expected.getFirst().index(), expected.size())

@@ -30,6 +30,12 @@ public final class BenchSummary {
 
   static final String ALL_TO_ALL = "all to all";
 
+  /** Mallard's rows, each with the baseline that sends as many bytes or has the same guarantee. */
+  private static final List<Map.Entry<String, String>> EQUALS =
+      List.of(
+          Map.entry("mallard, plain", "leader to leader"),
+          Map.entry("mallard +disk", "all to all +disk"));
+
   private BenchSummary() {}
 
   /** Returns the bridge's throughput as a share of the bare chains'. */
@@ -72,6 +78,27 @@ public final class BenchSummary {
         .flatMap(base -> ratio(row, base))
         .map(Spread::text)
         .orElse("");
+  }
+
+  private static List<String> toEquals(BenchReport.ExperimentResult result) {
+    List<String> lines = new ArrayList<>();
+    for (Map.Entry<String, String> pair : EQUALS) {
+      for (String step : result.steps()) {
+        result
+            .row(step, pair.getKey())
+            .flatMap(row -> result.row(step, pair.getValue()).flatMap(base -> ratio(row, base)))
+            .ifPresent(ratio ->
+                lines.add(
+                    step
+                        + ": "
+                        + pair.getKey()
+                        + " is "
+                        + ratio.text()
+                        + " of "
+                        + pair.getValue()));
+      }
+    }
+    return lines;
   }
 
   static String shareOfBound(BenchReport.Row row) {
@@ -162,6 +189,7 @@ public final class BenchSummary {
   /** Returns the parts of a report that are lists of lines, by heading. */
   static Map<String, List<String>> sections(BenchReport report) {
     Map<String, List<String>> sections = new LinkedHashMap<>();
+    report.answers().forEach(result -> sections.put("Ratios: " + result.title(), toEquals(result)));
     report
         .answers()
         .forEach(result -> sections.put("Goodput by " + result.title(), overload(result)));

@@ -18,9 +18,12 @@ public final class EpochEnd {
    * Returns the validator set that certifies the following bundles, if the given bundle ends its
    * epoch. An update to the current or an earlier epoch is ignored.
    *
-   * @param entries the bundle's entries
+   * @param entries the bundle's entries, as its {@link BundleFormat} shows them
    */
   public static Optional<EpochStart> of(BundleHeader header, List<OutboxEntry> entries) {
+    if (entries.isEmpty()) {
+      return Optional.empty();
+    }
     return TableUpdate.read(header.stream().source(), entries.getLast())
         .filter(next -> next.epoch().compareTo(header.epoch()) > 0)
         .map(next -> new EpochStart(next, header.sequence() + 1));

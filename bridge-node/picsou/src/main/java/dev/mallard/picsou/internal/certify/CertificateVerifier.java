@@ -2,7 +2,7 @@ package dev.mallard.picsou.internal.certify;
 
 import dev.mallard.chain.Accumulator;
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.picsou.internal.bundle.EntriesCodec;
+import dev.mallard.picsou.internal.bundle.BundleFormat;
 import dev.mallard.picsou.internal.c3b.base.PeerFault;
 import dev.mallard.picsou.internal.c3b.stream.Attestation;
 import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
@@ -41,7 +41,7 @@ public final class CertificateVerifier {
   private final StakeTables source;
   private final AttestationDigest digests;
   private final SignerRecovery scheme;
-  private final Accumulator accumulator;
+  private final BundleFormat format;
 
   /**
    * The digests of valid certificates, so that their signatures are verified only once, whichever
@@ -56,10 +56,16 @@ public final class CertificateVerifier {
       AttestationDigest digests,
       SignerRecovery scheme,
       Accumulator accumulator) {
+    this(source, digests, scheme, BundleFormat.chained(accumulator));
+  }
+
+  /** Creates a verifier for bundles of any format. */
+  public CertificateVerifier(
+      StakeTables source, AttestationDigest digests, SignerRecovery scheme, BundleFormat format) {
     this.source = source;
     this.digests = digests;
     this.scheme = scheme;
-    this.accumulator = accumulator;
+    this.format = format;
   }
 
   /** Verifies a received bundle's epoch, hash chain and certificate. */
@@ -69,8 +75,8 @@ public final class CertificateVerifier {
         && source.of(header.epoch(), header.sequence()).isEmpty()) {
       return new BundleVerdict.Refused(PeerFault.UNKNOWN_EPOCH);
     }
-    Optional<List<OutboxEntry>> entries = decode(offered);
-    if (entries.isEmpty() || !isHashChainValid(header, entries.get())) {
+    Optional<List<OutboxEntry>> entries = format.read(header, offered.body());
+    if (entries.isEmpty()) {
       return new BundleVerdict.Refused(PeerFault.BROKEN_HASH_CHAIN);
     }
     Certificate certificate = offered.proof();
@@ -93,15 +99,14 @@ public final class CertificateVerifier {
    * otherwise. Verifies no signatures.
    */
   public Optional<List<OutboxEntry>> consistentEntries(OfferedBundle offered) {
-    return decode(offered)
-        .filter(entries ->
-            isHashChainValid(offered.header(), entries)
-                && matchesHeader(offered.header(), offered.proof().attestation()));
+    return format
+        .read(offered.header(), offered.body())
+        .filter(_ -> matchesHeader(offered.header(), offered.proof().attestation()));
   }
 
   /** Returns a verifier like this one that trusts only the given validator set. */
   public CertificateVerifier trusting(StakeTable signers) {
-    return new CertificateVerifier(StakeTables.only(signers), digests, scheme, accumulator);
+    return new CertificateVerifier(StakeTables.only(signers), digests, scheme, format);
   }
 
   /**
@@ -185,18 +190,5 @@ public final class CertificateVerifier {
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("this Java runtime does not support SHA-256", e);
     }
-  }
-
-  private static Optional<List<OutboxEntry>> decode(OfferedBundle offered) {
-    BundleHeader header = offered.header();
-    return EntriesCodec.decode(offered.body().encoded(), header.firstIndex(), header.entryCount());
-  }
-
-  private boolean isHashChainValid(BundleHeader header, List<OutboxEntry> entries) {
-    Hash32 acc = header.accBefore();
-    for (OutboxEntry entry : entries) {
-      acc = accumulator.extend(header.stream(), acc, entry);
-    }
-    return acc.equals(header.accAfter());
   }
 }

@@ -88,7 +88,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   private final Handshake handshake;
   private final PeerTable peers = new PeerTable();
   private final TrafficCounter traffic = new TrafficCounter();
-  private final ContactFile contactFile;
+  private final Optional<ContactFile> contactFile;
   private final AddressBook contacts;
   private final ContactGossip gossip;
   private final ConnectionContext connectionContext;
@@ -138,7 +138,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
             options.signsFor(),
             scheme);
     long nowNanos = System.nanoTime();
-    contactFile = new ContactFile(options.contactsFile());
+    contactFile = options.contactsFile().map(ContactFile::new);
     contacts = new AddressBook(self, options.key(), scheme, id -> peers.find(id).isPresent());
     gossip = new ContactGossip(self, contacts, this::send, new SplittableRandom(), nowNanos);
     TlsSockets tls =
@@ -316,7 +316,9 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
    */
   public Future<Void> start() {
     try {
-      contacts.restore(contactFile.read());
+      if (contactFile.isPresent()) {
+        contacts.restore(contactFile.get().read());
+      }
     } catch (IOException unreadable) {
       LOG.warn(
           "the last known peer addresses are unavailable and will be rediscovered: {}",
@@ -359,7 +361,9 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
 
   private synchronized void saveContacts() {
     try {
-      contactFile.write(contacts.snapshot());
+      if (contactFile.isPresent()) {
+        contactFile.get().write(contacts.snapshot());
+      }
     } catch (IOException unwritable) {
       LOG.debug("cannot save the peer addresses: {}", unwritable.getMessage());
     }

@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param endpoint the address to advertise to peers, or empty to advertise none
  * @param listenHost the address to listen on
  * @param port the port to listen on, or 0 for any free port
- * @param contactsFile the file in which peers' addresses are saved; it need not exist yet
+ * @param contactsFile the file in which peers' addresses are saved, if any; it need not exist yet
  * @param protection the protection level of the connections, which must be the same at all peers
  */
 public record PeerNetworkOptions(
@@ -30,7 +30,7 @@ public record PeerNetworkOptions(
     Optional<Endpoint> endpoint,
     String listenHost,
     int port,
-    Path contactsFile,
+    Optional<Path> contactsFile,
     NetLimits limits,
     Protection protection) {
   public PeerNetworkOptions {

@@ -202,7 +202,7 @@ public final class NetworkFixture implements AutoCloseable {
         Optional.empty(),
         HOST,
         port(number),
-        folder.resolve("contacts of " + number),
+        Optional.of(folder.resolve("contacts of " + number)),
         limits,
         Protection.SIGNED);
   }

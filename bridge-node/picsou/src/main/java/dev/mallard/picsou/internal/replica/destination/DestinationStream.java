@@ -171,6 +171,10 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
     return inbox;
   }
 
+  public StreamLoop loop() {
+    return loop;
+  }
+
   // --- Inputs from other threads ---
 
   /**

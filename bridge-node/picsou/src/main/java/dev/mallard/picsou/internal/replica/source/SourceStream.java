@@ -46,6 +46,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -217,7 +218,20 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
   public void onOutbox(OutboxRead.Progress progress) {
     intake.onReadQueued();
     window.onRead(progress);
-    loop.post(() -> build(progress));
+    loop.post(() -> takeIn(() -> intake.build(progress), () -> window.onBuilt(progress)));
+  }
+
+  /** Queues the next bundle of an application's log, once {@link #isReadWanted} allows it. */
+  public void onBundle(BuiltBundle bundle) {
+    int bytes = bundle.body().sizeBytes();
+    intake.onReadQueued();
+    window.add(bytes);
+    loop.post(() -> takeIn(() -> intake.append(bundle), () -> window.add(-bytes)));
+  }
+
+  /** Returns the quack frontier, without the delay of {@link #status}. */
+  public long quacked() {
+    return quacked;
   }
 
   /** Skips to a verified checkpoint. The follower's later reads start at {@code cursor}. */
@@ -308,13 +322,10 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
     transmissions.retry();
   }
 
-  private void build(OutboxRead.Progress progress) {
+  /** Takes in queued work. The window counts it as queued until it counts the new bundles. */
+  private void takeIn(Supplier<BundleIntake.Built> builder, Runnable onDequeued) {
     boolean isReaderPaused = intake.isReadQueueFull();
-    BundleIntake.Built built = intake.build(progress);
-    window.onBuilt(progress);
-    if (isReaderPaused) {
-      ports.wakeReader().run();
-    }
+    BundleIntake.Built built = builder.get();
     long wall = loop.wallMillis();
     for (BuiltBundle bundle : built.bundles()) {
       BundleHeader header = bundle.header();
@@ -323,6 +334,10 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
       if (header.sequence() > core.quacked()) {
         trackUnquacked(header, bundle.body());
       }
+    }
+    onDequeued.run();
+    if (isReaderPaused) {
+      ports.wakeReader().run();
     }
     for (BundleIntake.Commit commit : built.commits()) {
       store(commit);

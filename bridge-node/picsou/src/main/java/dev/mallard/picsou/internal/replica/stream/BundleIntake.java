@@ -141,6 +141,20 @@ public final class BundleIntake {
     return new Built(bundles, commits(bundles, new OutboxCursor(next.block(), count, acc)));
   }
 
+  /** Takes the next bundle of an application's log, which is a block of its own ([LOG-1]). */
+  public Built append(BuiltBundle bundle) {
+    queuedReads.decrementAndGet();
+    BundleHeader header = bundle.header();
+    if (header.sequence() != lastSequence + 1) {
+      throw new IllegalStateException("bundle " + header.sequence() + " follows " + lastSequence);
+    }
+    lastSequence = header.sequence();
+    count = header.lastIndex();
+    readBlock = header.blockNumber();
+    List<BuiltBundle> bundles = List.of(bundle);
+    return new Built(bundles, commits(bundles, new OutboxCursor(bundle.block().ref(), count, acc)));
+  }
+
   /**
    * Continues after a verified checkpoint ([CATCH-2]). The stored record of this node's
    * attestations is kept, so the store still refuses an attestation that conflicts with one signed

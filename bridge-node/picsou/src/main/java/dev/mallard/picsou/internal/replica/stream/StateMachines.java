@@ -3,6 +3,7 @@ package dev.mallard.picsou.internal.replica.stream;
 import dev.mallard.chain.Accumulator;
 import dev.mallard.chain.NamedOutboxes;
 import dev.mallard.chain.StreamAccumulator;
+import dev.mallard.picsou.internal.bundle.BundleFormat;
 import dev.mallard.picsou.internal.c3b.StreamReceiver;
 import dev.mallard.picsou.internal.c3b.StreamSender;
 import dev.mallard.picsou.internal.certify.AckDigest;
@@ -28,6 +29,11 @@ public interface StateMachines {
   /** Returns the hash chain over entries ([OUT-1]). */
   default Accumulator accumulator() {
     return new StreamAccumulator();
+  }
+
+  /** Returns the format of the bundles' bodies. */
+  default BundleFormat format() {
+    return BundleFormat.chained(accumulator());
   }
 
   /** Returns the digest that is signed in acks of a source's streams ([ACK-1]). */
@@ -114,13 +120,13 @@ public interface StateMachines {
   /** Creates the verifier for the local RSM's certificates ([CERT-2]). */
   default CertificateVerifier localVerifier(ReplicaValues values, SignerRecovery scheme) {
     return new CertificateVerifier(
-        values.topology().locals(), outgoingDigest(values), scheme, accumulator());
+        values.topology().locals(), outgoingDigest(values), scheme, format());
   }
 
   /** Creates the verifier for the remote RSM's bundles ([RECV-1]). */
   default CertificateVerifier verifier(ReplicaValues values, SignerRecovery scheme) {
     return new CertificateVerifier(
-        values.topology().remotes(), incomingDigest(values), scheme, accumulator());
+        values.topology().remotes(), incomingDigest(values), scheme, format());
   }
 
   /**

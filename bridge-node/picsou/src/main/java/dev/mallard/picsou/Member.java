@@ -1,0 +1,30 @@
+package dev.mallard.picsou;
+
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.registry.Endpoint;
+
+/**
+ * One replica of a cluster.
+ *
+ * @param id the {@linkplain MemberKey#id id of its key}
+ * @param stake its weight in quorums, and its share of the sending; not negative
+ * @param endpoint the {@code host:port} at which the replicas of both clusters reach it
+ */
+public record Member(String id, long stake, String endpoint) {
+  public Member {
+    id = BridgeAddress.fromHex(id).toHex();
+    if (stake < 0) {
+      throw new IllegalArgumentException("member " + id + " has the negative stake " + stake);
+    }
+    endpoint = parse(endpoint).toString();
+  }
+
+  static Endpoint parse(String endpoint) {
+    return Endpoint.parse(endpoint)
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "an endpoint must be host:port, with a port from 1 to 65535, got '"
+                    + endpoint
+                    + "'"));
+  }
+}

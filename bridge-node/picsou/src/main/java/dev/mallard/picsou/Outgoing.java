@@ -1,0 +1,115 @@
+package dev.mallard.picsou;
+
+import dev.mallard.picsou.internal.bundle.BuiltBundle;
+import dev.mallard.picsou.internal.log.LogFormat;
+import dev.mallard.picsou.internal.replica.BridgeReplica;
+import dev.mallard.picsou.internal.replica.source.SourceStream;
+import dev.mallard.stake.Epoch;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Turns the application's entries into bundles, on the application's thread. */
+final class Outgoing {
+  private final Settings settings;
+  private final SourceStream source;
+  private final Lifecycle lifecycle;
+  private final Signal progress;
+  private final Consumer<Cluster> onMembers;
+  private final LogFormat format;
+  private final ReentrantLock transmitting = new ReentrantLock();
+  private Epoch epoch;
+  private volatile long transmitted;
+
+  /**
+   * Continues after the replica's last stored bundle.
+   *
+   * @param progress is woken by quacks, and when the stream can take more bundles
+   * @param onMembers connects to new members
+   */
+  Outgoing(
+      Settings settings,
+      BridgeReplica replica,
+      Lifecycle lifecycle,
+      Signal progress,
+      Consumer<Cluster> onMembers) {
+    this.settings = settings;
+    this.source = replica.source();
+    this.lifecycle = lifecycle;
+    this.progress = progress;
+    this.onMembers = onMembers;
+    this.format = LogFormat.of(settings.protection());
+    this.transmitted = replica.recovered().lastSequence();
+    this.epoch = replica.topology().locals().at(transmitted + 1).epoch();
+  }
+
+  void transmit(long index, int size, Consumer<ByteBuffer> writer) throws InterruptedException {
+    if (size < 0 || size > Picsou.ENTRY_BYTES_MAX) {
+      throw new IllegalArgumentException(
+          "an entry has 0 to " + Picsou.ENTRY_BYTES_MAX + " bytes, got " + size);
+    }
+    append(index, () -> format.entry(source.stream(), index, epoch, size, writer));
+  }
+
+  void transmitMembers(Cluster next) throws InterruptedException {
+    settings.requireChangeOf(settings.local(), next);
+    if (next.index() == 0) {
+      throw new IllegalArgumentException(
+          "a change of members needs its index: call Cluster.at(index)");
+    }
+    append(
+        next.index(),
+        () -> {
+          onMembers.accept(next);
+          return format.members(source.stream(), next.index(), epoch, next.registry());
+        });
+  }
+
+  private void append(long index, Supplier<BuiltBundle> builder) throws InterruptedException {
+    Indexes.require("an entry's index", index, 1);
+    if (transmitting.isHeldByCurrentThread()) {
+      throw new IllegalStateException("an entry's writer must not transmit");
+    }
+    transmitting.lockInterruptibly();
+    try {
+      lifecycle.requireRunning();
+      if (index > transmitted + 1) {
+        throw new IllegalArgumentException(
+            ("the next entry is " + (transmitted + 1) + ", got " + index)
+                + ": indexes have no gaps. To start from a snapshot, use Picsou.Builder.resume()");
+      }
+      if (index > transmitted) {
+        boolean _ = awaitCapacity(Signal.FOREVER);
+        BuiltBundle bundle = builder.get();
+        epoch = bundle.epochAfter();
+        source.onBundle(bundle);
+        transmitted = index;
+        if (index <= source.quacked()) {
+          progress.wake();
+        }
+      }
+    } finally {
+      transmitting.unlock();
+    }
+  }
+
+  boolean awaitCapacity(Duration timeout) throws InterruptedException {
+    return progress.await(lifecycle, source::isReadWanted, timeout);
+  }
+
+  boolean awaitQuacked(long index, Duration timeout) throws InterruptedException {
+    return progress.await(lifecycle, () -> quacked() >= index, timeout);
+  }
+
+  long transmitted() {
+    lifecycle.requireRunning();
+    return transmitted;
+  }
+
+  /** A replica that lags must still transmit quacked entries, which may change the members. */
+  long quacked() {
+    return Math.min(source.quacked(), transmitted());
+  }
+}
