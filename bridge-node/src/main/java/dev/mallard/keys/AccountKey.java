@@ -5,7 +5,8 @@ import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 
 /** The key with which a command signs transactions. It need not have an account on every family. */
-public sealed interface AccountKey permits StoredKey, RekeyedAccount, ExternalAccount {
+public sealed interface AccountKey
+    permits StoredKey, RekeyedAccount, ExternalAccount, UnrecordedKey {
   /** Returns the secp256k1 key that this process holds, or fails with the reason. */
   BridgeKey secp256k1() throws IOException;
 

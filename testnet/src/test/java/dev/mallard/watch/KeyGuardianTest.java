@@ -9,6 +9,7 @@ import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.flow.send.StuckNonceCheck;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.NodelessNetwork;
@@ -35,7 +36,7 @@ final class KeyGuardianTest {
           new KeyGuardian(
               key, List.of(file, file), new RsmId(92), temp, new StuckNonceCheck(() -> now));
       try (ChainClient chain = ChainClient.connect(file)) {
-        Wallet other = Wallet.open(chain, key);
+        Wallet other = Wallet.open(chain, new UnrecordedKey(key));
         chain.node().order("evm_setAutomine", false);
         for (int check = 0; check < 3; check++) {
           chain.node().order("evm_mine");

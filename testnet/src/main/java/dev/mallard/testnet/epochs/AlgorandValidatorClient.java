@@ -12,6 +12,7 @@ import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.AlgorandSetup;
 import dev.mallard.testnet.localnet.chain.AlgodChain;
@@ -41,7 +42,7 @@ final class AlgorandValidatorClient extends ChainValidators {
     this.reader = AlgodChain.reader(side);
     ChainDescriptor file = Families.read(folder.chainFile(side.chainId()));
     this.chain = Families.of(file).open(file, Access.COMMAND);
-    this.owner = chain.as(ValidatorKeys.ofTestAccount(0).bridge());
+    this.owner = chain.as(new UnrecordedKey(ValidatorKeys.ofTestAccount(0).bridge()));
   }
 
   @Override

@@ -10,6 +10,7 @@ import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.validator.EpochOutlook;
 import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.chain.StakingModule;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
@@ -126,7 +127,7 @@ public sealed class ValidatorClient extends ChainValidators permits QbftValidato
   @Override
   public void replaceKey(Node old, Node next) throws IOException {
     ValidatorKeys keys = ValidatorKeys.load(folder.node(next.name()));
-    execute(registration(old).planKeyRotation(keys.bridge()));
+    execute(registration(old).planKeyRotation(new UnrecordedKey(keys.bridge())));
     join(next, units(registration(next).bonded()));
   }
 

@@ -10,6 +10,7 @@ import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
 import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.chain.AlgodChain;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
@@ -72,7 +73,7 @@ public final class AlgorandSetup {
     AlgorandChainFile file =
         AppDeployment.run(
             AlgodChain.urlWithToken(side.chainNodeOf(0)),
-            ValidatorKeys.ofTestAccount(0).bridge(),
+            new UnrecordedKey(ValidatorKeys.ofTestAccount(0).bridge()),
             settings,
             path);
     file.with(ChainFamily.listing(side.chainId()))

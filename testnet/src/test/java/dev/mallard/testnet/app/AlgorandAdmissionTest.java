@@ -13,6 +13,7 @@ import dev.mallard.bridge.family.Planner;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.UnrecordedKey;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ final class AlgorandAdmissionTest {
       var admin =
           TransactionOptions.openKeystore(Terminal.ofProcess(), Path.of(algorand.key), null);
       try (Deployment chain = Families.of(file).open(file, Access.COMMAND)) {
-        Planner planner = chain.as(admin);
+        Planner planner = chain.as(new UnrecordedKey(admin));
         Plan reviewed = planner.beginFirstEpoch(chain.registry().candidates(Set.of(), Set.of()));
         var registry = algorand.chain.apps().registry();
         for (BridgeKey key : List.of(one, other)) {

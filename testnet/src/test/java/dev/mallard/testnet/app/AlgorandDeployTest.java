@@ -34,6 +34,7 @@ import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.http.TokenUrl;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -277,7 +278,8 @@ final class AlgorandDeployTest {
     assertEquals(Duration.ofDays(30).toSeconds(), settings.noticeSeconds());
 
     AlgorandChainFile second =
-        AppDeployment.run(chain().file().rpc(), key, settings, file.resolveSibling("b.toml"));
+        AppDeployment.run(
+            chain().file().rpc(), new UnrecordedKey(key), settings, file.resolveSibling("b.toml"));
     assertEquals(9, created().size());
 
     String mixed =

@@ -18,6 +18,7 @@ import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.http.TokenUrl;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -49,7 +50,7 @@ final class AlgorandSetupChain {
         AlgorandWallet.of(
             algod,
             algod.genesisHash(),
-            BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(account)));
+            new UnrecordedKey(BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(account))));
     node.fund(admin.address(), 500 * ALGO);
     long round = algod.status().lastRound();
     RegistryRules rules = new RegistryRules(ALGO, PLACES, 10, DAY, 30 * DAY, DAY, 0, 2 * ALGO);

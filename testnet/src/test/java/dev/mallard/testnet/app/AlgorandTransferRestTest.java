@@ -23,6 +23,7 @@ import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
@@ -250,7 +251,7 @@ final class AlgorandTransferRestTest {
   private AlgorandWallet account(int number) throws IOException {
     AlgorandWallet wallet =
         bridge.algorand.chain.wallet(
-            BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(number)));
+            new UnrecordedKey(BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(number))));
     bridge.algorand.send(List.of(Transaction.pay(admin.signer(), wallet.address(), 60_000_000)));
     return wallet;
   }

@@ -37,6 +37,7 @@ import dev.mallard.chain.http.TokenUrl;
 import dev.mallard.config.SecretFile;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
@@ -351,7 +352,7 @@ final class AlgorandValidatorCommandsTest {
     ChainDescriptor file = Families.read(folder.resolve("algorand.toml"));
     try (Deployment deployment = Families.of(file).open(file, Access.COMMAND)) {
       RegistryPlanner owner =
-          deployment.as(open("owner")).registry(key.address(), Optional.empty());
+          deployment.as(new UnrecordedKey(open("owner"))).registry(key.address(), Optional.empty());
       Plan stale =
           owner
               .planJoin(open("node"), new Endpoint("127.0.0.1", 7001), BigInteger.valueOf(5 * ALGO))

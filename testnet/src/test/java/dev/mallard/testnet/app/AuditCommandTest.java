@@ -19,6 +19,7 @@ import dev.mallard.contracts.Council;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.fixture.RawAmounts;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import io.vertx.core.json.JsonObject;
@@ -437,7 +438,7 @@ final class AuditCommandTest {
         Council.load(address, a.client.web3j(), a.client.reader(), new DefaultGasProvider())
             .propose(target.toHex(), call)
             .encodeFunctionCall();
-    Wallet validator = Wallet.open(a.client, a.validator);
+    Wallet validator = Wallet.open(a.client, new UnrecordedKey(a.validator));
     String last = "";
     for (int i = 0; i < count; i++) {
       last = a.client.send(validator, address, ZERO, data, 600_000);

@@ -6,6 +6,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.picsou.internal.bundle.BundleHeaderHash;
 import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
 import dev.mallard.stake.BridgeAddress;
@@ -261,7 +262,8 @@ final class AuditedBridge implements AutoCloseable {
     var call = to.inbox().deliver(from.id, entries, certificate);
     if (isSubmittedByValidators) {
       to.rpc.order("anvil_setBalance", to.validator.address().toHex(), "0xffffffffffffffffffff");
-      Wallet.open(to.client, to.validator).send(to.inbox(), BigInteger.ZERO, call);
+      Wallet.open(to.client, new UnrecordedKey(to.validator))
+          .send(to.inbox(), BigInteger.ZERO, call);
     } else {
       sendWithGas(to, to.inbox(), call);
     }

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.localnet.node.ValidatorKeys.ofTestAccount;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -9,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpHandler;
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.Deployment;
@@ -63,7 +63,7 @@ import dev.mallard.chain.Outcome;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.picsou.internal.sign.SignatureSchemes;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
@@ -103,7 +103,7 @@ abstract class FamilyConformance {
   private static final RsmId UNKNOWN = new RsmId(999);
   private static final BridgeAddress NATIVE = BridgeAddress.ZERO;
   private static final BigInteger PRICE = BigInteger.TEN.pow(11);
-  private static final BridgeKey VALIDATOR = key(5);
+  private static final BridgeKey VALIDATOR = ofTestAccount(5).bridge();
 
   private final Chains chains = new Chains(Access.COMMAND);
   private Path folder;
@@ -113,7 +113,7 @@ abstract class FamilyConformance {
   private Side b;
   private MessageId transfer;
 
-  private record Side(Deployment chain, BridgeKey key) {
+  private record Side(Deployment chain, UnrecordedKey key) {
     RsmId id() {
       return chain.id();
     }
@@ -416,7 +416,8 @@ abstract class FamilyConformance {
     Side third = newSide(5_003, 0);
     beginEpoch(third);
     StakeTable genuine = firstSet(a).table();
-    List<Validator> others = List.of(new Validator(0, key(4).address(), genuine.total()));
+    List<Validator> others =
+        List.of(new Validator(0, ofTestAccount(4).bridge().address(), genuine.total()));
     StakeTable foreign = new StakeTable(a.id(), genuine.epoch(), others, genuine.faultModel());
 
     register(third, a, new NamedTable(foreign, firstSet(a).endSeconds()));
@@ -521,7 +522,8 @@ abstract class FamilyConformance {
   }
 
   private Side newSide(long id, int account) throws IOException {
-    return new Side(chains.open(Families.read(deploy(folder, id, account))), key(account));
+    UnrecordedKey key = new UnrecordedKey(ofTestAccount(account).bridge());
+    return new Side(chains.open(Families.read(deploy(folder, id, account))), key);
   }
 
   private void beginEpoch(Side side) throws IOException {
@@ -593,9 +595,5 @@ abstract class FamilyConformance {
 
   private static BigInteger number(Side side) {
     return BigInteger.valueOf(side.id().value());
-  }
-
-  private static BridgeKey key(int account) {
-    return BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(account));
   }
 }

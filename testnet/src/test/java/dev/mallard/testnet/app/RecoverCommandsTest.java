@@ -15,6 +15,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
@@ -498,7 +499,7 @@ final class RecoverCommandsTest {
   private BridgeKey newEpoch(int account) throws Exception {
     BridgeKey key = account(account);
     BridgeAddress registry = BridgeAddress.fromHex(source.registry.getContractAddress());
-    new Registration(registry, Wallet.open(source.client, key), key.address())
+    new Registration(registry, Wallet.open(source.client, new UnrecordedKey(key)), key.address())
         .planJoin(key, new Endpoint("127.0.0.1", 700), BigInteger.valueOf(100))
         .remaining()
         .execute();

@@ -21,6 +21,7 @@ import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.watch.SteppedWatcher;
@@ -422,7 +423,7 @@ final class RecoverRunTest {
     for (int bond = 1; bond <= 21; bond++) {
       new Registration(
               ChainFile.read(bridge.b.file()).registry(),
-              Wallet.open(source.client, key),
+              Wallet.open(source.client, new UnrecordedKey(key)),
               key.address())
           .planJoin(key, new Endpoint("127.0.0.1", 700), BigInteger.valueOf(bond))
           .remaining()

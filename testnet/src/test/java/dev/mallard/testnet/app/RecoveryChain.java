@@ -10,6 +10,7 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
@@ -77,7 +78,7 @@ final class RecoveryChain implements AutoCloseable {
   }
 
   void send(BridgeKey from, Contract to, RemoteFunctionCall<?> call) throws IOException {
-    Wallet wallet = Wallet.open(client, from);
+    Wallet wallet = Wallet.open(client, new UnrecordedKey(from));
     client.transact(wallet, to.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall());
   }
 

@@ -14,6 +14,7 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -152,7 +153,10 @@ final class SetupChain implements AutoCloseable {
     rpc.order("anvil_setBalance", validator.address().toHex(), "0xde0b6b3a7640000");
     String awake = registry().awake().encodeFunctionCall();
     client.transact(
-        Wallet.open(client, validator), file().registry().toHex(), BigInteger.ZERO, awake);
+        Wallet.open(client, new UnrecordedKey(validator)),
+        file().registry().toHex(),
+        BigInteger.ZERO,
+        awake);
     send(registry(), registry().endEpoch());
   }
 

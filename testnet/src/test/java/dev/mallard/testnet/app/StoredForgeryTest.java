@@ -17,6 +17,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
@@ -96,7 +97,7 @@ final class StoredForgeryTest {
   private static void replaceValidators(Chain chain, RecoveryChain source) throws Exception {
     BridgeKey key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(OTHER));
     BridgeAddress registry = BridgeAddress.fromHex(source.registry.getContractAddress());
-    new Registration(registry, Wallet.open(source.client, key), key.address())
+    new Registration(registry, Wallet.open(source.client, new UnrecordedKey(key)), key.address())
         .planJoin(key, new Endpoint("127.0.0.1", 700), ONE)
         .remaining()
         .execute();

@@ -10,6 +10,7 @@ import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
@@ -251,7 +252,7 @@ final class ValidatorCommandsTest {
               SignatureSchemes.fastest());
       new EvmNode(chain.rpcUrl())
           .order("anvil_setBalance", key.address().toHex(), "0xde0b6b3a7640000");
-      call(Wallet.open(client, key), "awake");
+      call(Wallet.open(client, new UnrecordedKey(key)), "awake");
     } catch (IOException e) {
       throw new java.io.UncheckedIOException(e);
     }

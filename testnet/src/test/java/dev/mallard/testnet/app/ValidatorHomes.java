@@ -13,6 +13,7 @@ import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.process.FreePorts;
@@ -44,7 +45,7 @@ final class ValidatorHomes {
     try (Deployment deployment = Families.of(local).open(local, Access.COMMAND)) {
       RegistryPlanner owner =
           deployment
-              .as(BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0)))
+              .as(new UnrecordedKey(BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0))))
               .registry(key.address(), Optional.empty());
       owner.planJoin(key, endpoint, hundred).remaining().run(_ -> {});
       owner.planFunding(key.address(), hundred).remaining().run(_ -> {});

@@ -14,6 +14,7 @@ import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.TestToken;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import java.io.IOException;
@@ -87,7 +88,7 @@ final class AlgorandAuditReleasedTest extends AlgorandAuditTestBase {
   /** Deploys and registers a token, which the user holds and has approved. */
   private BridgeAddress newErc20() throws IOException {
     ChainClient chain = bridge.evm.chain().chain();
-    Wallet holder = Wallet.open(chain, FolderCli.key(1));
+    Wallet holder = Wallet.open(chain, new UnrecordedKey(FolderCli.key(1)));
     String address =
         chain.deploy(
             holder, TestToken.BINARY, List.of(new Utf8String("Duck"), new Utf8String("DUCK")));

@@ -17,6 +17,7 @@ import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.keys.AlgorandMnemonic;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.Ed25519Key;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -160,7 +161,7 @@ final class AlgorandKeysTest extends ManualBridgeTestBase {
     // The fixture delivers with the administrator's own key.
     rekey(AlgorandWallet.signerOf(KEY).signingFor(bridge.admin.address()), bridge.admin.address());
 
-    AlgorandWallet holder = bridge.algorand.wallet(KEY);
+    AlgorandWallet holder = bridge.algorand.wallet(new UnrecordedKey(KEY));
     asset.give(holder.signer(), ALGO);
     BigInteger before = asset.balance(issuer.address());
     MessageId id = tokens.sendToEvm(holder, asset.id(), ALGO, bridge.evm.chain().file().bridge());

@@ -10,6 +10,7 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.config.SecretFile;
 import dev.mallard.contracts.TestToken;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.repeat.Interrupter;
@@ -86,7 +87,7 @@ public final class AlgorandStory {
     commands.run("validator leave" + leaver);
     AlgorandChain chain =
         AlgorandChain.connect((AlgorandChainFile) Families.read(folder.resolve("new/a.toml")));
-    AlgorandWallet stayer = chain.wallet(FolderCli.key(10));
+    AlgorandWallet stayer = chain.wallet(new UnrecordedKey(FolderCli.key(10)));
     bridge.advanceTime(Duration.ofDays(8));
     stayer.execute(
         chain.apps(),

@@ -35,6 +35,7 @@ import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.chain.http.TokenUrl;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -146,11 +147,12 @@ final class ManualBridge {
    */
   WritableChain evmChain() throws IOException {
     ChainClient client = evm.chain().chain();
-    return new WritableChain(evm.chain().file(), client, Wallet.open(client, KEY));
+    return new WritableChain(
+        evm.chain().file(), client, Wallet.open(client, new UnrecordedKey(KEY)));
   }
 
   void run(List<Transaction> calls) throws IOException {
-    algorand.wallet(KEY).execute(apps, calls);
+    algorand.wallet(new UnrecordedKey(KEY)).execute(apps, calls);
   }
 
   void advanceTime(Duration time) throws IOException {

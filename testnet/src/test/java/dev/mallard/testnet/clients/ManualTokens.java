@@ -14,6 +14,7 @@ import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
@@ -67,7 +68,7 @@ final class ManualTokens {
 
   /** Returns the Algorand account of a test key, after paying it 50 ALGO. */
   AlgorandWallet fund(int account) throws IOException {
-    AlgorandWallet wallet = bridge.algorand.wallet(FolderCli.key(account));
+    AlgorandWallet wallet = bridge.algorand.wallet(new UnrecordedKey(FolderCli.key(account)));
     bridge.run(List.of(Transaction.pay(bridge.admin, wallet.address(), 50_000_000)));
     return wallet;
   }
@@ -100,7 +101,8 @@ final class ManualTokens {
   MessageId sendToAlgorand(
       int account, BridgeAddress token, BigInteger amount, BridgeAddress recipient, Bytes data)
       throws IOException {
-    Wallet sender = Wallet.open(bridge.evm.chain().chain(), FolderCli.key(account));
+    Wallet sender =
+        Wallet.open(bridge.evm.chain().chain(), new UnrecordedKey(FolderCli.key(account)));
     BigInteger callGas = BigInteger.valueOf(20_000);
     BigInteger fee = callView(contract.quote(REMOTE, callGas, BigInteger.valueOf(data.size())));
     BigInteger value = token.equals(BridgeAddress.ZERO) ? fee.add(amount) : fee;

@@ -3,6 +3,7 @@ package dev.mallard.testnet.game;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.picsou.internal.bundle.BuiltBundle;
 import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
 import dev.mallard.picsou.internal.c3b.stream.Certificate;
@@ -93,7 +94,10 @@ final class HonestNodes extends FakeBundleNode {
     if (!hasNewValidators) {
       for (Account account : List.of(Account.NEW_VALIDATOR, Account.OTHER_NEW_VALIDATOR)) {
         BridgeKey key = account.key();
-        new Registration(source.file.registry(), Wallet.open(source.client, key), key.address())
+        new Registration(
+                source.file.registry(),
+                Wallet.open(source.client, new UnrecordedKey(key)),
+                key.address())
             .planJoin(key, new Endpoint("127.0.0.1", 700), NEW_BOND)
             .execute();
         sourceKeys.add(key);

@@ -20,6 +20,7 @@ import dev.mallard.bridge.flow.connect.Stages;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.contracts.BridgedToken;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.node.MallardNode;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -139,7 +140,7 @@ final class ChainLimitsTest {
 
       execute(CouncilClient.handOver(a.writable));
       CouncilClient council = CouncilClient.open(a.writable);
-      Wallet validator = Wallet.open(a.writable.chain(), a.validatorKey());
+      Wallet validator = Wallet.open(a.writable.chain(), new UnrecordedKey(a.validatorKey()));
       CouncilCall open = CouncilCall.named("Outbox.open").orElseThrow();
       List<String> arguments =
           List.of("62", b.writable.file().outbox().toHex(), b.writable.file().inbox().toHex());

@@ -8,6 +8,7 @@ import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
@@ -132,7 +133,7 @@ public final class NodelessNetwork implements AutoCloseable {
         StakeRegistry registry = registry(side, client);
         for (Deployment.Member validator : validators.get(side)) {
           client.transact(
-              Wallet.open(client, validator.keys().bridge()),
+              Wallet.open(client, new UnrecordedKey(validator.keys().bridge())),
               registry.getContractAddress(),
               BigInteger.ZERO,
               registry.awake().encodeFunctionCall());

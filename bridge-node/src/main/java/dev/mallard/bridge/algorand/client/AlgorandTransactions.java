@@ -43,6 +43,11 @@ final class AlgorandTransactions implements TransactionPort<AlgorandTransactions
     this.algod = wallet.algod();
   }
 
+  @Override
+  public boolean maySendUnrecorded() {
+    return wallet.maySendUnrecorded();
+  }
+
   /** Returns the results of the group that was sent last. */
   List<ExecutedTransaction> results() {
     return results;

@@ -24,6 +24,7 @@ import dev.mallard.keys.Ed25519Key;
 import dev.mallard.keys.ExportAccount;
 import dev.mallard.keys.RekeyedAccount;
 import dev.mallard.keys.RemoteKey;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.keys.WalletAccount;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -31,14 +32,24 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes32;
 
-/** An account that signs only for the network with the given genesis hash. */
-public record AlgorandWallet(Algod algod, Bytes32 genesisHash, Signer signer) {
+/**
+ * An account that signs only for the network with the given genesis hash.
+ *
+ * @param maySendUnrecorded whether its key is an {@link UnrecordedKey}
+ */
+public record AlgorandWallet(
+    Algod algod, Bytes32 genesisHash, Signer signer, boolean maySendUnrecorded) {
   /** Stands for a key without an Algorand account. It has no role, and its plans fail. */
   private static final Signer NO_ACCOUNT =
       new KeylessSigner(new Address(Sha512t256.hash("no account")));
 
   private static final String NO_ACCOUNT_REASON =
       "--account names an EVM account, which cannot sign on Algorand";
+
+  /** Creates a wallet that sends only through a runner. */
+  public AlgorandWallet(Algod algod, Bytes32 genesisHash, Signer signer) {
+    this(algod, genesisHash, signer, /* maySendUnrecorded= */ false);
+  }
 
   /** Returns a key's address, or fails if it has no Algorand account. */
   public static Address requireAddress(AccountKey key) throws IOException {
@@ -51,7 +62,7 @@ public record AlgorandWallet(Algod algod, Bytes32 genesisHash, Signer signer) {
 
   /** Returns the account that a key acts as. */
   public static AlgorandWallet of(Algod algod, Bytes32 genesisHash, AccountKey key) {
-    return new AlgorandWallet(algod, genesisHash, signerOf(key));
+    return new AlgorandWallet(algod, genesisHash, signerOf(key), key instanceof UnrecordedKey);
   }
 
   /** Returns a key's signer. A secp256k1 key signs through a logic signature ([AVM-1]). */
@@ -62,6 +73,7 @@ public record AlgorandWallet(Algod algod, Bytes32 genesisHash, Signer signer) {
       case Ed25519Key own -> new Ed25519Signer(own.publicKey(), own::sign);
       case RekeyedAccount(String address, AccountKey authorizer) ->
           signerOf(authorizer).signingFor(Address.parse(address));
+      case UnrecordedKey unrecorded -> signerOf(unrecorded.key());
       case RemoteKey remote ->
           BridgeKeyAccount.signer(remote.address(), text -> remote.sign(text).compact());
       case ExportAccount.Algorand(String address) -> new KeylessSigner(Address.parse(address));

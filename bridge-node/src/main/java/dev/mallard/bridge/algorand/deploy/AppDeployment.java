@@ -258,7 +258,7 @@ public final class AppDeployment {
         0,
         isDone,
         () ->
-            new LeasedSender(node, admin)
+            new LeasedSender(node, wallet)
                 .complete(step, isDone, new GroupPlanner(node.algod(), admin), calls));
   }
 
@@ -276,7 +276,7 @@ public final class AppDeployment {
     long tokenBridge =
         created().tokenBridgeOf(apps.outbox().id()).orElseThrow(AppDeployment::lagging);
     try {
-      new LeasedSender(node, admin)
+      new LeasedSender(node, wallet)
           .complete(
               "link " + apps.outbox().id(),
               () -> isLinked(apps),

@@ -6,7 +6,6 @@ import dev.mallard.bridge.family.model.Step;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.codec.Sha512t256;
 import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
-import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.algorand.internal.tx.TransactionParams;
 import java.io.IOException;
@@ -22,7 +21,7 @@ import java.util.regex.Pattern;
  * groups with the same expiry exclude each other by the lease. A group with an earlier expiry is
  * already in a block or has expired when this class checks whether the step is done.
  */
-record LeasedSender(AlgodEndpoint node, Signer admin) {
+record LeasedSender(AlgodEndpoint node, AlgorandWallet admin) {
   private static final int ATTEMPTS = 10;
 
   /** Matches the refusals of a group that has a competitor, or has expired. */
@@ -57,8 +56,7 @@ record LeasedSender(AlgodEndpoint node, Signer admin) {
       List<Transaction> group = new ArrayList<>(calls.build());
       group.set(0, group.getFirst().withLease(Sha512t256.hash("Mallard deploy " + step)));
       try {
-        new AlgorandWallet(node.algod(), node.genesisHash(), admin)
-            .send(planner.build(group, params).orThrow());
+        admin.send(planner.build(group, params).orThrow());
         return;
       } catch (AlgodException.Rejected refused) {
         if (isDone.holds()) {

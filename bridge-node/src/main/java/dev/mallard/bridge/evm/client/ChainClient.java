@@ -245,9 +245,14 @@ public final class ChainClient implements AutoCloseable {
         .getTransactionCount();
   }
 
-  /** Sends a load generator's transaction and returns its hash, without a record or a wait. */
+  /**
+   * Sends a load generator's transaction and returns its hash, without a record or a wait.
+   *
+   * @throws IllegalStateException if the wallet's account needs records
+   */
   public String send(Wallet from, String to, BigInteger valueWei, String data, long gas)
       throws IOException {
+    from.port().requireMaySendUnrecorded();
     Hash32 hash =
         transactions.send(
             from.signer(),

@@ -66,6 +66,11 @@ record EvmTransactions(
   }
 
   @Override
+  public boolean maySendUnrecorded() {
+    return wallet.maySendUnrecorded();
+  }
+
+  @Override
   public Optional<ExportPort<TransactionTemplate>> exporter() {
     return wallet.isSafe() ? Optional.of(new SafeExport(this)) : Optional.empty();
   }

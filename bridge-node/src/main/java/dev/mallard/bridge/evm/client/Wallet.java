@@ -15,6 +15,7 @@ import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.ExportAccount;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -94,12 +95,12 @@ public final class Wallet implements TransactionPort.Payer {
   }
 
   /**
-   * Opens one of the well-known test accounts.
+   * Opens one of the well-known test accounts, with an {@link UnrecordedKey}.
    *
    * @param index the account's index; on test networks, 0 is the administrator of the contracts
    */
   public static Wallet open(ChainClient chain, int index) throws IOException {
-    return open(chain, BridgeKey.of(SignatureSchemes.fastest(), testKey(index)));
+    return open(chain, new UnrecordedKey(BridgeKey.of(SignatureSchemes.fastest(), testKey(index))));
   }
 
   /**
@@ -248,6 +249,10 @@ public final class Wallet implements TransactionPort.Payer {
             step.task().execute();
           }
         });
+  }
+
+  boolean maySendUnrecorded() {
+    return key instanceof UnrecordedKey;
   }
 
   boolean isSafe() {

@@ -13,7 +13,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,7 +20,8 @@ import java.util.function.Consumer;
 
 /**
  * Sends the transactions of one run of a command: it builds, signs, records and only then sends
- * each. Wallets find the runner through the command's thread, so no command can bypass it.
+ * each. Wallets find the runner through the command's thread. On any other thread they refuse to
+ * send, unless they {@linkplain TransactionPort#maySendUnrecorded may send without a record}.
  *
  * <p>Most commands work towards a state that the chain shows. Their repeat only has to finish what
  * is pending before it plans. A payment leaves no such state, so its steps have labels, and the
@@ -167,28 +167,17 @@ public final class Runner {
    * Builds, signs, records and sends a transaction, and returns the id that a block includes.
    *
    * @throws Exported if the account has no signer, so that the result is not known in this run
+   * @throws IllegalStateException if this thread has no runner, and the account needs records
    */
   public static <U> String send(TransactionPort<U> port, TransactionPort.Builder<U> builder)
       throws IOException {
     if (CURRENT.isBound()) {
       return CURRENT.get().sendRecorded(port, builder);
     }
+    port.requireMaySendUnrecorded();
     try {
       SignedTransaction signed = port.sign(builder.build(), Optional.empty(), /* collisions= */ 0);
-      return port.send(
-              new TransactionRecord(
-                  port.sender(),
-                  "",
-                  "",
-                  "",
-                  Kind.PLAIN,
-                  0,
-                  Map.of(),
-                  signed,
-                  Status.SIGNED,
-                  signed.ids().getLast()),
-              _ -> true)
-          .id();
+      return port.send(TransactionRecord.unstored(port.sender(), signed), _ -> true).id();
     } catch (TransactionPort.Dropped dropped) {
       throw dropped.reason();
     }
@@ -196,7 +185,8 @@ public final class Runner {
 
   /** Adds a transaction whose result the step does not need to the exported file. */
   public static <U> void export(TransactionPort<U> port, U unsigned) throws IOException {
-    Runner runner = CURRENT.get();
+    Runner runner =
+        CURRENT.orElseThrow(() -> new IllegalStateException("an export must be inside Runner.run"));
     runner.exports.add(
         port.exporter().orElseThrow(),
         unsigned,

@@ -14,6 +14,24 @@ public interface TransactionPort<U> {
   /** Identifies the account and its network. */
   Sender sender();
 
+  /** Returns whether the account may send without a record, as those of test networks do. */
+  boolean maySendUnrecorded();
+
+  /**
+   * Checks that the account may send without a record.
+   *
+   * @throws IllegalStateException if it may not
+   */
+  default void requireMaySendUnrecorded() {
+    if (!maySendUnrecorded()) {
+      throw new IllegalStateException(
+          "account "
+              + sender().address()
+              + " must not send without a record: send on a thread that is inside Runner.run,"
+              + " or open a test network's wallet with an UnrecordedKey");
+    }
+  }
+
   /** Returns what takes the place of signing and sending, if the account has no signer. */
   default Optional<ExportPort<U>> exporter() {
     return Optional.empty();

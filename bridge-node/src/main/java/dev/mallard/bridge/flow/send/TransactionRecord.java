@@ -25,6 +25,12 @@ public record TransactionRecord(
     Status status,
     String id) {
 
+  /** Describes a transaction that is sent without a runner, and so is never stored. */
+  static TransactionRecord unstored(TransactionPort.Sender sender, SignedTransaction signed) {
+    return new TransactionRecord(
+        sender, "", "", "", Kind.PLAIN, 0, Map.of(), signed, Status.SIGNED, signed.ids().getLast());
+  }
+
   /** Determines how a later run may resend a transaction. */
   public enum Kind {
     /** It may be sent again, and its fees may rise. */

@@ -92,7 +92,9 @@ final class FundingTest {
     AlgorandChainFile file =
         new AlgorandChainFile(
             new RsmId(4160), url, Bytes32.ZERO, BridgeApps.of(1, 2, 3), 0, ChainListing.NONE);
-    AlgorandWallet owner = new AlgorandWallet(algod, Bytes32.ZERO, TestKey.of("owner").account());
+    AlgorandWallet owner =
+        new AlgorandWallet(
+            algod, Bytes32.ZERO, TestKey.of("owner").account(), /* maySendUnrecorded= */ true);
     return new AlgorandMembership(new AlgorandChain(file, algod), owner, NODE.address())
         .planFunding(NODE.address(), BigInteger.valueOf(TARGET));
   }

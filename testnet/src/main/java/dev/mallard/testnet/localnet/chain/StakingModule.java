@@ -4,6 +4,7 @@ import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -64,7 +65,7 @@ public final class StakingModule {
 
   /** Returns a wallet for the operator's account. */
   public Wallet wallet() throws IOException {
-    return Wallet.open(chain, operator);
+    return Wallet.open(chain, new UnrecordedKey(operator));
   }
 
   /** Returns the operator's address. */

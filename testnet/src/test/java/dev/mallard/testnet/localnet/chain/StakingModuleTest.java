@@ -25,6 +25,7 @@ import dev.mallard.bridge.family.model.guide.StakeCoverage;
 import dev.mallard.bridge.family.model.guide.StakeSource;
 import dev.mallard.bridge.family.model.validator.EpochOutlook;
 import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
@@ -130,7 +131,8 @@ final class StakingModuleTest {
     call(client, admin, registry, registry.noteLosses(BigInteger.ZERO));
     operators.getLast().delegate(votes(4));
     for (ValidatorKeys key : keys) {
-      call(client, Wallet.open(client, key.bridge()), registry, registry.awake());
+      call(
+          client, Wallet.open(client, new UnrecordedKey(key.bridge())), registry, registry.awake());
     }
     List<BigInteger> changed = List.of(votes(3), votes(6));
     // The registry counts new stake only after a delay, a few seconds in this test. Until then,

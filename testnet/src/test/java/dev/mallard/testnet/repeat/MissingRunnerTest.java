@@ -1,0 +1,127 @@
+package dev.mallard.testnet.repeat;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.bridge.algorand.client.AlgorandWallet;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.flow.send.Invocation;
+import dev.mallard.bridge.flow.send.Runner;
+import dev.mallard.chain.algorand.internal.algod.Algod;
+import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.UnrecordedKey;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
+import dev.mallard.testnet.localnet.chain.AnvilProcess;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests that only the wallet of an {@link UnrecordedKey} can send without a runner. */
+@Tag("system")
+@Timeout(60)
+final class MissingRunnerTest {
+  private static final String PAYEE = "0x" + "5a".repeat(20);
+  private static final BridgeKey KEY = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0));
+
+  @TempDir private Path folder;
+  @AutoClose private AnvilProcess anvil;
+  @AutoClose private ChainClient chain;
+
+  private record Silent() implements Invocation.User {
+    @Override
+    public void tell(String line) {}
+
+    @Override
+    public void warn(String warning) {}
+
+    @Override
+    public boolean confirms(String question) {
+      return true;
+    }
+  }
+
+  @Test
+  void anEvmWalletSendsOutsideACommandOnlyWithAnUnrecordedKey() throws Exception {
+    Wallet wallet = startAnvil();
+
+    assertRefused(assertThrows(Exception.class, () -> pay(wallet)));
+    assertRefused(
+        assertThrows(
+            Exception.class, () -> chain.send(wallet, PAYEE, BigInteger.ONE, "0x", 21_000)));
+    assertEquals(BigInteger.ZERO, chain.nonce(wallet.address()));
+
+    pay(Wallet.open(chain, new UnrecordedKey(KEY)));
+    assertEquals(BigInteger.ONE, chain.balance(PAYEE));
+  }
+
+  @Test
+  void anEvmWalletRefusesOnAnotherThreadOfItsCommand() throws Exception {
+    Wallet wallet = startAnvil();
+    Invocation invocation =
+        new Invocation("pay", false, false, Optional.empty(), false, new Silent());
+
+    new Runner(folder.resolve("state"), invocation, InstantSource.system())
+        .run(() -> {
+          FutureTask<String> payment = new FutureTask<>(() -> pay(wallet));
+          Thread.startVirtualThread(payment);
+          assertRefused(assertThrows(ExecutionException.class, payment::get).getCause());
+          pay(wallet);
+          return 0;
+        });
+
+    assertEquals(BigInteger.ONE, chain.balance(PAYEE));
+  }
+
+  @Test
+  void anAlgorandWalletSendsOutsideACommandOnlyWithAnUnrecordedKey() throws IOException {
+    try (DevAlgod node = DevAlgod.start(folder)) {
+      Algod algod = node.client();
+      AlgorandWallet wallet = AlgorandWallet.of(algod, algod.genesisHash(), KEY);
+      node.fund(wallet.address(), 10_000_000);
+      long balance = wallet.spendable();
+      var group =
+          new GroupPlanner(algod, wallet.signer())
+              .build(
+                  List.of(Transaction.pay(wallet.signer(), wallet.address(), 1)),
+                  algod.transactionParams())
+              .orThrow();
+
+      assertRefused(assertThrows(Exception.class, () -> wallet.send(group)));
+      assertEquals(balance, wallet.spendable());
+
+      AlgorandWallet.of(algod, algod.genesisHash(), new UnrecordedKey(KEY)).send(group);
+      assertEquals(balance - group.fee(), wallet.spendable());
+    }
+  }
+
+  private Wallet startAnvil() throws Exception {
+    anvil = AnvilProcess.start(folder, 7_001, List.of());
+    chain = ChainClient.connect(anvil.url());
+    return Wallet.open(chain, KEY);
+  }
+
+  private String pay(Wallet from) throws IOException {
+    return chain.transfer(from, PAYEE, BigInteger.ONE);
+  }
+
+  private static void assertRefused(Throwable failure) {
+    String message = assertInstanceOf(IllegalStateException.class, failure).getMessage();
+    assertTrue(message.contains("must not send without a record"), message);
+  }
+}
