@@ -77,7 +77,7 @@ public final class ContractServices implements AutoCloseable {
   /** Returns the chains whose TokenBridge keeps records of transfers. */
   List<WatchedChain> transfers() {
     return chains()
-        .filter(chain -> chain.family().traits().capabilities().hasLongAccounts())
+        .filter(chain -> chain.family().traits().capabilities().keepsTransferRecords())
         .map(this::watch)
         .toList();
   }

@@ -22,7 +22,7 @@ public final class AlgorandCapabilities {
           /* hasRekeying= */ true,
           /* walletsOnlySign= */ true,
           /* needsPeer= */ true,
-          /* hasLongAccounts= */ true,
+          /* keepsTransferRecords= */ true,
           /* numbersPayouts= */ false,
           /* pauseDelaysPayouts= */ false,
           /* hasPayoutSlots= */ true,

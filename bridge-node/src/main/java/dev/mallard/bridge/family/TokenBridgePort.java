@@ -123,7 +123,8 @@ public interface TokenBridgePort {
 
   /**
    * Returns the record behind the ticket of a transfer from this chain, or empty if it has no such
-   * record. Only families with long accounts keep records, which outlast their blocks.
+   * record. Only families with {@code keepsTransferRecords} have records, which outlast their
+   * blocks.
    *
    * @param sentIn the transaction, which may be needed to name the sender
    */

@@ -92,6 +92,7 @@ record FollowedTransfers(ChainDescriptor source, List<SentTransfer> transfers) {
   static boolean isReference(Family family, String text) {
     return text.matches("(?i)0x[0-9a-f]{64}")
         || family.traits().notation().parseHash(text).isPresent()
-        || (family.traits().capabilities().hasLongAccounts() && text.matches("(?i)0x[0-9a-f]{40}"));
+        || (family.traits().capabilities().keepsTransferRecords()
+            && text.matches("(?i)0x[0-9a-f]{40}"));
   }
 }

@@ -218,6 +218,6 @@ record TransferTrace(
   }
 
   private static boolean keepsRecords(ChainDescriptor chain) {
-    return Families.of(chain).traits().capabilities().hasLongAccounts();
+    return Families.of(chain).traits().capabilities().keepsTransferRecords();
   }
 }

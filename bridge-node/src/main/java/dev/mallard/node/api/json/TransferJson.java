@@ -69,7 +69,7 @@ public record TransferJson(
         Optional.empty(),
         /* wasDelayed= */ false,
         Optional.empty(),
-        Optional.of(transfer.refundTo()).filter(_ -> source.capabilities().hasLongAccounts()),
+        Optional.of(transfer.refundTo()).filter(_ -> source.capabilities().keepsTransferRecords()),
         sender.or(() -> owner).or(() -> recipient).map(_ -> new Display(sender, recipient, owner)));
   }
 

@@ -15,8 +15,8 @@ import java.math.BigDecimal;
  * @param walletsOnlySign whether the web UI must call the chain's public RPC itself
  * @param needsPeer whether a token can be registered for a chain only once its token bridge is
  *     bound
- * @param hasLongAccounts whether transfers name accounts by a ticket, or in the place of a call's
- *     data ([AVM-6])
+ * @param keepsTransferRecords whether the token bridge keeps a permanent record of each outgoing
+ *     transfer, which a ticket names in the place of the refund address ([AVM-6])
  * @param numbersPayouts whether delayed payouts have numbers; if not, a transfer's ID names its
  *     payout
  * @param pauseDelaysPayouts whether a pause turns arriving transfers into delayed payouts, instead
@@ -48,7 +48,7 @@ public record Capabilities(
     boolean hasRekeying,
     boolean walletsOnlySign,
     boolean needsPeer,
-    boolean hasLongAccounts,
+    boolean keepsTransferRecords,
     boolean numbersPayouts,
     boolean pauseDelaysPayouts,
     boolean hasPayoutSlots,
@@ -77,7 +77,7 @@ public record Capabilities(
           /* hasRekeying= */ false,
           /* walletsOnlySign= */ false,
           /* needsPeer= */ false,
-          /* hasLongAccounts= */ false,
+          /* keepsTransferRecords= */ false,
           /* numbersPayouts= */ true,
           /* pauseDelaysPayouts= */ true,
           /* hasPayoutSlots= */ false,
@@ -97,6 +97,14 @@ public record Capabilities(
           /* minimumBalance= */ BigDecimal.ZERO,
           TokenRules.EVM,
           PriceRules.EVM);
+
+  /**
+   * Returns whether an account is longer than a transfer's recipient field, so that a transfer to
+   * this family carries the account in the place of a call's data ([AVM-7]).
+   */
+  public boolean hasLongAccounts() {
+    return accountBytes > BridgeAddress.ADDRESS_BYTES;
+  }
 
   /**
    * Returns whether a message can be too long for an answer, so that its failure is a cancellation.
