@@ -23,6 +23,8 @@ import picocli.CommandLine.Model.OptionSpec;
  * checkout, whose classes must be on the class path, and the output folder. This tool uses reflection so that it also works on builds of earlier releases.
  */
 final class JavaSnapshot {
+  private static final String LIBRARY = "bridge-node/picsou";
+
   public static void main(String[] args) throws IOException, ReflectiveOperationException {
     Path checkout = Path.of(args[0]);
     Path out = Path.of(args[1]);
@@ -38,9 +40,11 @@ final class JavaSnapshot {
         node.stream().flatMap(model -> MetricLabels.namesIn(model).stream()).toList());
     Files.write(out.resolve("metric-labels.txt"), MetricLabels.facts(program, node));
     Files.write(out.resolve("json.txt"), JsonDocuments.facts(program, commands));
-    ApiJar.write(
-        classes(checkout, "contracts-abi", "stake-registry", "chain-connectors"),
-        out.resolve("java-api.jar"));
+    List<ClassModel> api = classes(checkout, "contracts-abi", "stake-registry", "chain-connectors");
+    if (Files.isDirectory(checkout.resolve(LIBRARY))) { // Releases up to 0.4.0 lack it.
+      api.addAll(classes(checkout, LIBRARY));
+    }
+    ApiJar.write(api, out.resolve("java-api.jar"));
   }
 
   private static List<String> commands() throws ReflectiveOperationException {

@@ -1,7 +1,4 @@
-/**
- * A validator's bridge key: local keystores, remote signers, and the secp256k1 implementations that
- * create and verify signatures.
- */
+/** The keys of validators and commands: local keystores, remote signers and wallets. */
 @NullMarked
 package dev.mallard.keys;
 

@@ -1,7 +1,6 @@
 /**
  * The runtime around the protocol core. This package wires, starts and stops a node. Its
- * subpackages hold the event loops and worker threads ({@code thread}) and most health checks
- * ({@code health}).
+ * subpackages hold the follower's threads ({@code thread}) and most health checks ({@code health}).
  *
  * <p>Each stream's state is confined to one event loop, so the protocol code needs no locks.
  * Blocking work, such as signing and submitting transactions, runs on bounded worker pools, and one

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.EvmChain;
+import dev.mallard.bridge.evm.connector.EvmChain;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.DeliveryCost;
 import dev.mallard.chain.cometbft.LightClientOptions;

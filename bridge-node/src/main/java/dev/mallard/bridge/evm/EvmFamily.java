@@ -7,6 +7,7 @@ import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.check.RpcChecks;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.connector.EvmChain;
 import dev.mallard.bridge.evm.message.MessageReceipts;
 import dev.mallard.bridge.evm.port.EvmDeployment;
 import dev.mallard.bridge.evm.port.EvmNetwork;

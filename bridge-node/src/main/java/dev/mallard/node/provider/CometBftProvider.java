@@ -1,7 +1,7 @@
 package dev.mallard.node.provider;
 
-import dev.mallard.bridge.evm.EvmChain;
-import dev.mallard.bridge.evm.NodeAccount;
+import dev.mallard.bridge.evm.connector.EvmChain;
+import dev.mallard.bridge.evm.connector.NodeAccount;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.chain.cometbft.AbciConnector;
 import dev.mallard.chain.cometbft.LightClientOptions;

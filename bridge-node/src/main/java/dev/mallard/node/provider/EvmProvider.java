@@ -1,6 +1,6 @@
 package dev.mallard.node.provider;
 
-import dev.mallard.bridge.evm.EvmChain;
+import dev.mallard.bridge.evm.connector.EvmChain;
 import dev.mallard.chain.cometbft.LightClientOptions;
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.ProfileKey;

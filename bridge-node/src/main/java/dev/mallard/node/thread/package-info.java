@@ -1,4 +1,4 @@
-/** The threads that run a node's chain follower, event loops and worker pools. */
+/** The threads that run a node's chain follower and its blocking calls. */
 @NullMarked
 package dev.mallard.node.thread;
 

@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.algorand.client.AlgorandChainFile;
-import dev.mallard.bridge.evm.EvmChain;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.connector.EvmChain;
 import dev.mallard.bridge.family.ConfiguredChains;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.chain.ChainListing;

@@ -23,6 +23,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.mallard.chain.http.internal.VertxSetup;
 import dev.mallard.picsou.internal.buffer.PooledBytes;
+import dev.mallard.picsou.internal.host.PeerVertx;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.URL;
@@ -134,7 +135,11 @@ final class ArchitectureTest {
   void aReplicaHasNoThreadClockOrRandomnessOfItsOwn() {
     noClasses()
         .that()
-        .resideInAnyPackage("dev.mallard.picsou.internal.replica..", "dev.mallard.node.follow..")
+        .resideInAnyPackage(
+            "dev.mallard.picsou.internal.replica..",
+            "dev.mallard.picsou.internal.log",
+            "dev.mallard.node.link",
+            "dev.mallard.node.follow..")
         .should()
         .dependOnClassesThat()
         .haveFullyQualifiedName("java.lang.Thread")
@@ -165,8 +170,11 @@ final class ArchitectureTest {
                     "dev.mallard.picsou.internal.net..",
                     "dev.mallard.chain.http..",
                     "dev.mallard.node.api.http",
-                    "dev.mallard.app..",
-                    "dev.mallard.node..",
+                    "dev.mallard.picsou",
+                    "dev.mallard.picsou.internal.host",
+                    "dev.mallard.app",
+                    "dev.mallard.app.cli..",
+                    "dev.mallard.node",
                     "dev.mallard.testnet.bench..")))
         .and()
         .haveNameNotMatching("dev\\.mallard\\.chain\\.etcd\\.Grpc(Connection|Stream)(\\$.*)?")
@@ -261,15 +269,49 @@ final class ArchitectureTest {
     assertEquals(List.of(), bypasses);
   }
 
+  /** The library and the connectors share no module that depends on Vert.x. */
   @Test
-  void oneClassConfiguresVertx() {
+  void oneClassOfTheLibraryAndOneOfTheConnectorsConfigureVertx() {
     noClasses()
         .that()
-        .doNotHaveFullyQualifiedName(VertxSetup.class.getName())
+        .doNotBelongToAnyOf(VertxSetup.class, PeerVertx.class)
         .should()
         .callMethodWhere(
             target(owner(type(Vertx.class))).and(target(nameMatching("vertx|builder"))))
         .check(all);
+  }
+
+  /** Only test networks may send without a record. */
+  @Test
+  void noCommandOpensAnUnrecordedWallet() {
+    List<String> uses =
+        all.stream()
+            .filter(not(resideInAnyPackage("dev.mallard.testnet..")))
+            .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
+            .filter(use ->
+                use.getTarget()
+                    .getFullName()
+                    .matches(".*[.](UnrecordedKey[.]<init>.*|Wallet[.]open[(].*, int[)])"))
+            .map(use -> use.getOrigin().getName())
+            .toList();
+    assertEquals(List.of("open"), uses);
+  }
+
+  @Test
+  void importsRunOneWayBetweenTheGroups() {
+    List<String> groups = List.of("app", "watch", "node", "bridge", "config", "keys", "picsou");
+    for (int i = 1; i < groups.size(); i++) {
+      noClasses()
+          .that()
+          .resideInAPackage("dev.mallard." + groups.get(i) + "..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              groups.subList(0, i).stream()
+                  .map(name -> "dev.mallard." + name + "..")
+                  .toArray(String[]::new))
+          .check(all);
+    }
   }
 
   @Test
@@ -291,7 +333,7 @@ final class ArchitectureTest {
         .resideOutsideOfPackages(
             "dev.mallard.picsou.internal.buffer", "dev.mallard.testnet.bench..")
         .and()
-        .haveNameNotMatching(".*[.](FrameCodec|EntriesCodec|OutgoingFrame)")
+        .haveNameNotMatching(".*[.](FrameCodec|EntriesCodec|LogFormat|OutgoingFrame)")
         .should()
         .callMethod(PooledBytes.class, "read", Bytes.class, PooledBytes.Reader.class)
         .check(all);
@@ -300,7 +342,12 @@ final class ArchitectureTest {
   @Test
   void rocksDbStaysInTheStore() {
     noClasses()
-        .that(not(resideInAnyPackage("dev.mallard.node.store..")))
+        .that(
+            not(
+                resideInAnyPackage(
+                    "dev.mallard.node.store..",
+                    "dev.mallard.picsou.internal.journal",
+                    "dev.mallard.picsou.internal.kv")))
         .should()
         .dependOnClassesThat()
         .resideInAPackage("org.rocksdb..")
@@ -360,15 +407,10 @@ final class ArchitectureTest {
     noClasses()
         .that()
         .resideInAnyPackage(
-            "dev.mallard.picsou.internal.bundle..",
-            "dev.mallard.picsou.internal.certify..",
-            "dev.mallard.picsou.internal.deliver..",
             "dev.mallard.node.follow..",
+            "dev.mallard.node.link..",
             "dev.mallard.keys..",
-            "dev.mallard.picsou.internal.net..",
-            "dev.mallard.picsou.internal.replica..",
-            "dev.mallard.node.store..",
-            "dev.mallard.picsou.internal.wire..")
+            "dev.mallard.node.store..")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("dev.mallard.chain.*..")
@@ -384,12 +426,9 @@ final class ArchitectureTest {
     noClasses()
         .that()
         .resideInAnyPackage(
-            "dev.mallard.node..",
-            "dev.mallard.config..",
-            "dev.mallard.node.api..",
-            "dev.mallard.app.client..",
-            "dev.mallard.node.metrics..",
-            "dev.mallard.node.status..")
+            "dev.mallard.node..", "dev.mallard.config..", "dev.mallard.app.client..")
+        .and()
+        .resideOutsideOfPackage("dev.mallard.node.provider..")
         .should()
         .dependOnClassesThat(
             resideInAnyPackage(
@@ -457,12 +496,12 @@ final class ArchitectureTest {
   @Test
   void aWrongDiagramIsRejected() {
     List<String> errors =
-        PackageDiagram.parse("%% packages\nstake --> c3b\nc3b --> stake & chain_none\n```")
+        PackageDiagram.parse("%% packages\nstake --> config\nconfig --> stake & chain_none\n```")
             .errors(all);
     assertTrue(errors.contains("no package chain.none"), errors::toString);
-    assertTrue(errors.contains("wire is missing"), errors::toString);
-    assertTrue(errors.contains("stake does not depend on c3b"), errors::toString);
-    assertFalse(errors.contains("c3b does not depend on stake"), errors::toString);
+    assertTrue(errors.contains("picsou is missing"), errors::toString);
+    assertTrue(errors.contains("stake does not depend on config"), errors::toString);
+    assertFalse(errors.contains("config does not depend on stake"), errors::toString);
   }
 
   @Test

@@ -2,7 +2,7 @@ package dev.mallard.bridge.evm.check;
 
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.bridge.evm.EvmChain;
+import dev.mallard.bridge.evm.connector.EvmChain;
 import dev.mallard.bridge.evm.deploy.ChainPreflight;
 import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.Finding.Code;

@@ -1,4 +1,4 @@
-package dev.mallard.bridge.evm;
+package dev.mallard.bridge.evm.connector;
 
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.FinalityProof;

@@ -1,4 +1,4 @@
-package dev.mallard.bridge.evm;
+package dev.mallard.bridge.evm.connector;
 
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.cometbft.AbciAccount;
