@@ -1,3 +1,4 @@
+/** Test classes that the tests of the library and of the node share. */
 @NullMarked
 package dev.mallard.picsou.internal.replica;
 
