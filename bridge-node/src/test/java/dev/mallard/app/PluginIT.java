@@ -11,11 +11,9 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -23,8 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Builds the example plug-in as a third party would, and runs it in the unmodified tarball. */
 final class PluginIT {
-  private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-  private static final String VERSION = System.getProperty("mallard.version");
   private static final String SECRET = "hunter2";
 
   @TempDir private Path folder = Path.of("");
@@ -94,40 +90,12 @@ final class PluginIT {
     return "jdbc:sqlite:" + folder.resolve(id + ".db") + "?busy_timeout=20000&password=" + SECRET;
   }
 
-  /**
-   * Builds the example plug-in and returns the folder with its jars. The user's Maven repository is
-   * read but not modified.
-   */
+  /** Builds the example plug-in and returns the folder with its jars. */
   private Path buildExample() throws Exception {
-    Path work = Files.createDirectories(ROOT.resolve("bridge-node/target/plugin"));
-    Path repository = work.resolve("repository");
-    install(repository, "mallard-parent", "pom.xml", ".pom");
-    for (String module : List.of("contracts-abi", "stake-registry", "chain-connectors")) {
-      install(repository, module, module + "/pom.xml", ".pom");
-      install(repository, module, module + "/target/" + module + "-" + VERSION + ".jar", ".jar");
-    }
-    String kit = "chain-connectors/target/kit/chain-connectors-" + VERSION + "-tests.jar";
-    install(repository, "chain-connectors", kit, "-tests.jar");
-    Path example = folder.resolve("jdbc-ledger");
-    run(0, "cp", "-r", ROOT.resolve("chain-connectors/examples/jdbc-ledger").toString(), ".");
-    String output =
-        run(
-            0,
-            ROOT.resolve("mvnw").toString(),
-            "-B",
-            "--file=" + example.resolve("pom.xml"),
-            "-Dmaven.repo.local=" + repository,
-            "-Dmaven.repo.local.tail=" + System.getProperty("mallard.repository"),
-            "package");
-    assertTrue(Pattern.compile("Tests run: [1-9]\\d*, Failures: 0").matcher(output).find(), output);
-    return example.resolve("target/plugins");
-  }
-
-  private static void install(Path repository, String artifact, String file, String suffix)
-      throws IOException {
-    Path home = Files.createDirectories(repository.resolve("dev/mallard", artifact, VERSION));
-    Path installed = home.resolve(artifact + "-" + VERSION + suffix);
-    Files.copy(ROOT.resolve(file), installed, StandardCopyOption.REPLACE_EXISTING);
+    ExternalBuild build = new ExternalBuild("plugin", folder);
+    build.install("contracts-abi", "stake-registry", "chain-connectors");
+    build.installTestKit();
+    return build.packageExample("chain-connectors/examples/jdbc-ledger").resolve("target/plugins");
   }
 
   private String launcher() {
@@ -151,7 +119,6 @@ final class PluginIT {
 
   private Process start(String output, String... command) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
-    builder.environment().put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
     builder.environment().put("MALLARD_JAVA_OPTIONS", "-Djava.io.tmpdir=" + folder);
     return builder
         .redirectErrorStream(true)
