@@ -4,6 +4,7 @@ updates:
   - package-ecosystem: maven
     directories:
       - / # with all its modules
+      - /bridge-node/picsou/examples/ratis-kv
       - /chain-connectors/examples/jdbc-ledger
       - /config/fuzz
       - /config/interfaces

@@ -23,6 +23,7 @@ final class VersionTest {
           bridge-node/src/main/package/helm/mallard/Chart.yaml | version: VERSION
           bridge-node/src/main/package/helm/mallard/Chart.yaml | appVersion: VERSION
           contracts-abi/src/main/npm/package.json       | "version": "VERSION"
+          bridge-node/picsou/examples/ratis-kv/pom.xml  | <mallard.version>VERSION
           chain-connectors/examples/jdbc-ledger/pom.xml | <mallard.version>VERSION
           docs/integrate/CONNECTORS.md                  | chain-connectors:VERSION
           docs/integrate/DAPPS.md                       | mallard-contracts-VERSION.tgz
