@@ -1,0 +1,84 @@
+package dev.mallard.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.fixture.TestPorts;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Uses the installed Picsou library from outside the checkout, as a third party would. */
+final class PicsouLibraryIT {
+  /** Matches the folders of a Maven repository that only the bridge node needs. */
+  private static final Pattern NODE_ONLY =
+      Pattern.compile(
+          "/(org/web3j|info/picocli|io/vertx/vertx-web[^/]*"
+              + "|dev/mallard/(contracts-abi|chain-connectors|bridge-node))/");
+
+  private static final String USER_POM =
+      """
+      <project xmlns="http://maven.apache.org/POM/4.0.0">
+        <modelVersion>4.0.0</modelVersion>
+        <groupId>org.example</groupId>
+        <artifactId>user</artifactId>
+        <version>1.0</version>
+        <properties>
+          <includeScope>runtime</includeScope>
+          <mdep.outputFile>class-path</mdep.outputFile>
+        </properties>
+        <dependencies>
+          <dependency>
+            <groupId>dev.mallard</groupId>
+            <artifactId>picsou</artifactId>
+            <version>VERSION</version>
+          </dependency>
+        </dependencies>
+      </project>
+      """;
+
+  @TempDir private Path folder = Path.of("");
+
+  @Test
+  void theRatisExampleBuildsAndPassesItsTest() throws Exception {
+    Path example = installLibrary().packageExample("bridge-node/picsou/examples/ratis-kv");
+    assertTrue(Files.exists(example.resolve("target/ratis-kv.jar")));
+  }
+
+  @Test
+  void theTutorialRunsWithoutTheDependenciesOfTheNode() throws Exception {
+    ExternalBuild build = installLibrary();
+    Path pom = folder.resolve("pom.xml");
+    Files.writeString(pom, USER_POM.replace("VERSION", ExternalBuild.VERSION));
+    build.maven(pom, "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath");
+    String classPath = Files.readString(folder.resolve("class-path"));
+    assertEquals(
+        List.of(),
+        Stream.of(classPath.split(File.pathSeparator)).filter(NODE_ONLY.asPredicate()).toList());
+
+    Path program = ExternalBuild.ROOT.resolve("docs/examples/FirstDelivery.java");
+    assertTrue(Files.readAllLines(program).size() <= 30, "the tutorial promises 30 lines");
+    String output =
+        build.run(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "--enable-native-access=ALL-UNNAMED",
+            "-Djava.io.tmpdir=" + folder,
+            "--class-path=" + classPath,
+            program.toString(),
+            Integer.toString(TestPorts.free()),
+            Integer.toString(TestPorts.free()));
+    assertTrue(output.contains("delivered entry 1: hello\nquacked: true\n"), output);
+  }
+
+  private ExternalBuild installLibrary() throws IOException {
+    ExternalBuild build = new ExternalBuild("library", folder);
+    build.install("stake-registry", "bridge-node/picsou");
+    return build;
+  }
+}
