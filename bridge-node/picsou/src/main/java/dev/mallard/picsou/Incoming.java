@@ -96,6 +96,7 @@ final class Incoming {
       if (!lifecycle.isClosed()) {
         LOG.error("stream {}: deliveries have stopped", settings.incoming(), failure);
         lifecycle.onFailure(failure);
+        lifecycle.halt().ifPresent(receiver::onHalt);
       }
     }
   }

@@ -1,5 +1,6 @@
 package dev.mallard.picsou;
 
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -35,13 +36,18 @@ final class Lifecycle {
     if (isClosed) {
       throw new IllegalStateException("the replica is closed");
     }
+    Optional<HaltedException> halt = halt();
+    if (halt.isPresent()) {
+      throw halt.get();
+    }
+  }
+
+  /** Returns why the replica has halted, if it has. */
+  Optional<HaltedException> halt() {
     String stream = streamFailure.get();
-    if (!stream.isEmpty()) {
-      throw new HaltedException(stream, null);
-    }
-    Throwable cause = failure.get();
-    if (cause != null) {
-      throw new HaltedException("a delivery failed: " + cause, cause);
-    }
+    return stream.isEmpty()
+        ? Optional.ofNullable(failure.get())
+            .map(cause -> new HaltedException("a delivery failed: " + cause, cause))
+        : Optional.of(new HaltedException(stream, null));
   }
 }

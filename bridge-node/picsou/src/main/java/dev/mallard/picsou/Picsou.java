@@ -31,7 +31,7 @@ import java.util.function.Consumer;
  * {@link IllegalStateException}.
  */
 public final class Picsou implements AutoCloseable {
-  /** The largest size of an entry, in bytes. */
+  /** The largest size of an entry, in bytes. Refuse a larger one before it gets an index. */
   public static final int ENTRY_BYTES_MAX = 2_000_000;
 
   private final RunningReplica replica;

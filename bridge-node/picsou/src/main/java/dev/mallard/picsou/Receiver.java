@@ -18,7 +18,11 @@ public interface Receiver {
 
   /**
    * Takes a change of the other cluster's members, which has an {@linkplain Cluster#index index}
-   * like any entry. This replica already uses the new members.
+   * like any entry. A receiver that ignores it sees a gap. This replica already uses the new
+   * members.
    */
   default void onMembers(Cluster members) throws Exception {}
+
+  /** Learns that the replica has halted, and that no further entry follows. */
+  default void onHalt(HaltedException reason) {}
 }

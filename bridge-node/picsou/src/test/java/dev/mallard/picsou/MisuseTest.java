@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -136,16 +138,25 @@ final class MisuseTest {
     IOException failure = new IOException("the application's disk is full");
     AtomicReference<ByteBuffer> kept = new AtomicReference<>();
     try (Picsou picsou = receiver.builder().start()) {
-      picsou.deliver((index, payload) -> {
-        if (index == 2) {
-          throw failure;
-        }
-        kept.set(payload);
-        picsou.confirm(index);
-      });
-      HaltedException halted =
-          assertThrows(HaltedException.class, () -> picsou.awaitQuacked(1, TIMEOUT));
-      assertSame(failure, halted.getCause());
+      CompletableFuture<HaltedException> reported = new CompletableFuture<>();
+      picsou.deliver(
+          new Receiver() {
+            @Override
+            public void onEntry(long index, ByteBuffer payload) throws IOException {
+              if (index == 2) {
+                throw failure;
+              }
+              kept.set(payload);
+              picsou.confirm(index);
+            }
+
+            @Override
+            public void onHalt(HaltedException reason) {
+              reported.complete(reason);
+            }
+          });
+      assertSame(failure, reported.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS).getCause());
+      assertThrows(HaltedException.class, picsou::nextIndex);
     }
     assertThrows(BufferUnderflowException.class, kept.get()::get);
     receiver.start();
