@@ -2,6 +2,7 @@ package dev.mallard.picsou.internal.host;
 
 import dev.mallard.picsou.internal.c3b.base.C3bParameters;
 import dev.mallard.picsou.internal.journal.Journal;
+import dev.mallard.picsou.internal.log.MemoryJournal;
 import dev.mallard.picsou.internal.net.PeerNetwork;
 import dev.mallard.picsou.internal.net.PeerNetworkOptions;
 import dev.mallard.picsou.internal.net.PeerTransport;
@@ -90,10 +91,11 @@ public final class ReplicaHost implements AutoCloseable {
     int idleMillis = Math.min(IDLE_TICK_MILLIS_MAX, c3b.heartbeatMillis() / 3);
     LoopLimits limits =
         new LoopLimits(OFFERED_MAX, c3b.tickMillis(), Math.max(c3b.tickMillis(), idleMillis));
+    boolean isInline = !isSigned && journal instanceof MemoryJournal;
     return new ReplicaPorts(
         name -> new ThreadLoop(name, limits),
-        workers,
-        signing,
+        isInline ? InlineWorkers.INSTANCE : workers,
+        isInline ? InlineWorkers.INSTANCE : signing,
         transport,
         journal,
         observer,

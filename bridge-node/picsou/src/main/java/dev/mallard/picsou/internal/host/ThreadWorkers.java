@@ -55,7 +55,7 @@ public final class ThreadWorkers implements Workers, AutoCloseable {
     }
   }
 
-  private static void run(Runnable work, Runnable failed) {
+  static void run(Runnable work, Runnable failed) {
     try {
       work.run();
     } catch (
