@@ -10,8 +10,7 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.SetConfigurationRequest.Arguments;
 import org.apache.ratis.protocol.SetConfigurationRequest.Mode;
-import org.apache.ratis.protocol.exceptions.AlreadyClosedException;
-import org.apache.ratis.protocol.exceptions.RaftRetryFailureException;
+import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.retry.RetryPolicies;
 import org.apache.ratis.util.TimeDuration;
 
@@ -35,7 +34,9 @@ final class Client implements Closeable {
     while (true) {
       try {
         return Long.parseLong(text(raft.io().send(Message.valueOf(command.encode()))));
-      } catch (RaftRetryFailureException | AlreadyClosedException unreachable) {
+      } catch (StateMachineException refused) {
+        throw refused;
+      } catch (IOException noLeader) {
         PAUSE.sleep();
       }
     }

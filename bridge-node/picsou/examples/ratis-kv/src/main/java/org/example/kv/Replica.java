@@ -1,6 +1,7 @@
 package org.example.kv;
 
 import dev.mallard.picsou.Cluster;
+import dev.mallard.picsou.HaltedException;
 import dev.mallard.picsou.Picsou;
 import dev.mallard.picsou.Receiver;
 import java.io.IOException;
@@ -52,6 +53,12 @@ final class Replica {
     @Override
     public void onMembers(Cluster members) throws Exception {
       client.commit(new Received(members.index(), new Members(members)));
+    }
+
+    /** The replica's supervisor restarts it, and the entry is delivered again. */
+    @Override
+    public void onHalt(HaltedException reason) {
+      Runtime.getRuntime().halt(1);
     }
   }
 

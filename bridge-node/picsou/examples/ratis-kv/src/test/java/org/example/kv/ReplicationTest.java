@@ -68,6 +68,9 @@ final class ReplicationTest {
     Command tooLarge = new Command.Put("large", "x".repeat(Picsou.ENTRY_BYTES_MAX));
     assertThrows(StateMachineException.class, () -> clients.get(1L).commit(tooLarge));
 
+    await("a planned change of leader", () -> transferLeadership(2));
+    awaitReplication("a planned change of leader");
+
     List<Node> leaders = List.of(leader(1), leader(2));
     processes.kill(leaders);
     awaitReplication("killing both leaders");
@@ -173,14 +176,26 @@ final class ReplicationTest {
     }
   }
 
+  private boolean transferLeadership(long cluster) throws Exception {
+    Node leader = leader(cluster);
+    Node next =
+        processes.running(cluster).stream().filter(node -> !node.equals(leader)).toList().getFirst();
+    try (RaftClient raft = raftClient(Node.group(List.of(leader)))) {
+      return raft.admin().transferLeadership(next.peer().getId(), 10_000).isSuccess();
+    }
+  }
+
+  private static RaftClient raftClient(RaftGroup group) {
+    return RaftClient.newBuilder()
+        .setProperties(new RaftProperties())
+        .setRaftGroup(group)
+        .setRetryPolicy(RetryPolicies.noRetry())
+        .build();
+  }
+
   private static RaftPeerRole role(Node node) throws IOException {
     RaftGroup group = Node.group(List.of(node));
-    try (RaftClient raft =
-        RaftClient.newBuilder()
-            .setProperties(new RaftProperties())
-            .setRaftGroup(group)
-            .setRetryPolicy(RetryPolicies.noRetry())
-            .build()) {
+    try (RaftClient raft = raftClient(group)) {
       var info = raft.getGroupManagementApi(node.peer().getId()).info(group.getGroupId());
       return info.getRoleInfoProto().getRole();
     }
