@@ -11,6 +11,8 @@ import dev.mallard.picsou.internal.replica.destination.DestinationStream;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StakeTables;
 import dev.mallard.stake.registry.Registry;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -32,6 +34,7 @@ final class Incoming {
 
   private final Settings settings;
   private final Journal journal;
+  private final StakeTables remotes;
   private final Lifecycle lifecycle;
   private final Consumer<Cluster> onMembers;
   private final Signal arrived = new Signal(Duration.ofSeconds(1));
@@ -45,6 +48,7 @@ final class Incoming {
 
   private volatile long taken;
   private long confirmedMembersIndex = -1;
+  private @Nullable Cluster checkedMembers;
   private @Nullable Thread thread;
 
   /**
@@ -55,11 +59,13 @@ final class Incoming {
   Incoming(
       Settings settings,
       Journal journal,
+      StakeTables remotes,
       long confirmed,
       Lifecycle lifecycle,
       Consumer<Cluster> onMembers) {
     this.settings = settings;
     this.journal = journal;
+    this.remotes = remotes;
     this.confirmed = new AtomicLong(confirmed);
     this.lifecycle = lifecycle;
     this.onMembers = onMembers;
@@ -152,6 +158,7 @@ final class Incoming {
       throw new IllegalArgumentException(
           "the members of entry " + remote.index() + " are not in force after entry " + index);
     }
+    requireNoOtherMembers(remote);
     if (remote.index() > confirmedMembersIndex) {
       confirmedMembersIndex = remote.index();
       onMembers.accept(remote);
@@ -161,6 +168,18 @@ final class Incoming {
       stream().onInboxEpoch(new BelievedTable(remote.start(), Optional.empty()));
     }
     advance(index);
+  }
+
+  private void requireNoOtherMembers(Cluster remote) {
+    if (!remote.equals(checkedMembers)) {
+      StakeTable given = remote.start().table();
+      if (!remotes.of(given.epoch()).orElse(given).equals(given)) {
+        throw new IllegalArgumentException(
+            ("cluster " + remote.id() + " has other members at index " + remote.index())
+                + ": give a change its own index with Cluster.at(index)");
+      }
+      checkedMembers = remote;
+    }
   }
 
   private void advance(long index) {
@@ -184,6 +203,14 @@ final class Incoming {
 
   long delivered() {
     return Math.max(taken, confirmed.get());
+  }
+
+  /** Returns what the application has yet to do with the oldest entry, or an empty string. */
+  String waitsOn() {
+    long next = confirmed.get() + 1;
+    return next > held
+        ? ""
+        : "entry " + next + " is not " + (next > offered ? "delivered" : "confirmed");
   }
 
   long confirmed() {

@@ -86,9 +86,6 @@ final class Outgoing {
         epoch = bundle.epochAfter();
         source.onBundle(bundle);
         transmitted = index;
-        if (index <= source.quacked()) {
-          progress.wake();
-        }
       }
     } finally {
       transmitting.unlock();
@@ -108,8 +105,11 @@ final class Outgoing {
     return transmitted;
   }
 
-  /** A replica that lags must still transmit quacked entries, which may change the members. */
+  /**
+   * A replica that lags needs a quacked entry until it is stored, because a restart resumes there.
+   */
   long quacked() {
-    return Math.min(source.quacked(), transmitted());
+    lifecycle.requireRunning();
+    return source.quackedAndDurable();
   }
 }

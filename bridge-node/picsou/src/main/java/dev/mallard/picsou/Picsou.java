@@ -79,7 +79,8 @@ public final class Picsou implements AutoCloseable {
   /**
    * Transmits a committed change of this cluster's members, as the entry with the change's
    * {@linkplain Cluster#at index}. The present members certify it, and the new ones all later
-   * entries. Keep the present members running until it is quacked.
+   * entries. Keep the present members running until it is quacked, and until the remaining members
+   * have received all that a leaving one has.
    */
   public void transmitMembers(Cluster next) throws InterruptedException {
     replica.outgoing().transmitMembers(next);

@@ -35,6 +35,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -46,7 +47,7 @@ final class RunningReplica {
   /** The heap that a replica assumes to be its own, because it shares the process. */
   private static final MemoryBudget MEMORY = MemoryBudget.ofHeap(256L << 20);
 
-  /** The journal's queue does not signal that it has capacity again. */
+  /** The journal does not signal that it has capacity again, or has stored a quacked entry. */
   private static final Duration CAPACITY_POLL = Duration.ofMillis(10);
 
   private final Settings settings;
@@ -61,7 +62,7 @@ final class RunningReplica {
     Deque<Runnable> closers = new ArrayDeque<>();
     try {
       return new RunningReplica(settings, closers);
-    } catch (IOException | RuntimeException failure) {
+    } catch (IOException | RuntimeException | Error failure) {
       closers.forEach(Runnable::run);
       throw failure;
     }
@@ -83,9 +84,11 @@ final class RunningReplica {
     Stream.concat(locals.stream(), remotes.stream()).forEach(set -> network.addPeers(set.table()));
 
     long confirmed = journal.loadDestination(settings.incoming()).executedSequence();
-    incoming = new Incoming(settings, journal, confirmed, lifecycle, this::connect);
-    Signal progress = new Signal(CAPACITY_POLL);
     ReplicaValues values = values(locals.getFirst(), remotes.getFirst());
+    incoming =
+        new Incoming(
+            settings, journal, values.topology().remotes(), confirmed, lifecycle, this::connect);
+    Signal progress = new Signal(CAPACITY_POLL);
     BridgeReplica replica =
         new BridgeReplica(
             values,
@@ -209,7 +212,9 @@ final class RunningReplica {
     String waits =
         Stream.of(
                 labelled("outgoing ", replica.source().status().waitsOn()),
-                labelled("incoming ", replica.destination().status().waitsOn()))
+                labelled("incoming ", replica.destination().status().waitsOn()),
+                labelled("incoming ", incoming.waitsOn()),
+                loss(replica.source().withdrawnTo()))
             .flatMap(Optional::stream)
             .collect(Collectors.joining("; "));
     int connected = (int) network.statuses().stream().filter(PeerStatus::connected).count();
@@ -220,6 +225,12 @@ final class RunningReplica {
         incoming.confirmed(),
         connected,
         waits);
+  }
+
+  private static Optional<String> loss(OptionalLong lastKept) {
+    return lastKept.stream()
+        .mapToObj(index -> "the other cluster has lost the quacked entries after " + index)
+        .findFirst();
   }
 
   private static Optional<String> labelled(String direction, String wait) {

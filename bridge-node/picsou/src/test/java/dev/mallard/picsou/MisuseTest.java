@@ -123,6 +123,8 @@ final class MisuseTest {
     refused("members of cluster 1", () -> picsou.transmitMembers(link.destination.at(1)));
     refused("has delivered 0", () -> receiver.picsou.confirm(1));
     refused("not in force", () -> receiver.picsou.confirm(1, link.source.at(2)));
+    Cluster others = Cluster.crashOnly(1, List.of(link.node(true).member));
+    refused("Cluster.at", () -> receiver.picsou.confirm(0, others));
     refused(IllegalStateException.class, "already", () -> picsou.deliver((_, _) -> {}));
     transmit(link.senders, 1, 1);
     receiver.awaitReceived(entries(1, 1));

@@ -35,6 +35,11 @@ public interface Journal {
    */
   boolean hasCapacity(long bytes);
 
+  /** Returns whether there is room to keep an incoming bundle until it is executed ([G-4]). */
+  default boolean admitsInbound(long sequence) {
+    return true;
+  }
+
   /** Loads the durable state of an outgoing stream. Blocks. */
   RecoveredSource loadSource(StreamId stream) throws StoreException;
 

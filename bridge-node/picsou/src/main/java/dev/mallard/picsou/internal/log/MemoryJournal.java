@@ -1,6 +1,7 @@
 package dev.mallard.picsou.internal.log;
 
 import dev.mallard.picsou.internal.buffer.PooledBytes;
+import dev.mallard.picsou.internal.c3b.base.C3bParameters;
 import dev.mallard.picsou.internal.c3b.stream.Attestation;
 import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
 import dev.mallard.picsou.internal.c3b.stream.EncodedEntries;
@@ -28,7 +29,11 @@ public final class MemoryJournal implements Journal {
   /** Executed bundles are kept for lagging peers while all bundles together need less than this. */
   private static final long RETAINED_BYTES_MAX = 64L << 20;
 
+  /** As many as a journal on disk keeps at most: a send window, and the quacked bundles. */
+  private static final int ATTESTATIONS_MAX = 2 * C3bParameters.HELD_AHEAD_MAX;
+
   private final NavigableMap<Long, CertifiedBundle> inbound = new TreeMap<>();
+  private final NavigableMap<Long, Attestation> attested = new TreeMap<>();
   private final Map<StreamId, EpochStart> firstSets = new HashMap<>();
   private StoreWrite.@Nullable Cursor cursor;
   private long quacked;
@@ -43,6 +48,7 @@ public final class MemoryJournal implements Journal {
         case StoreWrite.Inbound(CertifiedBundle bundle) -> keep(bundle);
         case StoreWrite.InboundExecuted done -> executed = Math.max(executed, done.sequence());
         case StoreWrite.InboundDropped old -> dropped = Math.max(dropped, old.sequence());
+        case StoreWrite.HighWater(Attestation own) -> keep(own);
         case StoreWrite.Cursor position -> cursor = position;
         case StoreWrite.QuackFrontier frontier -> quacked = frontier.quacked();
         case StoreWrite.Stakes set -> firstSets.putIfAbsent(set.stream(), set.start());
@@ -56,6 +62,13 @@ public final class MemoryJournal implements Journal {
       PooledBytes.release(body.encoded());
     }
     return CompletableFuture.completedFuture(null);
+  }
+
+  private void keep(Attestation own) {
+    attested.putIfAbsent(own.sequence(), own);
+    if (attested.size() > ATTESTATIONS_MAX) {
+      attested.pollFirstEntry();
+    }
   }
 
   private void keep(CertifiedBundle bundle) {
@@ -77,6 +90,22 @@ public final class MemoryJournal implements Journal {
   @Override
   public boolean hasCapacity(long bytes) {
     return true;
+  }
+
+  /**
+   * Counts only the bundles before this one, so that later ones cannot keep a gap from being
+   * filled. The next bundle to execute is always admitted, and no other beyond twice the limit.
+   */
+  @Override
+  public synchronized boolean admitsInbound(long sequence) {
+    if (inboundBytes < RETAINED_BYTES_MAX || sequence <= executed + 1) {
+      return true;
+    }
+    long before =
+        inbound.subMap(executed, false, sequence, false).values().stream()
+            .mapToLong(bundle -> bundle.body().sizeBytes())
+            .sum();
+    return before < RETAINED_BYTES_MAX && inboundBytes < 2 * RETAINED_BYTES_MAX;
   }
 
   @Override
@@ -112,7 +141,7 @@ public final class MemoryJournal implements Journal {
   }
 
   @Override
-  public Optional<Attestation> readAttested(StreamId stream, long sequence) {
-    return Optional.empty();
+  public synchronized Optional<Attestation> readAttested(StreamId stream, long sequence) {
+    return Optional.ofNullable(attested.get(sequence));
   }
 }

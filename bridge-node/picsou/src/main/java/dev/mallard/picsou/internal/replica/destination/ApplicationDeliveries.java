@@ -6,16 +6,25 @@ import java.util.function.LongConsumer;
 /** Tells an application which bundles it may read from the journal. */
 final class ApplicationDeliveries implements Deliveries {
   private final LongConsumer onHeld;
+  private final UnannouncedFetch unannounced;
+  private long held;
   private long executed;
   private long executedCount;
 
-  ApplicationDeliveries(LongConsumer onHeld) {
+  ApplicationDeliveries(LongConsumer onHeld, UnannouncedFetch unannounced) {
+    this.unannounced = unannounced;
     this.onHeld = onHeld;
   }
 
   @Override
   public void onHeld(long sequence) {
+    held = sequence;
     onHeld.accept(sequence);
+  }
+
+  @Override
+  public void onTick(long nowMillis) {
+    unannounced.onTick(nowMillis, held, executed);
   }
 
   @Override

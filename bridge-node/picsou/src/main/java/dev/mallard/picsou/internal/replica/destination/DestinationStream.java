@@ -134,7 +134,8 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
                   submitter,
                   journal,
                   chainWorkers);
-          case DeliveryPort.ToApplication(var onHeld) -> new ApplicationDeliveries(onHeld);
+          case DeliveryPort.ToApplication(var onHeld) ->
+              new ApplicationDeliveries(onHeld, new UnannouncedFetch(values, peers));
         };
     this.disk = new StreamJournal(journal, loop);
     this.broadcasts = new Broadcasts(stream, peers, journal, workers, loop);
@@ -196,6 +197,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
           checkForForgery(message.bundle());
           long bytes = message.bundle().body().sizeBytes();
           if (memory.hasCapacity(bytes)
+              && journal.admitsInbound(message.bundle().header().sequence())
               && journal.hasCapacity(bytes + BundleIntake.COMMIT_BYTES_MAX)) {
             if (!renewing.isEmpty()
                 && verifier.hasTrustedSigners(message.bundle().proof().attestation())) {

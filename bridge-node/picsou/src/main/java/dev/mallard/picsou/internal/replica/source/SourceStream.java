@@ -88,6 +88,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
   private final RollbackDetector rollbackDetector = new RollbackDetector();
   private volatile OptionalLong withdrawnTo = OptionalLong.empty();
   private volatile long quacked;
+  private volatile long durable;
   private long crossings;
   private long resends;
   private volatile String halted = "";
@@ -140,6 +141,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
     this.window = new SendWindow(values.c3b().windowBytes(), ports.memory().outgoing().open());
     this.server = new BundleServer(stream, loop, peers, ports.journal()::readOutbound);
     this.quacked = core.quacked();
+    this.durable = recovered.lastSequence();
     this.status = snapshot();
   }
 
@@ -229,9 +231,9 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
     loop.post(() -> takeIn(() -> intake.append(bundle), () -> window.add(-bytes)));
   }
 
-  /** Returns the quack frontier, without the delay of {@link #status}. */
-  public long quacked() {
-    return quacked;
+  /** Returns the last bundle that is both quacked and durable here. */
+  public long quackedAndDurable() {
+    return Math.min(quacked, durable);
   }
 
   /** Skips to a verified checkpoint. The follower's later reads start at {@code cursor}. */
@@ -396,7 +398,8 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
 
   private void onDurable(List<BuiltBundle> bundles) {
     if (!bundles.isEmpty()) {
-      step(new Input.BundlesBuilt(bundles.getLast().header().sequence()));
+      durable = bundles.getLast().header().sequence();
+      step(new Input.BundlesBuilt(durable));
       certification.onBuilt(bundles);
     }
   }

@@ -1,0 +1,69 @@
+package dev.mallard.picsou.internal.replica.destination;
+
+import dev.mallard.picsou.internal.c3b.base.C3bParameters;
+import dev.mallard.picsou.internal.net.PeerTransport;
+import dev.mallard.picsou.internal.replica.stream.ReplicaValues;
+import dev.mallard.picsou.internal.replica.stream.Topology;
+import dev.mallard.picsou.internal.wire.PeerMessage;
+import dev.mallard.stake.Quorum;
+import dev.mallard.stake.ReplicaId;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StakeTally;
+import dev.mallard.stake.StreamId;
+import java.util.List;
+
+/**
+ * Asks local peers for the next bundles while too few of the source's known members are connected
+ * to announce them ([LOG-1]). They may all have left in a change of members that this replica has
+ * missed, and an application has no Inbox from which to learn the new ones.
+ */
+final class UnannouncedFetch {
+  /** Few, because nothing is known about their size, and the request may be repeated. */
+  private static final int BUNDLES_MAX = 16;
+
+  private final StreamId stream;
+  private final Topology topology;
+  private final C3bParameters parameters;
+  private final PeerTransport peers;
+  private long requestedUpTo;
+  private long requestedAtMillis = Long.MIN_VALUE;
+  private int turn;
+
+  UnannouncedFetch(ReplicaValues values, PeerTransport peers) {
+    this.stream = values.incoming();
+    this.topology = values.topology();
+    this.parameters = values.c3b();
+    this.peers = peers;
+  }
+
+  void onTick(long nowMillis, long held, long executed) {
+    // A peer serves one request in each ack interval.
+    long pauseMillis =
+        held < requestedUpTo
+            ? parameters.lossTimeoutMillisInitial()
+            : 2L * parameters.ackIntervalMillis();
+    long count = Math.min(BUNDLES_MAX, executed + parameters.heldAheadBundles() - held);
+    if (count <= 0 || nowMillis < requestedAtMillis + pauseMillis || canSourceAnnounce()) {
+      return;
+    }
+    List<ReplicaId> holders = topology.localPeers().stream().filter(peers::isDependable).toList();
+    if (!holders.isEmpty()) {
+      turn = (turn + 1) % holders.size();
+      peers.send(holders.get(turn), new PeerMessage.FetchMessage(stream, held + 1, (int) count));
+      requestedUpTo = held + count;
+      requestedAtMillis = nowMillis;
+    }
+  }
+
+  private boolean canSourceAnnounce() {
+    StakeTable source = topology.remoteTable();
+    Quorum quorum = new Quorum(source);
+    StakeTally connected = quorum.newTally();
+    for (int i = 0; i < source.size(); i++) {
+      if (peers.isDependable(source.replica(i))) {
+        connected.add(i);
+      }
+    }
+    return quorum.isAnnouncement(connected.stake());
+  }
+}

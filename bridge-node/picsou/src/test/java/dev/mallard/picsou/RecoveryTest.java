@@ -1,0 +1,151 @@
+package dev.mallard.picsou;
+
+import static dev.mallard.picsou.TestLink.TIMEOUT;
+import static dev.mallard.picsou.TestLink.entries;
+import static dev.mallard.picsou.TestLink.transmit;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.fixture.Waiter;
+import dev.mallard.picsou.TestLink.Node;
+import java.io.File;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Replicas that crash, lag or stall, through the public API. */
+@Tag("LOG-1")
+final class RecoveryTest {
+  private static final ByteBuffer LARGEST = ByteBuffer.allocate(Picsou.ENTRY_BYTES_MAX);
+
+  @TempDir private Path folder;
+  @AutoClose private TestLink link;
+
+  @Test
+  void aQuackedEntrySurvivesTheCrashOfEveryReplica() throws Exception {
+    link = new TestLink(folder, 1, Cluster::crashOnly).start();
+    Node receiver = link.receivers.getFirst();
+    transmit(link.senders, 1, 5);
+    assertTrue(link.senders.getFirst().picsou.awaitQuacked(5, TIMEOUT));
+
+    // The files of a running replica are what kill -9 leaves.
+    Path running = folder.resolve(receiver.key.id());
+    Path crashed = folder.resolve("crashed");
+    try (Stream<Path> files = Files.walk(running)) {
+      for (Path file : files.filter(path -> !path.toString().contains("contacts")).toList()) {
+        Files.copy(file, crashed.resolve(running.relativize(file)));
+      }
+    }
+    link.close();
+
+    receiver.start(receiver.builder().dataFolder(crashed));
+    receiver.awaitReceived(entries(1, 5));
+  }
+
+  @Test
+  void aLaggingSenderReportsAnEntryAsQuackedOnlyOnceItHasStoredIt() throws Exception {
+    link = new TestLink(folder, 3, Cluster::crashOnly).start();
+    Node late = link.senders.getLast();
+    transmitLargest(link.senders.subList(0, 2), 1, 7);
+    assertTrue(link.senders.getFirst().picsou.awaitQuacked(7, TIMEOUT));
+    File store = folder.resolve(late.key.id()).toFile();
+
+    for (long index = 1; index <= 7; index++) {
+      transmitLargest(List.of(late), index, index);
+      assertTrue(late.picsou.awaitQuacked(index, TIMEOUT));
+
+      // The application may now discard the entry, so a restart must not ask for it again.
+      long stored = size(store);
+      assertTrue(stored > index * Picsou.ENTRY_BYTES_MAX, stored + " bytes at entry " + index);
+    }
+  }
+
+  @Test
+  void aReceiverGetsAChangeOfMembersAfterAllThatItKnowsHaveLeft() throws Exception {
+    link = new TestLink(folder, 3, Cluster::crashOnly).start();
+    Node late = link.receivers.getLast();
+    late.stop();
+    Node successor = link.node(true);
+    Cluster next = Cluster.crashOnly(1, List.of(successor.member)).at(41);
+    transmit(link.senders, 1, 40);
+    for (Node node : link.senders) {
+      node.picsou.transmitMembers(next);
+    }
+    assertTrue(link.senders.getFirst().picsou.awaitQuacked(41, TIMEOUT));
+    link.senders.forEach(Node::stop);
+
+    late.start();
+
+    List<String> expected = new ArrayList<>(entries(1, 40));
+    expected.add(next.toString());
+    late.awaitReceived(expected);
+  }
+
+  @Test
+  void aNewMemberReplaysMoreThanAWindowBeforeItsOwnChange() throws Exception {
+    link = new TestLink(folder, 1, Cluster::crashOnly).start();
+    Node joining = link.node(true);
+    Cluster next = Cluster.crashOnly(1, List.of(joining.member)).at(13);
+    Node leaving = link.senders.getFirst();
+    transmitLargest(link.senders, 1, 12);
+    leaving.picsou.transmitMembers(next);
+    assertTrue(leaving.picsou.awaitQuacked(13, TIMEOUT));
+    leaving.stop();
+
+    joining.start(joining.builder().endpoint(joining.member.endpoint()));
+    transmitLargest(List.of(joining), 1, 12);
+    joining.picsou.transmitMembers(next);
+    transmit(List.of(joining), 14, 14);
+
+    assertTrue(joining.picsou.awaitQuacked(14, TIMEOUT));
+  }
+
+  @Test
+  void aReceiverInMemoryThatConfirmsNothingHoldsTheSenderBack() throws Exception {
+    link = new TestLink(folder, 1, Cluster::crashOnly);
+    link.isOnDisk = false;
+    link.options = Picsou.Builder::withoutSignaturesOrTls;
+    Node sender = link.senders.getFirst();
+    sender.start();
+    try (Picsou receiver = link.receivers.getFirst().builder().start()) {
+      receiver.deliver((_, _) -> {});
+      sender.awaitPeers(1);
+
+      // 34 entries fill 64 MiB, and the send window holds the others.
+      transmitLargest(link.senders, 1, 40);
+      assertTrue(sender.picsou.awaitQuacked(34, TIMEOUT));
+      assertFalse(sender.picsou.awaitQuacked(40, Duration.ofSeconds(2)));
+      Waiter.waitFor("the entries", TIMEOUT, () -> receiver.status().delivered() >= 34);
+      assertEquals("incoming entry 1 is not confirmed", receiver.status().waitsFor());
+
+      receiver.confirm(34);
+      assertTrue(sender.picsou.awaitQuacked(40, TIMEOUT));
+    }
+  }
+
+  private static long size(File file) {
+    File[] children = file.listFiles();
+    return children == null
+        ? file.length()
+        : Stream.of(children).mapToLong(RecoveryTest::size).sum();
+  }
+
+  private static void transmitLargest(List<Node> nodes, long first, long last)
+      throws InterruptedException {
+    for (long index = first; index <= last; index++) {
+      for (Node node : nodes) {
+        assertTrue(node.picsou.awaitCapacity(TIMEOUT), () -> node.picsou.status().toString());
+        node.picsou.transmit(index, LARGEST);
+      }
+    }
+  }
+}
