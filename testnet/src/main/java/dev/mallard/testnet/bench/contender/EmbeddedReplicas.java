@@ -187,5 +187,12 @@ final class EmbeddedReplicas implements Contender.Running {
   public void close() {
     senders.forEach(Thread::interrupt);
     List.copyOf(running.keySet()).forEach(this::crash);
+    try {
+      for (Thread sender : senders) {
+        sender.join();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 }

@@ -103,6 +103,10 @@ final class MatchingReceiver implements Replica.Receiver, AutoCloseable {
       return;
     }
     List<Copy> others = unmatched.computeIfAbsent(batch, _ -> new ArrayList<>());
+    if (others.stream().anyMatch(other -> other.sender().equals(copy.sender()))) {
+      copy.release();
+      return;
+    }
     Stake matching =
         others.stream()
             .filter(other -> isEqual(other.body(), copy.body()))
