@@ -69,6 +69,7 @@ jobs:
             target/*.log
             */target/surefire-reports
             */target/failsafe-reports
+            */*/target/surefire-reports
           retention-days: 14
 
   symbolic:

@@ -64,6 +64,9 @@ final class PicsouLibraryIT {
 
     Path program = ExternalBuild.ROOT.resolve("docs/examples/FirstDelivery.java");
     assertTrue(Files.readAllLines(program).size() <= 30, "the tutorial promises 30 lines");
+    String tutorial =
+        Files.readString(ExternalBuild.ROOT.resolve("docs/tutorials/first-delivery.md"));
+    assertTrue(tutorial.contains(Files.readString(program)), "the tutorial lists another program");
     String output =
         build.run(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),

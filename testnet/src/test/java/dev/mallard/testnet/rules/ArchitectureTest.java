@@ -229,7 +229,7 @@ final class ArchitectureTest {
         .check(all);
     Pattern literal = Pattern.compile('"' + methods + '"');
     List<String> naming = new ArrayList<>();
-    for (String module : List.of("bridge-node", "chain-connectors")) {
+    for (String module : List.of("bridge-node", "bridge-node/picsou", "chain-connectors")) {
       try (Stream<Path> files = Files.walk(SpecMapTest.ROOT.resolve(module + "/src/main/java"))) {
         for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
           if (literal.matcher(Files.readString(file)).find()) {
@@ -374,14 +374,22 @@ final class ArchitectureTest {
   }
 
   @Test
-  void theJournalDoesNotDependOnTheMessageIndex() {
-    noClasses()
-        .that()
-        .resideInAnyPackage("dev.mallard.picsou.internal.journal", "dev.mallard.picsou.internal.kv")
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage("dev.mallard.node.store", "dev.mallard.node.store.index")
-        .check(all);
+  void eachPackageOfTheProtocolImportsOnlyEarlierOnes() {
+    String order =
+        "buffer limit c3b kv bundle deliver sign certify wire journal log net replica host";
+    List<String> packages =
+        Stream.of(order.split(" "))
+            .map(name -> "dev.mallard.picsou.internal." + name + "..")
+            .toList();
+    for (int i = 1; i < packages.size(); i++) {
+      noClasses()
+          .that()
+          .resideInAnyPackage(packages.subList(0, i).toArray(String[]::new))
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage(packages.get(i))
+          .check(all);
+    }
   }
 
   @Test
