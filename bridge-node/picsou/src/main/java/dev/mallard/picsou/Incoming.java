@@ -173,7 +173,12 @@ final class Incoming {
   private void requireNoOtherMembers(Cluster remote) {
     if (!remote.equals(checkedMembers)) {
       StakeTable given = remote.start().table();
-      if (!remotes.of(given.epoch()).orElse(given).equals(given)) {
+      // The stream adopts the members of the previous call only later, on its own thread.
+      StakeTable known =
+          checkedMembers != null && checkedMembers.index() == remote.index()
+              ? checkedMembers.start().table()
+              : remotes.of(given.epoch()).orElse(given);
+      if (!known.equals(given)) {
         throw new IllegalArgumentException(
             ("cluster " + remote.id() + " has other members at index " + remote.index())
                 + ": give a change its own index with Cluster.at(index)");
@@ -205,7 +210,7 @@ final class Incoming {
     return Math.max(taken, confirmed.get());
   }
 
-  /** Returns what the application has yet to do with the oldest entry, or an empty string. */
+  /** Describes the oldest unconfirmed entry, or returns an empty string if there is none. */
   String waitsOn() {
     long next = confirmed.get() + 1;
     return next > held

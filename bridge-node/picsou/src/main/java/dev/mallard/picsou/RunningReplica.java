@@ -35,7 +35,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -213,8 +212,7 @@ final class RunningReplica {
         Stream.of(
                 labelled("outgoing ", replica.source().status().waitsOn()),
                 labelled("incoming ", replica.destination().status().waitsOn()),
-                labelled("incoming ", incoming.waitsOn()),
-                loss(replica.source().withdrawnTo()))
+                labelled("incoming ", incoming.waitsOn()))
             .flatMap(Optional::stream)
             .collect(Collectors.joining("; "));
     int connected = (int) network.statuses().stream().filter(PeerStatus::connected).count();
@@ -225,12 +223,6 @@ final class RunningReplica {
         incoming.confirmed(),
         connected,
         waits);
-  }
-
-  private static Optional<String> loss(OptionalLong lastKept) {
-    return lastKept.stream()
-        .mapToObj(index -> "the other cluster has lost the quacked entries after " + index)
-        .findFirst();
   }
 
   private static Optional<String> labelled(String direction, String wait) {

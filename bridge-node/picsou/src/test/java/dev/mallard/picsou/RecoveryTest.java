@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.fixture.Waiter;
 import dev.mallard.picsou.TestLink.Node;
+import dev.mallard.picsou.internal.c3b.base.C3bParameters;
+import dev.mallard.picsou.internal.host.Instruments;
 import java.io.File;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -21,6 +23,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replicas that crash, lag or stall, through the public API. */
 @Tag("LOG-1")
@@ -69,8 +73,9 @@ final class RecoveryTest {
     }
   }
 
-  @Test
-  void aReceiverGetsAChangeOfMembersAfterAllThatItKnowsHaveLeft() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aReceiverGetsAChangeOfMembersThatNobodyAnnounces(boolean staysConnected) throws Exception {
     link = new TestLink(folder, 3, Cluster::crashOnly).start();
     Node late = link.receivers.getLast();
     late.stop();
@@ -83,7 +88,12 @@ final class RecoveryTest {
     assertTrue(link.senders.getFirst().picsou.awaitQuacked(41, TIMEOUT));
     link.senders.forEach(Node::stop);
 
-    late.start();
+    if (staysConnected) {
+      Node silent = link.senders.getFirst();
+      silent.start(silent.builder().dataFolder(folder.resolve("empty")));
+    }
+
+    late.start(late.builder().instrument(new Impatient()));
 
     List<String> expected = new ArrayList<>(entries(1, 40));
     expected.add(next.toString());
@@ -129,6 +139,14 @@ final class RecoveryTest {
 
       receiver.confirm(34);
       assertTrue(sender.picsou.awaitQuacked(40, TIMEOUT));
+    }
+  }
+
+  /** Shortens the longest loss timeout from 30 s. */
+  private record Impatient() implements Instruments {
+    @Override
+    public C3bParameters parameters(C3bParameters defaults) {
+      return new C3bParameters(1024, 16L << 20, 256, 256, 100, 1_000, 1_000, 2_000, 100, 3_000, 64);
     }
   }
 

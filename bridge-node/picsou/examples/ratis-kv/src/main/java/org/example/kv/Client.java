@@ -13,6 +13,7 @@ import org.apache.ratis.protocol.SetConfigurationRequest.Mode;
 import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.retry.RetryPolicies;
 import org.apache.ratis.util.TimeDuration;
+import org.slf4j.LoggerFactory;
 
 /** A client of one cluster. */
 final class Client implements Closeable {
@@ -36,7 +37,8 @@ final class Client implements Closeable {
         return Long.parseLong(text(raft.io().send(Message.valueOf(command.encode()))));
       } catch (StateMachineException refused) {
         throw refused;
-      } catch (IOException noLeader) {
+      } catch (IOException failure) {
+        LoggerFactory.getLogger(Client.class).warn("retrying after {}", failure.toString());
         PAUSE.sleep();
       }
     }

@@ -35,7 +35,7 @@ public interface Journal {
    */
   boolean hasCapacity(long bytes);
 
-  /** Returns whether there is room to keep an incoming bundle until it is executed ([G-4]). */
+  /** Returns whether there is capacity to keep an incoming bundle until it is executed ([G-4]). */
   default boolean admitsInbound(long sequence) {
     return true;
   }

@@ -13,9 +13,9 @@ import dev.mallard.stake.StreamId;
 import java.util.List;
 
 /**
- * Asks local peers for the next bundles while too few of the source's known members are connected
- * to announce them ([LOG-1]). They may all have left in a change of members that this replica has
- * missed, and an application has no Inbox from which to learn the new ones.
+ * Asks local peers for the next bundles while the source's known members announce none ([LOG-1]).
+ * They may have left in a change of members that this replica has missed, and an application has no
+ * Inbox from which to learn the new ones.
  */
 final class UnannouncedFetch {
   /** Few, because nothing is known about their size, and the request may be repeated. */
@@ -27,6 +27,8 @@ final class UnannouncedFetch {
   private final PeerTransport peers;
   private long requestedUpTo;
   private long requestedAtMillis = Long.MIN_VALUE;
+  private long lastHeld = -1;
+  private long advancedAtMillis;
   private int turn;
 
   UnannouncedFetch(ReplicaValues values, PeerTransport peers) {
@@ -37,13 +39,17 @@ final class UnannouncedFetch {
   }
 
   void onTick(long nowMillis, long held, long executed) {
+    if (held != lastHeld) {
+      lastHeld = held;
+      advancedAtMillis = nowMillis;
+    }
     // A peer serves one request in each ack interval.
     long pauseMillis =
         held < requestedUpTo
             ? parameters.lossTimeoutMillisInitial()
             : 2L * parameters.ackIntervalMillis();
     long count = Math.min(BUNDLES_MAX, executed + parameters.heldAheadBundles() - held);
-    if (count <= 0 || nowMillis < requestedAtMillis + pauseMillis || canSourceAnnounce()) {
+    if (count <= 0 || nowMillis < requestedAtMillis + pauseMillis || !isNeeded(nowMillis, held)) {
       return;
     }
     List<ReplicaId> holders = topology.localPeers().stream().filter(peers::isDependable).toList();
@@ -53,6 +59,19 @@ final class UnannouncedFetch {
       requestedUpTo = held + count;
       requestedAtMillis = nowMillis;
     }
+  }
+
+  /**
+   * A connected member may be Byzantine and announce nothing, so a long silence is also a reason.
+   */
+  private boolean isNeeded(long nowMillis, long held) {
+    boolean wasAnsweredInFull =
+        held == requestedUpTo
+            && nowMillis < requestedAtMillis + parameters.lossTimeoutMillisInitial();
+    long silentMillis = nowMillis - Math.max(advancedAtMillis, requestedAtMillis);
+    return wasAnsweredInFull
+        || silentMillis >= parameters.lossTimeoutMillisMax()
+        || !canSourceAnnounce();
   }
 
   private boolean canSourceAnnounce() {
