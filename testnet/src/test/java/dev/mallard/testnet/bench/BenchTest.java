@@ -278,8 +278,8 @@ final class BenchTest {
             .map(BenchPlan.Task::cell)
             .toList();
     assertEquals(4, repeated.stream().filter(cell -> cell.load() == Load.OVERLOAD).count());
-    // Five protocols at two sizes, and with 19 replicas two on loopback and one on limited NICs.
-    assertEquals(13, repeated.stream().filter(cell -> cell.load() == Load.UNLIMITED).count());
+    // Seven protocols at two sizes, and with 19 replicas two on loopback and one on limited NICs.
+    assertEquals(17, repeated.stream().filter(cell -> cell.load() == Load.UNLIMITED).count());
   }
 
   @Test
@@ -332,8 +332,8 @@ final class BenchTest {
                 _ -> (_, _) -> reading((double) runs.incrementAndGet()),
                 includesLatency ->
                     new BenchReport.RealPath(1, 2, 1, 1, includesLatency ? 700 : 0, 0));
-    // Nine protocols at two sizes, and two warm-ups for each of Mallard's five.
-    assertEquals(9 * 2 + 2 * 5, runs.get());
+    // Ten protocols at two sizes. Mallard's five and the durable baseline get two warm-ups each.
+    assertEquals(10 * 2 + 2 * 6, runs.get());
     assertPrints(report, "isolated transfers: not measured");
     assertPrints(report, "given up: the latency of single transfers");
     assertEquals(List.of(), plan.shortcuts());
