@@ -35,6 +35,9 @@ public record Cluster(
     long id, List<Member> members, long faultyStake, long byzantineStake, long index) {
 
   public Cluster {
+    if (id < 1) {
+      throw new IllegalArgumentException("a cluster's id must be positive, got " + id);
+    }
     members = members.stream().sorted(Comparator.comparing(Member::id)).toList();
     if (members.isEmpty() || members.size() > TableUpdate.VALIDATORS_MAX) {
       throw new IllegalArgumentException(

@@ -12,7 +12,12 @@ import dev.mallard.stake.registry.Endpoint;
  */
 public record Member(String id, long stake, String endpoint) {
   public Member {
-    id = BridgeAddress.fromHex(id).toHex();
+    try {
+      id = BridgeAddress.fromHex(id).toHex();
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "a member's id is its MemberKey.id(), got '" + id + "'", e);
+    }
     if (stake < 0) {
       throw new IllegalArgumentException("member " + id + " has the negative stake " + stake);
     }

@@ -49,6 +49,8 @@ final class RunningReplica {
   /** The journal does not signal that it has capacity again, or has stored a quacked entry. */
   private static final Duration CAPACITY_POLL = Duration.ofMillis(10);
 
+  private static final int ABSENT_PEERS_MAX = 4;
+
   private final Settings settings;
   private final Deque<Runnable> closers;
   private final Lifecycle lifecycle = new Lifecycle(this::streamFailure);
@@ -215,7 +217,16 @@ final class RunningReplica {
                 labelled("incoming ", incoming.waitsOn()))
             .flatMap(Optional::stream)
             .collect(Collectors.joining("; "));
-    int connected = (int) network.statuses().stream().filter(PeerStatus::connected).count();
+    List<PeerStatus> peers = network.statuses();
+    int connected = (int) peers.stream().filter(PeerStatus::connected).count();
+    if (!waits.isEmpty()) {
+      waits +=
+          peers.stream()
+              .filter(peer -> !peer.connected())
+              .limit(ABSENT_PEERS_MAX)
+              .map(RunningReplica::absence)
+              .collect(Collectors.joining());
+    }
     return new Status(
         outgoing.transmitted(),
         outgoing.quacked(),
@@ -223,6 +234,14 @@ final class RunningReplica {
         incoming.confirmed(),
         connected,
         waits);
+  }
+
+  private static String absence(PeerStatus peer) {
+    String name = peer.endpoint().isEmpty() ? "member " + peer.id().key().toHex() : peer.endpoint();
+    return "; "
+        + name
+        + " is not connected"
+        + (peer.lastError().isEmpty() ? "" : ": " + peer.lastError());
   }
 
   private static Optional<String> labelled(String direction, String wait) {

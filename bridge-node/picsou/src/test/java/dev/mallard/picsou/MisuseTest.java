@@ -54,6 +54,8 @@ final class MisuseTest {
   void impossibleClustersAreRefused() {
     Member member = sender.member;
     refused("host:port", () -> new Member(member.id(), 1, "nowhere"));
+    refused("MemberKey.id()", () -> new Member("node-a", 1, member.endpoint()));
+    refused("cluster's id", () -> Cluster.crashOnly(0, List.of(member)));
     refused("negative stake", () -> new Member(member.id(), -1, member.endpoint()));
     refused("total stake", () -> Cluster.byzantine(1, List.of()));
     refused("share the key", () -> Cluster.crashOnly(1, List.of(member, member)));

@@ -11,13 +11,18 @@ import dev.mallard.fixture.Waiter;
 import dev.mallard.picsou.TestLink.Node;
 import dev.mallard.picsou.internal.c3b.base.C3bParameters;
 import dev.mallard.picsou.internal.host.Instruments;
+import dev.mallard.picsou.internal.net.PeerTransport;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import java.io.File;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -93,11 +98,40 @@ final class RecoveryTest {
       silent.start(silent.builder().dataFolder(folder.resolve("empty")));
     }
 
-    late.start(late.builder().instrument(new Impatient()));
+    AtomicBoolean mayFetch = new AtomicBoolean();
+    late.start(
+        late.builder().instrument(new LateFetcher(mayFetch, staysConnected ? 2_000 : 600_000)));
+    late.awaitPeers(staysConnected ? 3 : 2);
+    mayFetch.set(true);
 
     List<String> expected = new ArrayList<>(entries(1, 40));
     expected.add(next.toString());
     late.awaitReceived(expected);
+  }
+
+  @Test
+  void anEntryThatOnlyOneReceiverHasAppliedReachesTheOthersWithoutAResend() throws Exception {
+    link = new TestLink(folder, 3, Cluster::crashOnly);
+    Node first = link.receivers.getFirst();
+    first.start();
+    for (Node node : link.senders) {
+      node.start(node.builder().instrument(new LossTimeouts(600_000, 600_000)));
+    }
+    link.senders.forEach(node -> node.awaitPeers(3));
+    transmit(link.senders, 1, 12);
+    first.awaitReceived(entries(1, 12));
+    first.picsou.confirm(12);
+    Picsou sender = link.senders.getFirst().picsou;
+    String absent = link.receivers.getLast().member.endpoint() + " is not connected";
+    Waiter.waitFor("the status", TIMEOUT, () -> sender.status().waitsFor().contains(absent));
+
+    Node second = link.receivers.get(1);
+    AtomicBoolean mayFetch = new AtomicBoolean();
+    second.start(second.builder().instrument(new LateFetcher(mayFetch, 600_000)));
+    second.awaitPeers(4);
+    mayFetch.set(true);
+
+    second.awaitReceived(entries(1, 12));
   }
 
   @Test
@@ -142,11 +176,33 @@ final class RecoveryTest {
     }
   }
 
-  /** Shortens the longest loss timeout from 30 s. */
-  private record Impatient() implements Instruments {
+  private record LossTimeouts(int initialMillis, int maxMillis) implements Instruments {
     @Override
     public C3bParameters parameters(C3bParameters defaults) {
-      return new C3bParameters(1024, 16L << 20, 256, 256, 100, 1_000, 1_000, 2_000, 100, 3_000, 64);
+      return new C3bParameters(
+          1024, 16L << 20, 256, 256, 100, initialMillis, 1_000, maxMillis, 100, 3_000, 64);
+    }
+  }
+
+  /** Loses the requests that a replica makes because it reaches no sender yet. */
+  private record LateFetcher(AtomicBoolean mayFetch, int timeoutMillisMax) implements Instruments {
+    @Override
+    public C3bParameters parameters(C3bParameters defaults) {
+      return new LossTimeouts(1_000, timeoutMillisMax).parameters(defaults);
+    }
+
+    @Override
+    public PeerTransport transport(PeerTransport network) {
+      InvocationHandler handler =
+          (_, method, arguments) ->
+              !mayFetch.get()
+                      && method.getName().equals("send")
+                      && arguments[1] instanceof PeerMessage.FetchMessage
+                  ? Boolean.TRUE
+                  : method.invoke(network, arguments);
+      return (PeerTransport)
+          Proxy.newProxyInstance(
+              getClass().getClassLoader(), new Class<?>[] {PeerTransport.class}, handler);
     }
   }
 

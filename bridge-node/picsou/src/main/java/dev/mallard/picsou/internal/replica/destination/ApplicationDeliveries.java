@@ -6,13 +6,13 @@ import java.util.function.LongConsumer;
 /** Tells an application which bundles it may read from the journal. */
 final class ApplicationDeliveries implements Deliveries {
   private final LongConsumer onHeld;
-  private final UnannouncedFetch unannounced;
+  private final UnquackedFetch fetch;
   private long held;
   private long executed;
   private long executedCount;
 
-  ApplicationDeliveries(LongConsumer onHeld, UnannouncedFetch unannounced) {
-    this.unannounced = unannounced;
+  ApplicationDeliveries(LongConsumer onHeld, UnquackedFetch fetch) {
+    this.fetch = fetch;
     this.onHeld = onHeld;
   }
 
@@ -24,7 +24,7 @@ final class ApplicationDeliveries implements Deliveries {
 
   @Override
   public void onTick(long nowMillis) {
-    unannounced.onTick(nowMillis, held, executed);
+    fetch.onTick(nowMillis, held, executed);
   }
 
   @Override

@@ -135,7 +135,8 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
                   journal,
                   chainWorkers);
           case DeliveryPort.ToApplication(var onHeld) ->
-              new ApplicationDeliveries(onHeld, new UnannouncedFetch(values, peers));
+              new ApplicationDeliveries(
+                  onHeld, new UnquackedFetch(values, peers, () -> status().announced()));
         };
     this.disk = new StreamJournal(journal, loop);
     this.broadcasts = new Broadcasts(stream, peers, journal, workers, loop);

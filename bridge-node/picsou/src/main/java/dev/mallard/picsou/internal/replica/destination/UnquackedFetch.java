@@ -10,14 +10,16 @@ import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StakeTally;
 import dev.mallard.stake.StreamId;
+import dev.mallard.stake.internal.Backoff;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
- * Asks local peers for the next bundles while the source's known members announce none ([LOG-1]).
- * They may have left in a change of members that this replica has missed, and an application has no
- * Inbox from which to learn the new ones.
+ * Asks local peers for the next bundles when the stream stalls without an announced quack
+ * ([LOG-1]). An application has no Inbox, so a replica learns of a change of members only from the
+ * stream. Its peers also do not broadcast a resent bundle that they have applied.
  */
-final class UnannouncedFetch {
+final class UnquackedFetch {
   /** Few, because nothing is known about their size, and the request may be repeated. */
   private static final int BUNDLES_MAX = 16;
 
@@ -25,13 +27,23 @@ final class UnannouncedFetch {
   private final Topology topology;
   private final C3bParameters parameters;
   private final PeerTransport peers;
+  private final LongSupplier announced;
   private long requestedUpTo;
   private long requestedAtMillis = Long.MIN_VALUE;
   private long lastHeld = -1;
   private long advancedAtMillis;
+  private long completeAtMillis;
+  private long stallMillis;
   private int turn;
 
-  UnannouncedFetch(ReplicaValues values, PeerTransport peers) {
+  /**
+   * Creates the fetcher of one stream.
+   *
+   * @param announced returns the last bundle that the source has announced as certified
+   */
+  UnquackedFetch(ReplicaValues values, PeerTransport peers, LongSupplier announced) {
+    this.announced = announced;
+    this.stallMillis = values.c3b().lossTimeoutMillisInitial();
     this.stream = values.incoming();
     this.topology = values.topology();
     this.parameters = values.c3b();
@@ -42,6 +54,10 @@ final class UnannouncedFetch {
     if (held != lastHeld) {
       lastHeld = held;
       advancedAtMillis = nowMillis;
+    }
+    if (announced.getAsLong() <= held) {
+      completeAtMillis = nowMillis;
+      stallMillis = parameters.lossTimeoutMillisInitial();
     }
     // A peer serves one request in each ack interval.
     long pauseMillis =
@@ -57,6 +73,10 @@ final class UnannouncedFetch {
       turn = (turn + 1) % holders.size();
       peers.send(holders.get(turn), new PeerMessage.FetchMessage(stream, held + 1, (int) count));
       requestedUpTo = held + count;
+      if (isStalled(nowMillis)) {
+        // In a backlog the bundles are merely queued, and their copies would lengthen the queue.
+        stallMillis = Backoff.next(stallMillis, parameters.lossTimeoutMillisMax());
+      }
       requestedAtMillis = nowMillis;
     }
   }
@@ -70,8 +90,14 @@ final class UnannouncedFetch {
             && nowMillis < requestedAtMillis + parameters.lossTimeoutMillisInitial();
     long silentMillis = nowMillis - Math.max(advancedAtMillis, requestedAtMillis);
     return wasAnsweredInFull
+        || isStalled(nowMillis)
         || silentMillis >= parameters.lossTimeoutMillisMax()
         || !canSourceAnnounce();
+  }
+
+  private boolean isStalled(long nowMillis) {
+    return nowMillis - Math.max(completeAtMillis, Math.max(advancedAtMillis, requestedAtMillis))
+        >= stallMillis;
   }
 
   private boolean canSourceAnnounce() {
