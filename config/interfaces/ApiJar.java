@@ -46,7 +46,9 @@ final class ApiJar {
       out.setLevel(Deflater.NO_COMPRESSION);
       for (ClassModel model : classes) {
         String name = model.thisClass().asInternalName();
+        // Two modules share the package dev.mallard.chain, and each describes it.
         if (name.contains("/internal/")
+            || byName.get(name) != model
             || (isVisible(model.flags()) && isNestedInInternalType(name, byName))) {
           continue;
         }
