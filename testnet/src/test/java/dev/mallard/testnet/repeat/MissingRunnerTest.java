@@ -89,6 +89,7 @@ final class MissingRunnerTest {
   }
 
   @Test
+  @Tag("clients")
   void anAlgorandWalletSendsOutsideACommandOnlyWithAnUnrecordedKey() throws IOException {
     try (DevAlgod node = DevAlgod.start(folder)) {
       Algod algod = node.client();

@@ -75,7 +75,7 @@ final class IndexUpgradeTest {
   void unlikeTheReleaseItWithholdsTheReceiptOfAFailureWhoseResponseNeedsARetry() throws Exception {
     Path reported = temp.resolve("reported.txt");
     ReleasedProgram.V0_2_0.runClass(
-        IndexScript.UnhandledResponses.class, temp.resolve("released"), reported);
+        IndexScript.UnhandledResponses.class, temp, temp.resolve("released"), reported);
 
     assertEquals(List.of("EXECUTED", "FAILED", "EXPIRED"), Files.readAllLines(reported));
     assertEquals(
@@ -113,7 +113,8 @@ final class IndexUpgradeTest {
       }
     }
     IndexScript.run(steady, 1, ALL, 10, 25);
-    release.runClass(IndexScript.class, rolledBack, 1, ALL, 10, 25, temp.resolve("responses.txt"));
+    release.runClass(
+        IndexScript.class, temp, rolledBack, 1, ALL, 10, 25, temp.resolve("responses.txt"));
 
     assertIterableEquals(
         IndexScript.run(steady, 1, ALL, 25, 40), IndexScript.run(rolledBack, 1, ALL, 25, 40));
@@ -123,7 +124,8 @@ final class IndexUpgradeTest {
   private List<String> runRelease(Path store, long seed, int kept, int from, int end)
       throws Exception {
     Path responses = temp.resolve("responses.txt");
-    ReleasedProgram.V0_2_0.runClass(IndexScript.class, store, seed, kept, from, end, responses);
+    ReleasedProgram.V0_2_0.runClass(
+        IndexScript.class, temp, store, seed, kept, from, end, responses);
     return Files.readAllLines(responses);
   }
 

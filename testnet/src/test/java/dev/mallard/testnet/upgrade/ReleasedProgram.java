@@ -6,7 +6,6 @@ import dev.mallard.testnet.localnet.process.Checkout;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import java.io.File;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -97,8 +96,9 @@ public enum ReleasedProgram {
   /**
    * Runs a test class's {@code main} method on this release's jars, and asserts that it succeeds.
    */
-  void runClass(Class<?> main, Object... arguments) throws IOException, URISyntaxException {
-    Path tests = Path.of(main.getProtectionDomain().getCodeSource().getLocation().toURI());
+  void runClass(Class<?> main, Path scratch, Object... arguments) throws IOException {
+    Path tests = Files.createTempDirectory(scratch, "classes");
+    new Relocation(jarsIn(ensureBuilt())).write(main, tests);
     CommandResult done =
         CommandResult.run(
             javaCommand(
