@@ -183,7 +183,8 @@ final class RecoverRunTest {
         waiting.awaitOutput("could not be checked");
         awaitProlongation(waiting);
         proxy.setRules(List.of(DialectRules.result("eth_call", "0x" + "7f".repeat(32 * 16))));
-        waiting.awaitOutput("the pause on chain 72 could not be checked: malformed response");
+        waiting.awaitOutput(
+            "the pause on chain 72 could not be checked: " + proxy.url() + ": malformed response");
         awaitProlongation(waiting);
       }
     }
