@@ -194,12 +194,14 @@ final class RecoveryTest {
     @Override
     public PeerTransport transport(PeerTransport network) {
       InvocationHandler handler =
-          (_, method, arguments) ->
-              !mayFetch.get()
-                      && method.getName().equals("send")
-                      && arguments[1] instanceof PeerMessage.FetchMessage
-                  ? Boolean.TRUE
-                  : method.invoke(network, arguments);
+          (_, method, arguments) -> {
+            boolean isFetch =
+                method.getName().equals("send") && arguments[1] instanceof PeerMessage.FetchMessage;
+            if (isFetch && !mayFetch.get()) {
+              return true;
+            }
+            return method.invoke(network, arguments);
+          };
       return (PeerTransport)
           Proxy.newProxyInstance(
               getClass().getClassLoader(), new Class<?>[] {PeerTransport.class}, handler);
