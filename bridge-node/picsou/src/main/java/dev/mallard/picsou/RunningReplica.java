@@ -25,6 +25,7 @@ import dev.mallard.picsou.internal.replica.stream.Topology;
 import dev.mallard.picsou.internal.sign.SigningDomain;
 import dev.mallard.stake.EpochStart;
 import dev.mallard.stake.EpochTables;
+import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Registry;
 import io.vertx.core.Vertx;
@@ -222,7 +223,7 @@ final class RunningReplica {
     if (!waits.isEmpty()) {
       waits +=
           peers.stream()
-              .filter(peer -> !peer.connected())
+              .filter(peer -> !peer.connected() && isMember(replica.topology(), peer.id()))
               .limit(ABSENT_PEERS_MAX)
               .map(RunningReplica::absence)
               .collect(Collectors.joining());
@@ -234,6 +235,11 @@ final class RunningReplica {
         incoming.confirmed(),
         connected,
         waits);
+  }
+
+  private static boolean isMember(Topology topology, ReplicaId peer) {
+    return topology.localTable().indexOf(peer).isPresent()
+        || topology.remoteTable().indexOf(peer).isPresent();
   }
 
   private static String absence(PeerStatus peer) {

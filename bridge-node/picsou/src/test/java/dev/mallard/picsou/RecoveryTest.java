@@ -80,7 +80,7 @@ final class RecoveryTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void aReceiverGetsAChangeOfMembersThatNobodyAnnounces(boolean staysConnected) throws Exception {
+  void aReceiverGetsAnUnannouncedChangeOfMembers(boolean staysConnected) throws Exception {
     link = new TestLink(folder, 3, Cluster::crashOnly).start();
     Node late = link.receivers.getLast();
     late.stop();

@@ -85,11 +85,12 @@ final class UnquackedFetch {
    * A connected member may be Byzantine and announce nothing, so a long silence is also a reason.
    */
   private boolean isNeeded(long nowMillis, long held) {
-    boolean wasAnsweredInFull =
+    boolean hasFullResponse =
         held == requestedUpTo
+            && held != announced.getAsLong()
             && nowMillis < requestedAtMillis + parameters.lossTimeoutMillisInitial();
     long silentMillis = nowMillis - Math.max(advancedAtMillis, requestedAtMillis);
-    return wasAnsweredInFull
+    return hasFullResponse
         || isStalled(nowMillis)
         || silentMillis >= parameters.lossTimeoutMillisMax()
         || !canSourceAnnounce();
