@@ -18,12 +18,15 @@ import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.chain.kit.Submissions;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.stake.BridgeAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -35,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.web3j.abi.EventEncoder;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -297,6 +301,25 @@ final class EndpointFaultsTest {
         }
       });
       assertEquals(4, chain.inboxEvents(bridge.incoming(), 1, anvil.blockNumber()).size());
+    }
+  }
+
+  @Test
+  void aReleaseWithoutADeliveryIsFoundInEachPartOfASplitRange() throws Exception {
+    BridgeAddress tokenBridge = BridgeAddress.fromHex("0x" + "a4".repeat(20));
+    // This code logs an event whose two topics are its call's data.
+    anvil.rpc("anvil_setCode", tokenBridge.toHex(), "0x60203560003560006000a200");
+    String release = EventEncoder.encode(TokenBridge.DELAYEDRELEASED_EVENT) + "0".repeat(63) + "7";
+    anvil.mine(60);
+    anvil.transact(Map.of("to", tokenBridge.toHex(), "data", release));
+    long block = anvil.blockNumber();
+    anvil.mine(61);
+    EvmOptions options =
+        bridge.options(List.of(proxy.url()), TestBridge.LIMITS, Optional.of(tokenBridge));
+    try (ChainConnector chain = TestBridge.connector(options)) {
+      assertEquals(1, chain.inboxEvents(bridge.incoming(), block - 60, block).size());
+      assertEquals(1, chain.inboxEvents(bridge.incoming(), block, block + 60).size());
+      assertEquals(List.of(), chain.inboxEvents(bridge.incoming(), block + 1, block + 61));
     }
   }
 

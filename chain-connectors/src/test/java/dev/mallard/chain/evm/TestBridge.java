@@ -97,6 +97,10 @@ public final class TestBridge {
   }
 
   private EvmOptions options(List<URI> urls, RpcLimits limits) {
+    return options(urls, limits, Optional.empty());
+  }
+
+  EvmOptions options(List<URI> urls, RpcLimits limits, Optional<BridgeAddress> tokenBridge) {
     return new EvmOptions(
         new RsmId(node.chainId()),
         urls,
@@ -104,7 +108,7 @@ public final class TestBridge {
         outbox,
         inbox,
         OTHER_ADDRESS,
-        Optional.empty(),
+        tokenBridge,
         0,
         Duration.ofHours(1),
         limits,

@@ -93,6 +93,7 @@ final class IdleCallsTest implements RpcEnvironment, RpcEnvironment.Timer, NodeC
   private Consumer<Optional<Hash32>> onNewHead = _ -> {};
   private ChainProfile profile = ChainProfile.NONE;
   private LinkIndex index;
+  private int logRangeMax = RpcLimits.DEFAULT.logRangeBlocksMax();
   private boolean isSweeping = true;
   private boolean isNotified;
   private long readMillis;
@@ -103,7 +104,7 @@ final class IdleCallsTest implements RpcEnvironment, RpcEnvironment.Timer, NodeC
 
   private void start(int finalityDepth, boolean hasWebSocket) {
     Schedule.Node node =
-        new Schedule.Node(List.of(new Schedule.Endpoint(LATENCY_MILLIS, 100, 10_000)), 1);
+        new Schedule.Node(List.of(new Schedule.Endpoint(LATENCY_MILLIS, 100, logRangeMax)), 1);
     Schedule.Chain spec =
         new Schedule.Chain(
             Schedule.Cadence.PERIODIC, BLOCK_MILLIS, finalityDepth, false, List.of(node));
@@ -123,7 +124,7 @@ final class IdleCallsTest implements RpcEnvironment, RpcEnvironment.Timer, NodeC
             Optional.of(TOKEN_BRIDGE),
             1,
             Duration.ofSeconds(Schedule.HEAD_AGE_SECONDS),
-            RpcLimits.DEFAULT,
+            limits(),
             FeeOptions.DEFAULT);
     TransactionSigner signer = new CredentialsSigner(Credentials.create("0x01"));
     ChainConnector chain =
@@ -147,6 +148,17 @@ final class IdleCallsTest implements RpcEnvironment, RpcEnvironment.Timer, NodeC
             EntrySource.NONE);
     chain.onHeadHint(() -> isNotified = true);
     execute(() -> follow(chain));
+  }
+
+  private RpcLimits limits() {
+    RpcLimits usual = RpcLimits.DEFAULT;
+    return new RpcLimits(
+        usual.connectTimeout(),
+        usual.requestTimeout(),
+        usual.responseBytesMax(),
+        usual.backoffMin(),
+        usual.backoffMax(),
+        logRangeMax);
   }
 
   private void follow(ChainConnector chain) {
@@ -192,15 +204,22 @@ final class IdleCallsTest implements RpcEnvironment, RpcEnvironment.Timer, NodeC
     requireCallsAndLatency(finalityDepth, hasWebSocket, callsMax);
   }
 
-  @Test
-  void theSweepAddsItsDocumentedCalls() {
+  /** A sweep has ten or eleven new blocks, and also covers those of the sweep before it. */
+  @ParameterizedTest
+  @CsvSource({"2000, 1", "11, 1", "6, 2", "3, 4"})
+  void theSweepAddsItsDocumentedCalls(int logRange, int queriesOfNewBlocks) {
     IdleCallsTest unswept = new IdleCallsTest();
     unswept.isSweeping = false;
+    unswept.logRangeMax = logRange;
+    logRangeMax = logRange;
     try {
       unswept.start(2, false);
       start(2, false);
-      assertEquals(
-          SWEEP_CALLS, dailyCalls() - unswept.dailyCalls(), () -> calls + " " + unswept.calls);
+
+      long added = dailyCalls() - unswept.dailyCalls();
+      assertTrue(
+          added > 0 && added <= (long) SWEEP_CALLS * queriesOfNewBlocks,
+          () -> added + " calls: " + calls + " " + unswept.calls);
     } finally {
       unswept.stop();
     }

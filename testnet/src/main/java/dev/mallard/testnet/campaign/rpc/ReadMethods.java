@@ -110,19 +110,21 @@ final class ReadMethods {
   }
 
   private static boolean matches(ModelLog log, JsonNode filter) {
-    if (!filter.get("address").stringValue().equals(log.contract().toHex())) {
+    if (!isAmong(log.contract().toHex(), filter.get("address"))) {
       return false;
     }
     JsonNode topics = filter.get("topics");
     for (int i = 0; i < topics.size(); i++) {
-      String own = log.topics().get(i);
-      JsonNode wanted = topics.get(i);
-      if (!(wanted.isArray() ? wanted.valueStream() : Stream.of(wanted))
-          .anyMatch(topic -> topic.stringValue().equals(own))) {
+      if (!isAmong(log.topics().get(i), topics.get(i))) {
         return false;
       }
     }
     return true;
+  }
+
+  private static boolean isAmong(String value, JsonNode wanted) {
+    return (wanted.isArray() ? wanted.valueStream() : Stream.of(wanted))
+        .anyMatch(one -> one.stringValue().equals(value));
   }
 
   /**

@@ -47,14 +47,17 @@ public record PayoutEvents(BridgeAddress bridge) {
    * @param other the remote chain's id as a topic
    */
   public List<LogRecord> read(RpcResponse response, Hash32 other) throws EndpointFaultException {
-    return filter().read(response).stream()
-        .filter(log ->
-            !(isDelay(log) || isPaidRefund(log))
-                || (log.topics().get(1).equals(other) && hasValidIndex(log)))
-        .toList();
+    return filter().read(response).stream().filter(log -> mayConcern(log, other)).toList();
   }
 
-  private LogFilter filter() {
+  /** Returns whether {@link #read} keeps a payout event. */
+  public static boolean mayConcern(LogRecord log, Hash32 other) {
+    return !(isDelay(log) || isPaidRefund(log))
+        || (log.topics().get(1).equals(other) && hasValidIndex(log));
+  }
+
+  /** Returns the filter for these events. */
+  public LogFilter filter() {
     return LogFilter.of(bridge, EVENTS).andAny();
   }
 

@@ -235,10 +235,40 @@ public final class InboxReader {
           LogReader.Query query = (first, last) -> logs(endpoint, other, first, last);
           // The follower confirms an empty result with its next query.
           List<InboxEvent> events =
-              events(endpoint, endpoint.logs().allRepeatedUnlessEmpty(from, to, query));
+              endpoint.logs().needsSplit(from, to) && !hasLogs(endpoint, other, from, to)
+                  ? List.of()
+                  : events(endpoint, endpoint.logs().allRepeatedUnlessEmpty(from, to, query));
           verifier.requireDeliveries(endpoint, incoming.source(), events, from, to);
           return events;
         });
+  }
+
+  /**
+   * Returns whether the blocks have logs of a stream, with one call for each part of the range,
+   * where reading them takes three. The filter covers both contracts, and therefore all streams.
+   */
+  private boolean hasLogs(RpcEndpoint endpoint, Hash32 other, long from, long to)
+      throws EndpointFaultException {
+    List<BridgeAddress> contracts = new ArrayList<>(List.of(inbox));
+    List<Hash32> events = new ArrayList<>(InboxEventDecoder.EVENTS);
+    payouts
+        .map(PayoutEvents::filter)
+        .ifPresent(filter -> {
+          contracts.addAll(filter.contracts());
+          events.addAll(filter.topics().getFirst());
+        });
+    LogFilter both = new LogFilter(contracts, List.of(events)).andAny();
+    LogReader.Query query =
+        (first, last) ->
+            last < to
+                ? both.at(endpoint).in(first, last)
+                : both.read(
+                    endpoint.sendCheckingHeight(to, List.of(both.in(first, to))).getFirst());
+    return endpoint.logs().all(from, to, query).stream()
+        .anyMatch(log ->
+            PayoutEvents.isPayoutEvent(log)
+                ? PayoutEvents.mayConcern(log, other)
+                : log.topics().get(1).equals(other));
   }
 
   List<LogRecord> logs(RpcEndpoint endpoint, Hash32 other, long from, long to)

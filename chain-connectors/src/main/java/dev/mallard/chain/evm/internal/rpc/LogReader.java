@@ -120,6 +120,11 @@ public final class LogReader {
     return logs;
   }
 
+  /** Returns whether blocks {@code from..to} need more than one request. */
+  public boolean needsSplit(long from, long to) {
+    return to - from >= rangeBlocks.value();
+  }
+
   private List<Page> pages(long from, long to, Query query) throws EndpointFaultException {
     List<Page> pages = new ArrayList<>();
     for (long next = from; next <= to; next = pages.getLast().to() + 1) {
