@@ -157,7 +157,7 @@ public final class EvmStory {
     String cancelled = bridge.transfer("--amount 1");
     String delayed = bridge.transfer("--amount 2");
     run(bridge, "pause --at 72" + admin);
-    bridge.deliver(delayed).expect(0);
+    bridge.deliverAsValidator(delayed).expect(0);
     run(bridge, "council call TokenBridge.cancel 1 --at 72" + admin);
     run(bridge, "resume --at 72" + admin);
     run(bridge, "release 2 --at 72" + holder);

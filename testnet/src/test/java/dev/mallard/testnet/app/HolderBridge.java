@@ -36,7 +36,9 @@ import org.web3j.tx.gas.DefaultGasProvider;
  */
 final class HolderBridge implements AutoCloseable {
   static final String NATIVE = BridgeAddress.ZERO.toHex();
-  static final BridgeKey VALIDATOR = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(5));
+  private static final int VALIDATOR_ACCOUNT = 5;
+  static final BridgeKey VALIDATOR =
+      BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(VALIDATOR_ACCOUNT));
   static final BigInteger GWEI = BigInteger.TEN.pow(9);
   private static final DefaultGasProvider UNUSED = new DefaultGasProvider();
   private static final long DAY = 86_400;
@@ -196,6 +198,14 @@ final class HolderBridge implements AutoCloseable {
    */
   Result deliver(String id) {
     return run("deliver " + id + " --node " + node.url());
+  }
+
+  /** Delivers with the validator's key, so that {@code mallard price} counts the delivery. */
+  Result deliverAsValidator(String id) throws IOException {
+    return chains.runWithKey(
+        TestCli.account(chains.folder, "validator", VALIDATOR_ACCOUNT),
+        "deliver " + id + " --node " + node.url(),
+        files("--chain"));
   }
 
   @Override

@@ -140,9 +140,13 @@ final class HolderChains implements AutoCloseable {
    * are {@code line}, split at spaces, followed by {@code more}.
    */
   Result run(String line, List<String> more) {
+    return runWithKey(key, line, more);
+  }
+
+  Result runWithKey(String keystore, String line, List<String> more) {
     List<String> arguments = new ArrayList<>(List.of(line.split(" ", -1)));
     arguments.addAll(more);
-    arguments.addAll(List.of("--key", key, "--yes"));
+    arguments.addAll(List.of("--key", keystore, "--yes"));
     StringWriter out = new StringWriter();
     String[] words = arguments.toArray(String[]::new);
     CommandLine command = Mallard.commandLineFor(words);
