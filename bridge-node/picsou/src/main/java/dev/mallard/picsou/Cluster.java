@@ -16,7 +16,9 @@ import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 /**
@@ -67,7 +69,26 @@ public record Cluster(
           "a cluster's total stake must be from 1 to 2^63 - 1, got " + total);
     }
     FaultModel faults = model.apply(new Stake(total));
-    return new Cluster(id, members, units(faults.u()), units(faults.r()), 0);
+    Cluster cluster = new Cluster(id, members, units(faults.u()), units(faults.r()), 0);
+    requireDistinctEndpoints(members);
+    return cluster;
+  }
+
+  /** The constructor omits this check, so that a committed change of members always decodes. */
+  static void requireDistinctEndpoints(List<Member> members) {
+    Map<String, String> ids = new HashMap<>();
+    for (Member member : members) {
+      String other = ids.put(member.endpoint(), member.id());
+      if (other != null && !other.equals(member.id())) {
+        throw new IllegalArgumentException(
+            "the members "
+                + other
+                + " and "
+                + member.id()
+                + " share the endpoint "
+                + member.endpoint());
+      }
+    }
   }
 
   /** Returns these members as the change that has the given index in their cluster's log. */

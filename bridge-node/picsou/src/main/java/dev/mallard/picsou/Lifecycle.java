@@ -7,16 +7,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Knows whether a replica is running, halted or closed. Thread-safe. */
 final class Lifecycle {
-  private final Supplier<String> streamFailure;
+  private final Supplier<Optional<Throwable>> streamFailure;
   private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
   private volatile boolean isClosed;
 
   /**
    * Starts in the running state.
    *
-   * @param streamFailure returns why a stream has halted, or an empty string
+   * @param streamFailure returns why a stream has halted, if one has
    */
-  Lifecycle(Supplier<String> streamFailure) {
+  Lifecycle(Supplier<Optional<Throwable>> streamFailure) {
     this.streamFailure = streamFailure;
   }
 
@@ -44,10 +44,11 @@ final class Lifecycle {
 
   /** Returns why the replica has halted, if it has. */
   Optional<HaltedException> halt() {
-    String stream = streamFailure.get();
-    return stream.isEmpty()
-        ? Optional.ofNullable(failure.get())
-            .map(cause -> new HaltedException("a delivery failed: " + cause, cause))
-        : Optional.of(new HaltedException(stream, null));
+    return streamFailure
+        .get()
+        .map(cause -> new HaltedException(String.valueOf(cause.getMessage()), cause))
+        .or(() ->
+            Optional.ofNullable(failure.get())
+                .map(cause -> new HaltedException("a delivery failed: " + cause, cause)));
   }
 }

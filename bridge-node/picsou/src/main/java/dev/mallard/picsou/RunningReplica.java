@@ -192,13 +192,9 @@ final class RunningReplica {
         journal.commit(List.of(new StoreWrite.InboundExecuted(settings.incoming(), index, index)));
   }
 
-  private String streamFailure() {
-    BridgeReplica replica = streams;
-    if (replica == null) {
-      return "";
-    }
-    String sending = replica.source().status().halted();
-    return sending.isEmpty() ? replica.destination().status().halted() : sending;
+  private Optional<Throwable> streamFailure() {
+    return Optional.ofNullable(streams)
+        .flatMap(replica -> replica.source().haltCause().or(replica.destination()::haltCause));
   }
 
   Outgoing outgoing() {

@@ -7,6 +7,7 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Endpoint;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The checked values of a {@link Picsou.Builder}. */
 record Settings(
@@ -24,6 +25,10 @@ record Settings(
   Settings {
     if (local.id() == remote.id()) {
       throw new IllegalArgumentException("both clusters have the id " + local.id());
+    }
+    if (local.index() == 0 && remote.index() == 0) {
+      Cluster.requireDistinctEndpoints(
+          Stream.concat(local.members().stream(), remote.members().stream()).toList());
     }
     requireTolerated(protection, local);
     requireTolerated(protection, remote);

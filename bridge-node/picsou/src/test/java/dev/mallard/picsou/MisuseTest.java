@@ -60,6 +60,11 @@ final class MisuseTest {
     refused("total stake", () -> Cluster.byzantine(1, List.of()));
     refused("share the key", () -> Cluster.crashOnly(1, List.of(member, member)));
     refused("2u + r + 1", () -> new Cluster(1, List.of(member), 1, 0, 0));
+    Member neighbour = new Member(receiver.key.id(), 1, member.endpoint());
+    refused("share the endpoint", () -> Cluster.crashOnly(1, List.of(member, neighbour)));
+    refused(
+        "share the endpoint",
+        sender.builder(link.source, Cluster.crashOnly(2, List.of(neighbour)))::start);
     refused("32 bytes", () -> MemberKey.of(new byte[3]));
   }
 

@@ -5,13 +5,17 @@ import static dev.mallard.picsou.TestLink.entries;
 import static dev.mallard.picsou.TestLink.transmit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.fixture.Waiter;
 import dev.mallard.picsou.TestLink.Node;
 import dev.mallard.picsou.internal.c3b.base.C3bParameters;
 import dev.mallard.picsou.internal.host.Instruments;
+import dev.mallard.picsou.internal.net.LogLines;
 import dev.mallard.picsou.internal.net.PeerTransport;
+import dev.mallard.picsou.internal.replica.source.SourceStream;
 import dev.mallard.picsou.internal.wire.PeerMessage;
 import java.io.File;
 import java.lang.reflect.InvocationHandler;
@@ -173,6 +177,53 @@ final class RecoveryTest {
 
       receiver.confirm(34);
       assertTrue(sender.picsou.awaitQuacked(40, TIMEOUT));
+    }
+  }
+
+  @Test
+  void aHaltedStreamNamesItsCause() throws Exception {
+    RuntimeException bug = new IllegalStateException("a bug");
+    Instruments failing =
+        new Instruments() {
+          @Override
+          public PeerTransport transport(PeerTransport network) {
+            InvocationHandler handler =
+                (_, method, arguments) -> {
+                  if (method.getName().equals("send")
+                      && arguments[1] instanceof PeerMessage.BundleMessage) {
+                    throw bug;
+                  }
+                  return method.invoke(network, arguments);
+                };
+            return (PeerTransport)
+                Proxy.newProxyInstance(
+                    getClass().getClassLoader(), new Class<?>[] {PeerTransport.class}, handler);
+          }
+        };
+    try (TestLink pair = new TestLink(folder, 1, Cluster::crashOnly)) {
+      pair.options = builder -> builder.instrument(failing);
+      transmit(pair.start().senders, 1, 1);
+      Picsou sender = pair.senders.getFirst().picsou;
+      assertSame(
+          bug,
+          assertThrows(HaltedException.class, () -> sender.awaitQuacked(1, TIMEOUT)).getCause());
+    }
+  }
+
+  @Test
+  void aSenderReportsReceiversThatHaveLostQuackedEntries() throws Exception {
+    try (TestLink pair = new TestLink(folder, 1, Cluster::crashOnly);
+        LogLines log = new LogLines(SourceStream.class)) {
+      pair.isOnDisk = false;
+      transmit(pair.start().senders, 1, 3);
+      assertTrue(pair.senders.getFirst().picsou.awaitQuacked(3, TIMEOUT));
+      pair.receivers.getFirst().stop();
+      pair.receivers.getFirst().start();
+      transmit(pair.senders, 4, 4);
+      Waiter.waitFor(
+          "the warning",
+          TIMEOUT,
+          () -> log.written().stream().anyMatch(line -> line.contains("back from bundle")));
     }
   }
 

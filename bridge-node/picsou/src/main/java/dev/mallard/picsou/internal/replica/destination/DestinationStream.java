@@ -98,7 +98,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
   /** The settled state, while the Inbox has pending entries after it. */
   private Optional<InboxState> pendingAfter = Optional.empty();
 
-  private volatile String halted = "";
+  private volatile Optional<Throwable> haltCause = Optional.empty();
   private volatile DestinationStatus status;
   private long statusDueAt = Long.MIN_VALUE;
 
@@ -499,8 +499,13 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
 
   @Override
   public void onHalt(Throwable cause) {
-    halted = String.valueOf(cause.getMessage());
+    haltCause = Optional.of(cause);
     status = snapshot();
+  }
+
+  /** Returns why the stream has halted, if it has. */
+  public Optional<Throwable> haltCause() {
+    return haltCause;
   }
 
   /** Returns the last bundle that the Inbox has executed at the newest block. */
@@ -522,7 +527,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
         delivery.failed(),
         delivery.persistentError(),
         waitsOn(announced),
-        halted,
+        haltCause.map(cause -> String.valueOf(cause.getMessage())).orElse(""),
         pendingAfter.isPresent() ? Math.min(delivery.executed(), core.held()) : delivery.executed(),
         delivery.executedCount());
   }

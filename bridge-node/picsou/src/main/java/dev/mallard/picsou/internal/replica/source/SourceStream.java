@@ -44,6 +44,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -91,7 +92,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
   private volatile long durable;
   private long crossings;
   private long resends;
-  private volatile String halted = "";
+  private volatile Optional<Throwable> haltCause = Optional.empty();
 
   /** The reason why the stream sends nothing while a reorg is suspected; empty otherwise. */
   private volatile String suspended = "";
@@ -174,7 +175,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
    * follower.
    */
   public boolean isReadWanted() {
-    return halted.isEmpty()
+    return haltCause.isEmpty()
         && window.isOpen()
         && intake.hasCapacity(quacked)
         && ports.journal().hasCapacity(BundleIntake.COMMIT_BYTES_MAX);
@@ -431,6 +432,12 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
     StakeTable remote = topology.remoteTable();
     if (withdrawnTo.isEmpty() && topology.remotes().isBelieved(remote.epoch())) {
       withdrawnTo = rollbackDetector.poll(remote, quacked, nowMillis);
+      withdrawnTo.ifPresent(last ->
+          LOG.warn(
+              "stream {}: the destination has gone back from bundle {} to {}",
+              stream,
+              quacked,
+              last));
     }
     if (nowMillis >= statusDueAt || isIdle()) {
       status = snapshot();
@@ -508,12 +515,17 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
 
   @Override
   public void onHalt(Throwable cause) {
-    halted = String.valueOf(cause.getMessage());
+    haltCause = Optional.of(cause);
     status = snapshot();
   }
 
+  /** Returns why the stream has halted, if it has. */
+  public Optional<Throwable> haltCause() {
+    return haltCause;
+  }
+
   private SourceStatus snapshot() {
-    String error = halted;
+    String error = haltCause.map(cause -> String.valueOf(cause.getMessage())).orElse("");
     String reorg = suspended;
     return new SourceStatus(
         stream,
