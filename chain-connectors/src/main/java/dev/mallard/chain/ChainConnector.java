@@ -240,6 +240,14 @@ public interface ChainConnector extends AutoCloseable {
   }
 
   /**
+   * Returns the connector's one means of routine work, such as releasing payouts; empty if its
+   * chain has none. Never blocks.
+   */
+  default Optional<RoutineWork> routine() {
+    return Optional.empty();
+  }
+
+  /**
    * Returns a misbehaviour report that submits a local validator's signed statements as evidence
    * for slashing.
    *

@@ -19,6 +19,7 @@ import dev.mallard.chain.Mistake;
 import dev.mallard.chain.NamedOutboxes;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
+import dev.mallard.chain.RoutineWork;
 import dev.mallard.chain.SendingProblem;
 import dev.mallard.chain.SignedStatement;
 import dev.mallard.chain.StoredEntries;
@@ -42,6 +43,7 @@ import dev.mallard.chain.algorand.internal.read.SentHistory;
 import dev.mallard.chain.algorand.internal.registry.RegistryDuties;
 import dev.mallard.chain.algorand.internal.registry.RegistryReader;
 import dev.mallard.chain.algorand.internal.registry.RegistryReport;
+import dev.mallard.chain.algorand.internal.send.AlgorandRoutine;
 import dev.mallard.chain.algorand.internal.send.AlgorandSubmitter;
 import dev.mallard.chain.algorand.internal.send.GroupSender;
 import dev.mallard.chain.algorand.internal.send.Settler;
@@ -89,6 +91,7 @@ public final class AlgorandConnector implements ChainConnector {
   private final RegistryReader registry;
   private final GroupSender sender;
   private final RegistryDuties duties;
+  private final RoutineWork routine;
   private final Settlers settlers;
   private final HeadWatcher watcher;
   private final AtomicBoolean isStarted = new AtomicBoolean();
@@ -139,6 +142,7 @@ public final class AlgorandConnector implements ChainConnector {
     this.registry = new RegistryReader(state);
     this.sender = new GroupSender(pool, state.apps(), key, signer);
     this.duties = new RegistryDuties(state, blocks, registry, sender);
+    this.routine = new AlgorandRoutine(state, sender);
     this.settlers = new Settlers(blocks, poll);
     this.watcher = new HeadWatcher(pool, blocks, poll, this::onHead);
   }
@@ -326,6 +330,11 @@ public final class AlgorandConnector implements ChainConnector {
   @Override
   public Optional<ValidatorList> validators() {
     return Optional.of(registry);
+  }
+
+  @Override
+  public Optional<RoutineWork> routine() {
+    return Optional.of(routine);
   }
 
   @Override

@@ -26,6 +26,7 @@ import dev.mallard.chain.Mistake;
 import dev.mallard.chain.NamedOutboxes;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
+import dev.mallard.chain.RoutineWork;
 import dev.mallard.chain.SendingProblem;
 import dev.mallard.chain.SignedStatement;
 import dev.mallard.chain.UnfinalEntries;
@@ -53,6 +54,7 @@ import dev.mallard.chain.evm.internal.registry.AccumulatorHistory;
 import dev.mallard.chain.evm.internal.registry.RegistryCalls;
 import dev.mallard.chain.evm.internal.registry.RegistryDuties;
 import dev.mallard.chain.evm.internal.registry.RegistryReport;
+import dev.mallard.chain.evm.internal.routine.EvmRoutine;
 import dev.mallard.chain.evm.internal.rpc.EndpointState;
 import dev.mallard.chain.evm.internal.rpc.HttpEnvironment;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
@@ -60,6 +62,7 @@ import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.tx.EvmSubmitter;
 import dev.mallard.chain.evm.internal.tx.NonceQueue;
+import dev.mallard.chain.evm.internal.tx.RoutineSender;
 import dev.mallard.chain.evm.internal.tx.SenderAccount;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.BridgeAddress;
@@ -97,6 +100,7 @@ public final class EvmConnector implements ChainConnector {
   private final List<UnfinalReader> unfinalReaders;
   private final BridgeAddress payer;
   private final NonceQueue nonceQueue;
+  private final RoutineWork routine;
   private final List<Runnable> headListeners = new CopyOnWriteArrayList<>();
 
   /**
@@ -193,6 +197,12 @@ public final class EvmConnector implements ChainConnector {
     this.nonceQueue =
         new NonceQueue(
             pool, new SenderAccount(chain.value(), signer), options.fees(), profile, clock);
+    this.routine =
+        new EvmRoutine(
+            pool,
+            options.outbox(),
+            options.tokenBridge(),
+            new RoutineSender(pool, payer, nonceQueue));
     options.webSocketUrl().ifPresent(url -> environment.watchHeads(url, this::onNewHead));
   }
 
@@ -395,6 +405,11 @@ public final class EvmConnector implements ChainConnector {
   public InboxRecovery recovery(StreamId incoming, BlockRef at) throws ChainUnavailableException {
     requireDestination(incoming);
     return connections.recovery(incoming, at);
+  }
+
+  @Override
+  public Optional<RoutineWork> routine() {
+    return Optional.of(routine);
   }
 
   @Override

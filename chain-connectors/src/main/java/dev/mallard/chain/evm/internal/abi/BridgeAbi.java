@@ -5,6 +5,7 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.QbftHeaderStake;
 import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.contracts.TokenBridge;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -64,6 +65,9 @@ public final class BridgeAbi {
   public static final Inbox INBOX = Inbox.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
   public static final StakeRegistry REGISTRY =
       StakeRegistry.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
+
+  public static final TokenBridge BRIDGE =
+      TokenBridge.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
 
   /** Encodes calls of the QBFT header adapter, and {@code stakeOf} of any stake module. */
   public static final QbftHeaderStake HEADER_STAKE =

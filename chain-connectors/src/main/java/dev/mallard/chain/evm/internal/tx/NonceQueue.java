@@ -7,7 +7,6 @@ import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.FeeOptions;
 import dev.mallard.chain.evm.internal.probe.GasPrice;
-import dev.mallard.chain.evm.internal.rpc.NativeAmounts;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
@@ -73,6 +72,8 @@ public final class NonceQueue {
   private final SendingHealth health;
   private final TransactionLookup lookup;
   private final StreamBudgets budgets = new StreamBudgets();
+  private final BalanceCheck balance;
+  private final RoutineSlot routine;
 
   /**
    * The tracked transactions, sorted by nonce. Some may be mined already without having been
@@ -135,6 +136,8 @@ public final class NonceQueue {
     this.lastProgressAt = clock.instant();
     this.sentAt = lastProgressAt;
     this.lookup = new TransactionLookup(pool);
+    this.balance = new BalanceCheck(account.address(), budgets);
+    this.routine = new RoutineSlot(options, clock);
   }
 
   /**
@@ -311,11 +314,12 @@ public final class NonceQueue {
     long nonce = nonceFor(call, state);
     GasPrice price = sender.affordable(state.price(), call.gas(), state.balance());
     Offer offer = Offer.next(call, offers.get(nonce), sender, price);
-    Optional<Submission> refusal = refusal(offer, before, state);
+    BigInteger largest = largestDelivery(state.price());
+    Optional<Submission> refusal = balance.refusal(offer, before, state, largest);
     if (refusal.isPresent() && !isPooled(nonce, state)) {
       // The fees may be those of an earlier offer at a higher price, which no pool seems to hold.
       offer = Offer.next(call, null, sender, price);
-      refusal = refusal(offer, before, state);
+      refusal = balance.refusal(offer, before, state, largest);
     }
     if (refusal.isPresent()) {
       return Attempt.ended(refusal.get());
@@ -330,9 +334,37 @@ public final class NonceQueue {
         }
         yield Attempt.ended(add(new PendingDelivery(offer.call(), sent.signed())));
       }
-      case CANNOT_PAY -> Attempt.ended(cannotPay(sent.response().toString(), before));
+      case CANNOT_PAY -> Attempt.ended(balance.cannotPay(sent.response().toString(), before));
       default -> new Attempt(Optional.empty(), sent.refusal(), sent.verdict().isTooLarge());
     };
+  }
+
+  /** Broadcasts a routine call behind the deliveries, or throws {@link RoutineSender.Withheld}. */
+  synchronized TransactionSender.Broadcast sendRoutine(
+      DeliveryCall call, Consumer<SenderAccount.Signed> beforeOffer)
+      throws ChainUnavailableException {
+    AccountState state = refreshAccount();
+    List<PendingDelivery> before = unmined();
+    long nonce = nonceFor(call, state);
+    if (nonce != minedCount + before.size() || before.size() >= (isStalled ? 1 : UNMINED_MAX / 2)) {
+      throw new RoutineSender.Withheld("an earlier transaction of the account is pending");
+    }
+    GasPrice price = state.price();
+    BigInteger spare = BalanceCheck.left(before, state).subtract(largestDelivery(price));
+    Consumer<SenderAccount.Signed> check =
+        signed -> RoutineSlot.requireHarmless(call, signed.fees(), spare, sender, price);
+    Fees fees = Offer.next(call, offers.get(nonce), sender, price).fees();
+    TransactionSender.Broadcast sent =
+        broadcast(call, nonce, fees, price, check.andThen(beforeOffer));
+    if (sent.isPooled()) {
+      routine.onAccepted(nonce, state);
+    }
+    return sent;
+  }
+
+  synchronized RoutineSlot.State routineState(long nonce) throws ChainUnavailableException {
+    AccountState state = refreshAccount();
+    return routine.stateOf(nonce, offers.get(nonce), state);
   }
 
   /**
@@ -385,6 +417,7 @@ public final class NonceQueue {
           deliveries.stream().noneMatch(delivery -> delivery.nonce() == offer.getKey());
       boolean isPooled = isPooled(offer.getKey(), state);
       if (isFree
+          && !routine.holds(offer.getKey(), offer.getValue(), state)
           && (!isPooled || sender.raise(offer.getValue().fees(), state.price()).isPresent())) {
         return offer.getKey();
       }
@@ -405,52 +438,6 @@ public final class NonceQueue {
     deliveries.add(delivery);
     deliveries.sort(Comparator.comparingLong(PendingDelivery::nonce));
     return delivery.current();
-  }
-
-  /**
-   * Returns empty if the account can pay for a transaction. Otherwise returns the reason: the
-   * balance is too low, or the transaction's stream has used up its share of the balance.
-   */
-  private Optional<Submission> refusal(
-      Offer offer, List<PendingDelivery> before, AccountState state) {
-    BigInteger all = offer.cost().add(cost(before));
-    BigInteger left = state.balance().subtract(all);
-    if (left.signum() < 0) {
-      return Optional.of(cannotPay(NativeAmounts.shortfall(state.balance(), all), before));
-    }
-    Optional<StreamId> stream = offer.call().stream();
-    if (stream.isEmpty()) {
-      return Optional.empty();
-    }
-    List<PendingDelivery> own =
-        before.stream().filter(delivery -> belongsTo(delivery, stream.get())).toList();
-    BigInteger largestDeliveryCost = largestDelivery(state.price());
-    return budgets.allows(
-            stream.get(), offer.cost().add(cost(own)), left, state.balance(), largestDeliveryCost)
-        ? Optional.empty()
-        : Optional.of(
-            cannotPay(
-                "its remaining balance is reserved for chains other than "
-                    + stream.get().source()
-                    + ", which the Inbox's guardian can pause if its messages are unwanted",
-                own));
-  }
-
-  /**
-   * Returns the result for an insufficient balance. It is {@code NotYet} while transactions are
-   * pending, because each is counted at its maximum cost and usually costs less, so the balance may
-   * suffice once they are mined.
-   */
-  private Submission cannotPay(String cause, List<PendingDelivery> inFlight) {
-    String reason =
-        "fund account " + account.address() + ", which cannot pay for a delivery: " + cause;
-    return inFlight.isEmpty() ? new Submission.CannotPay(reason) : new Submission.NotYet(reason);
-  }
-
-  private static BigInteger cost(List<PendingDelivery> deliveries) {
-    return deliveries.stream()
-        .map(delivery -> delivery.call().cost(delivery.fees()))
-        .reduce(BigInteger.ZERO, BigInteger::add);
   }
 
   private BigInteger largestDelivery(GasPrice price) {
@@ -575,6 +562,9 @@ public final class NonceQueue {
     }
     Optional<Fees> raised =
         isFeeTooLow ? sender.raise(before, price) : sender.raiseAfterTimeout(before, price);
+    if (raised.isEmpty() && last != null && nonce != delivery.nonce()) {
+      raised = sender.raise(last.fees(), price); // Only that nonce's transaction must be outbid.
+    }
     TransactionSender.Broadcast sent =
         broadcast(delivery.call(), nonce, raised.orElse(before), price, delivery::onOffered);
     if (nonce == minedCount && pending.compareTo(STALLED_AFTER) >= 0) {

@@ -1,0 +1,167 @@
+package dev.mallard.chain.evm.internal.tx;
+
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.RoutineWork;
+import dev.mallard.chain.RoutineWork.Attempt;
+import dev.mallard.chain.RoutineWork.Budget;
+import dev.mallard.chain.RoutineWork.Progress;
+import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
+import dev.mallard.chain.evm.internal.rpc.RpcPool;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.stake.BridgeAddress;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the transactions of routine work with the submitter's nonces, within a budget. Thread-safe.
+ */
+public final class RoutineSender {
+  /** How often a transaction whose nonce is used is looked up before it counts as replaced. */
+  private static final int LOOKUPS_MAX = 3;
+
+  private final RpcPool pool;
+  private final BridgeAddress payer;
+  private final NonceQueue queue;
+  private @Nullable Reservation last;
+
+  /** What a budget has reserved for a nonce. Only one transaction can use it. */
+  private record Reservation(Budget budget, long nonce, BigInteger cost) {}
+
+  /** Ends an attempt before a transaction is offered. */
+  static final class Withheld extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final transient Attempt result;
+
+    Withheld(Attempt result) {
+      super(null, null, false, false);
+      this.result = result;
+    }
+
+    Withheld(String reason) {
+      this(new RoutineWork.Postponed(reason));
+    }
+  }
+
+  public RoutineSender(RpcPool pool, BridgeAddress payer, NonceQueue queue) {
+    this.pool = pool;
+    this.payer = payer;
+    this.queue = queue;
+  }
+
+  /** Implements {@link RoutineWork#call}. */
+  public synchronized Attempt send(BridgeAddress to, String data, long gasMax, Budget budget)
+      throws ChainUnavailableException {
+    RpcResponse estimate = estimate(to, data, gasMax);
+    if (estimate instanceof RpcResponse.Failure failure) {
+      return new RoutineWork.Refused("its simulation fails: " + failure);
+    }
+    long needed = gasIn(estimate);
+    if (needed > gasMax) {
+      return new RoutineWork.Refused("it needs more than " + gasMax + " gas");
+    }
+    long gas = Math.min(gasMax, GasLimitPolicy.withMargin(needed));
+    DeliveryCall call = new DeliveryCall(to, Optional.empty(), 0, data, gas);
+    BigInteger before = last == null ? BigInteger.ZERO : last.cost();
+    @Nullable Reservation earlier = last;
+    try {
+      TransactionSender.Broadcast sent =
+          queue.sendRoutine(
+              call, signed -> reserve(budget, signed.nonce(), call.cost(signed.fees())));
+      if (sent.isPooled()) {
+        return new Tracker(sent.signed(), budget);
+      }
+      Reservation made = Objects.requireNonNull(last);
+      if (sent.verdict().isRejection()) {
+        boolean isRaise = earlier != null && covers(earlier, budget, made.nonce());
+        budget.refund(isRaise ? made.cost().subtract(before) : made.cost());
+        last = earlier;
+      }
+      return new RoutineWork.Postponed(sent.refusal());
+    } catch (Withheld withheld) {
+      return withheld.result;
+    }
+  }
+
+  /** The estimate fails only if the call does, and not if the endpoint is at fault. */
+  private RpcResponse estimate(BridgeAddress to, String data, long gasMax)
+      throws ChainUnavailableException {
+    Map<String, String> transaction =
+        Map.of(
+            "from", payer.toHex(), "to", to.toHex(), "data", data, "gas", RpcCall.quantity(gasMax));
+    RpcCall call = new RpcCall("eth_estimateGas", List.of(transaction, "latest"));
+    return pool.read(
+        "the result of a simulation",
+        endpoint -> {
+          RpcResponse response = endpoint.send(call);
+          if (response instanceof RpcResponse.Failure failure
+              && !failure.isRevert()
+              && failure.fault() instanceof EndpointFaultException.BlockUnknown missingState) {
+            throw missingState;
+          }
+          return response;
+        });
+  }
+
+  private static long gasIn(RpcResponse estimate) throws ChainUnavailableException {
+    try {
+      return estimate.object("the gas estimate").asNumber();
+    } catch (EndpointFaultException malformed) {
+      throw new ChainUnavailableException(String.valueOf(malformed.getMessage()), malformed);
+    }
+  }
+
+  private static boolean covers(Reservation reservation, Budget budget, long nonce) {
+    return reservation.nonce() == nonce && reservation.budget().equals(budget);
+  }
+
+  private void reserve(Budget budget, long nonce, BigInteger cost) {
+    BigInteger held = last != null && covers(last, budget, nonce) ? last.cost() : BigInteger.ZERO;
+    if (!budget.tryReserve(cost.subtract(held).max(BigInteger.ZERO))) {
+      throw new Withheld(new RoutineWork.OverBudget());
+    }
+    last = new Reservation(budget, nonce, cost.max(held));
+  }
+
+  private final class Tracker implements RoutineWork.Sent {
+    private final SenderAccount.Signed signed;
+    private final Budget budget;
+    private int lookups;
+
+    Tracker(SenderAccount.Signed signed, Budget budget) {
+      this.signed = signed;
+      this.budget = budget;
+    }
+
+    @Override
+    public Progress check() throws ChainUnavailableException {
+      RoutineSlot.State state = queue.routineState(signed.nonce());
+      if (state != RoutineSlot.State.NONCE_USED) {
+        return state == RoutineSlot.State.EXPECTED ? Progress.PENDING : Progress.LOST;
+      }
+      Optional<SubmissionStatus.Mined> mined =
+          new TransactionLookup(pool).find(List.of(signed.hash())).mined();
+      if (mined.isEmpty()) {
+        // The reservation stays, because the endpoint may only lack the receipt.
+        return ++lookups < LOOKUPS_MAX ? Progress.PENDING : Progress.LOST;
+      }
+      settle(signed.fees().feePerGas().multiply(BigInteger.valueOf(mined.get().gasUsed())));
+      return mined.get().success() ? Progress.SUCCEEDED : Progress.REVERTED;
+    }
+
+    private void settle(BigInteger costMax) {
+      synchronized (RoutineSender.this) {
+        if (last != null && covers(last, budget, signed.nonce())) {
+          budget.refund(last.cost().subtract(costMax).max(BigInteger.ZERO));
+          last = null;
+        }
+      }
+    }
+  }
+}
