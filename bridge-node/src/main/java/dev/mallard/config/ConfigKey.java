@@ -35,6 +35,10 @@ final class ConfigKey {
   static final String REMOTE_REGISTRY = key("remote.registry");
   static final String REMOTE_RPC_URLS = key("remote.rpc-urls", Echo.WITHOUT_CREDENTIALS);
 
+  static final String REMOTE_PRICE_RPC_URLS =
+      key("remote.price-rpc-urls", Echo.WITHOUT_CREDENTIALS);
+  static final String REMOTE_COIN_VALUE = key("remote.coin-value");
+  static final String REMOTE_PRICE_FEED = key("remote.price-feed");
   static final String NET_ENDPOINT = key("net.endpoint");
   static final String NET_LISTEN_HOST = key("net.listen-host");
   static final String NET_PORT = key("net.port");
@@ -70,6 +74,10 @@ final class ConfigKey {
   static final String DELIVERY_WAIT_SECONDS_MAX = key("delivery.wait-seconds-max");
   static final String DELIVERY_TRUST_HOURS_MIN = key("delivery.trust-hours-min");
   static final String DELIVERY_STALL_SECONDS_MAX = key("delivery.stall-seconds-max");
+  static final String ROUTINE_RELEASE_BUDGET = key("routine.release-budget");
+  static final String ROUTINE_PRICE_BUDGET = key("routine.price-budget");
+  static final String ROUTINE_PRICE_FEED = key("routine.price-feed");
+  static final String ROUTINE_FEED_AGE_SECONDS_MAX = key("routine.feed-age-seconds-max");
   static final String INDEX_HISTORY = key("index.history");
   static final String INDEX_READS_PER_SECOND = key("index.reads-per-second");
 

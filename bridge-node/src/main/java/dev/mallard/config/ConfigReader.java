@@ -78,6 +78,7 @@ final class ConfigReader {
                 1,
                 READS_PER_SECOND_MAX,
                 NodeConfig.Index.DEFAULT.readsPerSecond()));
+    RoutineSettings routine = RoutineSettings.read(fields, remotes);
     checkRelations();
     if (!errors.isEmpty()) {
       return Optional.empty();
@@ -93,7 +94,8 @@ final class ConfigReader {
             c3b.orElseThrow(),
             delivery,
             http,
-            index));
+            index,
+            routine));
   }
 
   private Optional<NodeConfig.Identity> identity() {

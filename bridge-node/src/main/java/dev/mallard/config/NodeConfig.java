@@ -34,7 +34,8 @@ public record NodeConfig(
     C3bParameters c3b,
     Delivery delivery,
     HttpSettings http,
-    Index index) {
+    Index index,
+    RoutineSettings routine) {
   /** The maximum number of remote chains that one node can serve. */
   public static final int REMOTES_MAX = Introduction.DOMAINS_MAX - 1;
 
@@ -42,7 +43,10 @@ public record NodeConfig(
     remotes = List.copyOf(remotes);
   }
 
-  /** Creates a configuration without the {@code [http]} and {@code [index]} tables. */
+  /**
+   * Creates a configuration without the {@code [http]}, {@code [index]} and {@code [routine]}
+   * tables.
+   */
   public NodeConfig(
       Identity identity,
       Chain chain,
@@ -62,7 +66,8 @@ public record NodeConfig(
         c3b,
         delivery,
         HttpSettings.NONE,
-        Index.DEFAULT);
+        Index.DEFAULT,
+        RoutineSettings.OFF);
   }
 
   /**

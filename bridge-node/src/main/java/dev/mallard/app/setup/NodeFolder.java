@@ -133,6 +133,10 @@ public final class NodeFolder {
             listen-host = "%6$s"
             port = %7$d
 
+            # The node releases due payouts, for at most this many native tokens in 24 hours.
+            [routine]
+            release-budget = %9$s
+
             [api]
             port = %8$d
             """,
@@ -143,7 +147,8 @@ public final class NodeFolder {
             endpoint,
             listenHost,
             endpoint.port(),
-            apiPort)
+            apiPort,
+            Families.of(local).releaseBudget().toPlainString())
         + (remotes.isEmpty() ? "" : chainFilesOf(local, remotes))
         + remotes.stream().map(NodeFolder::remoteOf).collect(Collectors.joining());
   }

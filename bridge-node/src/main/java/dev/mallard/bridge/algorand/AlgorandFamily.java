@@ -38,6 +38,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
@@ -187,5 +188,10 @@ public final class AlgorandFamily implements Family {
       }
     }
     throw failure;
+  }
+
+  @Override
+  public BigDecimal releaseBudget() {
+    return BigDecimal.TWO;
   }
 }

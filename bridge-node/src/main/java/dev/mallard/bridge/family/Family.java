@@ -13,6 +13,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -98,4 +99,9 @@ public interface Family {
 
   /** Reads a remote chain's validators and their endpoints, given only its StakeRegistry. */
   Registry remoteRegistry(RsmId chain, NodeConfig.RemoteRegistry registry) throws IOException;
+
+  /** Returns the {@code routine.release-budget} of a new configuration, in native tokens. */
+  default BigDecimal releaseBudget() {
+    return new BigDecimal("0.1");
+  }
 }
