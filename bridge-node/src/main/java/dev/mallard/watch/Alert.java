@@ -7,7 +7,8 @@ import dev.mallard.stake.RsmId;
  * A condition that needs a person. Its texts may quote a chain or an RPC, and have no control
  * characters.
  *
- * @param chain the id of the chain on which it holds; empty if it concerns the whole connection
+ * @param chain the id of the chain on which it holds; empty if it concerns a whole connection, or
+ *     the watcher
  * @param subject distinguishes the alerts of one kind on one chain
  */
 record Alert(AlertKind kind, String chain, String subject, String detail, String remedy) {

@@ -20,6 +20,7 @@ enum AlertKind {
   STORAGE(true),
   WEBHOOK(true),
   UNAUDITED(true),
+  UNWATCHED(false),
   AUDIT_FAILED(false),
   ENDPOINT(false),
   NOTICE(false),

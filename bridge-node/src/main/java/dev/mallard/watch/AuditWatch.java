@@ -70,22 +70,20 @@ final class AuditWatch {
     List<AuditReport> reports = results.stream().map(AuditPairs.Result::report).toList();
     // Without a quorum, the earlier findings stand.
     if (results.size() >= context.quorum()) {
-      context.alerts().update("audit", agreed(results.stream().map(AuditWatch::alerts).toList()));
+      context.report("audit", agreed(results.stream().map(AuditWatch::alerts).toList()));
       changes.compare(reports);
       lastFinished = context.now();
     }
-    context.alerts().update("audit-failures", unaudited().stream().toList());
+    context.report("audit-failures", unaudited().stream().toList());
     long passed = reports.stream().filter(AuditReport::isOk).count();
     List<List<String>> failed =
         reports.stream().map(AuditReport::mismatches).filter(found -> !found.isEmpty()).toList();
     if (Math.max(passed, failed.size()) >= context.quorum()) {
-      context
-          .alerts()
-          .update(
-              "mismatch",
-              failed.size() < context.quorum() ? List.of() : List.of(mismatch(failed.getFirst())));
+      context.report(
+          "mismatch",
+          failed.size() < context.quorum() ? List.of() : List.of(mismatch(failed.getFirst())));
       lastComplete = context.now();
-      context.alerts().update("audit-progress", List.of());
+      context.report("audit-progress", List.of());
     } else if (context.hasPassed(context.settings().grace(), lastComplete)) {
       String reason =
           audits
@@ -96,15 +94,13 @@ final class AuditWatch {
                   reports.size() < context.quorum()
                       ? "it is still reading logs"
                       : "the endpoints disagree");
-      context
-          .alerts()
-          .update(
-              "audit-progress",
-              List.of(
-                  Alert.general(
-                      AlertKind.AUDIT_FAILED,
-                      "the audit has no verdict: " + reason,
-                      "run `mallard audit` with each RPC")));
+      context.report(
+          "audit-progress",
+          List.of(
+              Alert.general(
+                  AlertKind.AUDIT_FAILED,
+                  "the audit has no verdict: " + reason,
+                  "run `mallard audit` with each RPC")));
     }
   }
 

@@ -12,8 +12,10 @@ import dev.mallard.bridge.flow.audit.SnapshotSeries;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** What audits have read through one endpoint. One audit uses it at a time. */
@@ -47,12 +49,12 @@ final class AuditedEndpoint {
     this.context = context;
     this.chains = chains;
     this.file = file;
-    this.name = name;
+    this.name = context.scope().qualify(name);
     this.isChainAdvancing = isChainAdvancing;
     this.saved =
         context
             .store()
-            .read(name, Saved.class)
+            .read(this.name, Saved.class)
             .orElse(new Saved(BundleEnd.START, Optional.empty()));
   }
 
@@ -74,7 +76,13 @@ final class AuditedEndpoint {
     Instant start = context.now();
     AuditReport report =
         Audit.run(
-            series(other), other.series(this), Optional.empty(), context.settings().acknowledged());
+            series(other),
+            other.series(this),
+            Optional.empty(),
+            context
+                .settings()
+                .acknowledged()
+                .getOrDefault(Set.of(file.id(), other.file.id()), List.of()));
     requireRecent(report.chains().getFirst(), start);
     other.requireRecent(report.chains().getLast(), start);
     return report;

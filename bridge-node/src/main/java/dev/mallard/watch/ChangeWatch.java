@@ -45,7 +45,11 @@ final class ChangeWatch {
     this.context = context;
     this.known =
         new TreeMap<>(
-            context.store().read(FILE, Saved.class).map(Saved::settings).orElse(Map.of()));
+            context
+                .store()
+                .read(context.scope().qualify(FILE), Saved.class)
+                .map(Saved::settings)
+                .orElse(Map.of()));
   }
 
   void compare(List<AuditReport> reports) {
@@ -60,15 +64,13 @@ final class ChangeWatch {
     }
     blocks.forEach((setting, seenIn) ->
         context.reached(seenIn.stream()).ifPresent(block -> adopt(setting, block, isFirst)));
-    context
-        .alerts()
-        .update(
-            FILE,
-            known.values().stream()
-                .filter(one -> !context.hasPassed(ALERT_TIME, one.seenAt()))
-                .flatMap(one -> one.change().stream())
-                .toList());
-    context.store().write(FILE, new Saved(Map.copyOf(known)));
+    context.report(
+        FILE,
+        known.values().stream()
+            .filter(one -> !context.hasPassed(ALERT_TIME, one.seenAt()))
+            .flatMap(one -> one.change().stream())
+            .toList());
+    context.store().write(context.scope().qualify(FILE), new Saved(Map.copyOf(known)));
   }
 
   /** Ignores a value from an older block than the known one, which a lagging endpoint reports. */

@@ -52,10 +52,7 @@ final class DeadlineWatch {
     this.texts = texts;
     this.readings = new Poller<>(context, stream.destination(), TIMEOUT);
     this.stepAlerts =
-        context.alerts().active().stream()
-            .filter(alert -> stream.hasRecovery() && alert.kind() == AlertKind.DEADLINE)
-            .filter(alert -> alert.subject().startsWith(subjectPrefix()))
-            .toList();
+        stream.hasRecovery() ? context.findAlerts(AlertKind.DEADLINE, subjectPrefix()) : List.of();
     this.isRecovering = !stepAlerts.isEmpty();
   }
 

@@ -84,7 +84,7 @@ final class InboxQuorum {
     for (ChainView view : watched.destination()) {
       String id = "RPC " + (members.size() + 1) + " (" + view.name() + ")";
       boolean wasFailing =
-          context.alerts().find(AlertKind.ENDPOINT, stream.destination(), id).isPresent();
+          context.findAlert(AlertKind.ENDPOINT, stream.destination(), id).isPresent();
       members.add(
           new Member(
               view,

@@ -130,7 +130,7 @@ final class PauseAttempts {
           return true;
         });
     if (hasGuardian && checks.results().isEmpty()) {
-      return context.alerts().find(AlertKind.GUARDIAN, chain, "");
+      return context.findAlert(AlertKind.GUARDIAN, chain, "");
     }
     return checks
         .error()
@@ -140,6 +140,6 @@ final class PauseAttempts {
                 chain,
                 "the watcher could not pause " + chainLabel(chain) + " if it had to: " + error,
                 "correct that. A cooldown ends only with time: see \"In a cooldown\" in docs/operate/WATCHER.md."
-                    + " If the key is the guardian of only one chain, name that chain with --at"));
+                    + " If the key is the guardian of only some chains, name those with --at"));
   }
 }

@@ -172,7 +172,7 @@ final class StreamWatch {
                 unchecked,
                 lastBeforeRecovery,
                 wasPaused));
-    context.alerts().update(name, alerts(needsPause));
+    context.report(name, alerts(needsPause));
   }
 
   private void update(Optional<Proof> proof) {
@@ -269,8 +269,7 @@ final class StreamWatch {
 
   /** Returns an alert until a pause for unchecked entries ends. */
   private Optional<Alert> pauseWithoutProof() {
-    Optional<Alert> earlier =
-        context.alerts().find(AlertKind.PAUSED, stream.id().destination(), "");
+    Optional<Alert> earlier = context.findAlert(AlertKind.PAUSED, stream.id().destination(), "");
     if (!inbox.hasQuorum()) {
       return earlier;
     }
@@ -293,8 +292,7 @@ final class StreamWatch {
     boolean isForged =
         !proofs.isEmpty()
             || context
-                .alerts()
-                .find(AlertKind.BUNDLE_NUMBER, stream.id().destination(), "")
+                .findAlert(AlertKind.BUNDLE_NUMBER, stream.id().destination(), "")
                 .isPresent();
     if (inbox.hasQuorum()) {
       Witnesses witnesses =
@@ -333,10 +331,7 @@ final class StreamWatch {
     } else if (isExposed(inbox.witnessesOf(proofs.all()))) {
       alerts.add(texts.notPausedForOlderProof());
     } else if (!inbox.hasQuorum()) {
-      context
-          .alerts()
-          .find(AlertKind.NOT_PAUSED, stream.id().destination(), "")
-          .ifPresent(alerts::add);
+      context.findAlert(AlertKind.NOT_PAUSED, stream.id().destination(), "").ifPresent(alerts::add);
     }
     unchecked.ifPresent(alerts::add);
     pauseWithoutProof().ifPresent(alerts::add);

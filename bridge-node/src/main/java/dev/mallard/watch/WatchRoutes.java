@@ -13,8 +13,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The watcher's REST operations: status, health and metrics. None of them blocks. */
-record WatchRoutes(
-    List<StreamWatch> streams, Alerts alerts, Supplier<Optional<Instant>> auditedAt) {
+record WatchRoutes(Supplier<NetworkWatch.State> network, Alerts alerts) {
   static final String OPENAPI = "/dev/mallard/watch/openapi.yaml";
 
   record Status(
@@ -37,13 +36,16 @@ record WatchRoutes(
   }
 
   Status status() {
+    NetworkWatch.State state = network.get();
+    List<StreamWatch> streams = state.streams();
     List<StreamWatch.Status> seen =
         streams.stream().flatMap(stream -> stream.status().stream()).toList();
     List<Alert> active = alerts.active();
     boolean isReady =
-        seen.size() == streams.size()
+        state.isComplete()
+            && seen.size() == streams.size()
             && active.stream().noneMatch(alert -> alert.kind().isCritical());
-    return new Status(Release.version(), isReady, auditedAt.get(), seen, active);
+    return new Status(Release.version(), isReady, state.auditedAt(), seen, active);
   }
 
   private void sendStatus(Exchange exchange) {
@@ -63,7 +65,7 @@ record WatchRoutes(
     Samples samples = new Samples();
     samples.gauge(
         "mallard_watch_ready",
-        "1 when both streams were read, and no critical alert is active.",
+        "1 when all streams were read, and no critical alert is active.",
         status.ready() ? 1 : 0);
     samples.gauge(
         "mallard_watch_webhook_queued",
@@ -71,7 +73,7 @@ record WatchRoutes(
         alerts.queued());
     samples.gauge(
         "mallard_watch_audit_time_seconds",
-        "Start of the last finished audit, in Unix seconds.",
+        "Start of the last finished audit, in Unix seconds; of several connections, the oldest.",
         status.auditedAt().orElse(Instant.EPOCH).getEpochSecond());
     for (AlertKind kind : AlertKind.values()) {
       samples.gauge(

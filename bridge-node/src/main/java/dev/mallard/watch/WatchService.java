@@ -9,9 +9,9 @@ import dev.mallard.node.api.http.InternalErrorLog;
 import dev.mallard.node.api.http.WebUi;
 import dev.mallard.watch.webhook.Receiver;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -21,31 +21,34 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
-/** A running watcher of one connection. It is safe to kill at any instant. */
+/** A running watcher of two or more chains. It is safe to kill at any instant. */
 public final class WatchService implements AutoCloseable {
   private static final Duration HOUSEKEEPING_INTERVAL = Duration.ofSeconds(1);
 
-  /** Twice what the loops and pollers need with eight endpoints on each chain. */
-  private static final int THREADS_MAX = 512;
+  /** Twice what the loops and pollers of one connection need with eight endpoints on each chain. */
+  private static final int CONNECTION_THREADS_MAX = 512;
 
-  private final ExecutorService threads =
-      new ThreadPoolExecutor(
-          0,
-          THREADS_MAX,
-          1,
-          TimeUnit.MINUTES,
-          new SynchronousQueue<>(),
-          Thread.ofPlatform().name("watch-", 1).daemon().factory());
+  private final ExecutorService threads;
 
   private final Chains chains = new Chains(Access.COMMAND);
   private final HttpListener listener = new HttpListener();
   private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
   private final WatchStore store;
-  private volatile Optional<Instant> auditedAt = Optional.empty();
 
-  private WatchService(WatchStore store) {
+  private WatchService(WatchStore store, int chainCount) {
     this.store = store;
+    long pairs = chainCount * (chainCount - 1L) / 2;
+    this.threads =
+        new ThreadPoolExecutor(
+            0,
+            Math.clamp(pairs * CONNECTION_THREADS_MAX, 1, Integer.MAX_VALUE),
+            1,
+            TimeUnit.MINUTES,
+            new SynchronousQueue<>(),
+            Thread.ofPlatform().name("watch-", 1).daemon().factory());
   }
 
   /** Where a watcher keeps its state and reports. */
@@ -53,12 +56,12 @@ public final class WatchService implements AutoCloseable {
 
   /** Starts watching. An unreachable chain is an alert, not a failure. */
   public static WatchService start(
-      WatchSettings settings, WatchedEndpoints first, WatchedEndpoints second, Outputs outputs)
-      throws IOException {
+      WatchSettings settings, List<WatchedEndpoints> watched, Outputs outputs) throws IOException {
+    Set<String> inboxes = watched.stream().map(WatchedEndpoints::inbox).collect(Collectors.toSet());
     WatchService service =
-        new WatchService(WatchStore.open(outputs.folder(), Set.of(first.inbox(), second.inbox())));
+        new WatchService(WatchStore.open(outputs.folder(), inboxes), watched.size());
     try {
-      service.run(settings, first, second, outputs);
+      service.run(settings, watched, outputs);
       return service;
     } catch (IOException failed) {
       service.close();
@@ -71,28 +74,30 @@ public final class WatchService implements AutoCloseable {
     Webhook.sendTest(receiver, InstantSource.system().instant());
   }
 
-  private void run(
-      WatchSettings settings, WatchedEndpoints first, WatchedEndpoints second, Outputs outputs)
+  private void run(WatchSettings settings, List<WatchedEndpoints> watched, Outputs outputs)
       throws IOException {
     InstantSource clock = InstantSource.system();
     Alerts alerts = new Alerts(store, clock, outputs.webhook().map(Receiver::format));
     WatchContext context = new WatchContext(settings, clock, threads, store, alerts);
-    BridgeWatch watch = BridgeWatch.open(context, chains, first, second);
-    List<StreamWatch> streams = watch.streams();
-    AuditWatch audit = watch.audit();
-    listen(outputs.api(), new WatchRoutes(streams, alerts, () -> auditedAt));
+    NetworkWatch network = new NetworkWatch(context, chains, watched);
+    listen(outputs.api(), new WatchRoutes(network::state, alerts));
 
-    streams.forEach(stream -> repeat(settings.poll(), stream::poll));
+    Consumer<StreamWatch> start = stream -> repeat(settings.poll(), stream::poll);
+    network.state().streams().forEach(start);
     repeat(
         HOUSEKEEPING_INTERVAL,
         () -> {
-          audit.poll();
-          auditedAt = audit.auditedAt();
+          try {
+            network.poll().forEach(start);
+          } catch (IOException damaged) {
+            throw new UncheckedIOException(damaged);
+          }
           alerts.update("store", store.alert().stream().toList());
         });
     if (outputs.webhook().isPresent()) {
       Webhook webhook =
-          new Webhook(context, outputs.webhook().get(), first.id() + "-" + second.id());
+          new Webhook(
+              context, outputs.webhook().get(), watched.get(0).id() + "-" + watched.get(1).id());
       repeat(HOUSEKEEPING_INTERVAL, webhook::send);
     }
   }

@@ -1,10 +1,13 @@
 package dev.mallard.watch;
 
 import dev.mallard.bridge.family.model.audit.Acknowledgement;
+import dev.mallard.stake.RsmId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The watcher's settings.
@@ -14,7 +17,8 @@ import java.util.Optional;
  * @param grace how long an entry may stay unchecked, or an endpoint may fail, without an alert
  * @param pauseUnchecked how long an entry may stay unchecked without a pause; empty for no limit
  * @param headAgeMax the age of its newest block from which an endpoint is stalled; zero for none
- * @param acknowledged the shortfalls that its audits expect
+ * @param acknowledged the shortfalls that the audits expect, by the chains of their connection
+ * @param ignored the connected chains that the watcher leaves out without an alert
  */
 public record WatchSettings(
     int quorum,
@@ -24,12 +28,14 @@ public record WatchSettings(
     Duration grace,
     Optional<Duration> pauseUnchecked,
     Duration headAgeMax,
-    List<Acknowledgement> acknowledged) {
+    Map<Set<RsmId>, List<Acknowledgement>> acknowledged,
+    Set<RsmId> ignored) {
   public WatchSettings {
-    acknowledged = List.copyOf(acknowledged);
+    acknowledged = Map.copyOf(acknowledged);
+    ignored = Set.copyOf(ignored);
   }
 
-  /** Creates settings that acknowledge no shortfall. */
+  /** Creates settings that acknowledge no shortfall, and ignore no chain. */
   public WatchSettings(
       int quorum,
       Duration poll,
@@ -38,13 +44,31 @@ public record WatchSettings(
       Duration grace,
       Optional<Duration> pauseUnchecked,
       Duration headAgeMax) {
-    this(quorum, poll, auditInterval, clockMargin, grace, pauseUnchecked, headAgeMax, List.of());
+    this(
+        quorum,
+        poll,
+        auditInterval,
+        clockMargin,
+        grace,
+        pauseUnchecked,
+        headAgeMax,
+        Map.of(),
+        Set.of());
   }
 
-  /** Returns these settings with other acknowledged shortfalls. */
-  public WatchSettings withAcknowledged(List<Acknowledgement> shortfalls) {
+  /** Returns these settings with other acknowledged shortfalls and ignored chains. */
+  public WatchSettings expecting(
+      Map<Set<RsmId>, List<Acknowledgement>> shortfalls, Set<RsmId> unwatched) {
     return new WatchSettings(
-        quorum, poll, auditInterval, clockMargin, grace, pauseUnchecked, headAgeMax, shortfalls);
+        quorum,
+        poll,
+        auditInterval,
+        clockMargin,
+        grace,
+        pauseUnchecked,
+        headAgeMax,
+        shortfalls,
+        unwatched);
   }
 
   /** Returns whether an endpoint whose newest block has this time counts as stalled. */

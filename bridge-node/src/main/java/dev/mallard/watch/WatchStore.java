@@ -2,6 +2,7 @@ package dev.mallard.watch;
 
 import dev.mallard.config.FileErrors;
 import dev.mallard.config.SecretFile;
+import dev.mallard.watch.evidence.Connections;
 import dev.mallard.watch.evidence.DataFolder;
 import dev.mallard.watch.evidence.DataFolder.Identity;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,14 +29,16 @@ final class WatchStore implements AutoCloseable {
   private final Map<String, Object> written = new ConcurrentHashMap<>();
   private final Map<String, String> failures = new ConcurrentHashMap<>();
 
+  private Connections connections = Connections.impliedBy(Set.of());
+
   private WatchStore(Path folder, FileChannel lock) {
     this.folder = folder;
     this.lock = lock;
   }
 
   /**
-   * Opens or creates a folder. Fails if it is in use, or belongs to another bridge or a newer
-   * release.
+   * Opens or creates a folder. Fails if it is in use, belongs to a newer release, or holds a
+   * connection of an Inbox that is not given: its proofs and alerts would be abandoned.
    */
   static WatchStore open(Path folder, Set<String> inboxes) throws IOException {
     Path absolute = Files.createDirectories(folder.toAbsolutePath().normalize());
@@ -56,11 +60,30 @@ final class WatchStore implements AutoCloseable {
     if (lock.tryLock() == null) {
       throw new IOException("another watcher is using " + folder + ": choose another --data-dir");
     }
-    if (!files().identity().orElse(own).equals(own)) {
+    Connections implied = Connections.impliedBy(files().identity().orElse(own).inboxes());
+    connections = read(Connections.FILE, Connections.class).orElse(implied);
+    List<String> missing =
+        connections.inboxes().stream()
+            .filter(inbox -> !own.inboxes().contains(inbox))
+            .map(inbox -> "chain " + DataFolder.chainOf(inbox))
+            .sorted()
+            .toList();
+    if (!missing.isEmpty()) {
       throw new IOException(
-          folder + " belongs to the watcher of another bridge: choose another --data-dir");
+          (folder + " belongs to the watcher of another bridge, or of more chains:")
+              + (" give the file of its deployment on " + String.join(" and ", missing))
+              + ", or choose another --data-dir");
+    }
+    // The new identity may no longer imply them, so the connections are stored first.
+    if (!connections.equals(Connections.impliedBy(own.inboxes()))) {
+      replace(Connections.FILE, connections);
     }
     replace(DataFolder.IDENTITY, own);
+  }
+
+  /** Returns the connections that the folder held when it was opened. */
+  Connections connections() {
+    return connections;
   }
 
   Path folder() {

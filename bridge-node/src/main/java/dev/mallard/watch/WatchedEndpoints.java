@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * One chain of the connection to watch.
+ * One chain to watch.
  *
  * @param files the chain's file, once for each RPC endpoint
  * @param guardian the key with which to pause this chain
@@ -31,14 +31,22 @@ public record WatchedEndpoints(List<ChainDescriptor> files, Optional<AccountKey>
     return files.getFirst().id();
   }
 
+  String label() {
+    return files.getFirst().label();
+  }
+
   /** Identifies the deployment. */
   String inbox() {
     return DataFolder.inboxOf(files.getFirst());
   }
 
-  /** Returns the stream from this chain to another. Transaction records go below {@code folder}. */
-  WatchedStream streamTo(WatchedEndpoints destination, Chains chains, Path folder) {
-    Path records = folder.resolve("transactions-" + destination.id());
+  /** Returns the stream from this chain to another. */
+  WatchedStream streamTo(WatchedEndpoints destination, Chains chains, WatchContext context) {
+    Path records =
+        context
+            .store()
+            .folder()
+            .resolve(context.scope().qualify("transactions-" + destination.id()));
     return new WatchedStream(
         new StreamId(id(), destination.id()),
         views(chains, destination.id()),

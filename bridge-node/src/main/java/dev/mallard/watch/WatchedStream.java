@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One direction of the watched connection.
+ * One direction of a watched connection.
  *
  * @param hasRecovery whether {@code mallard recover} serves it
  */

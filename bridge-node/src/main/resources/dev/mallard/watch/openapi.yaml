@@ -41,7 +41,7 @@ components:
       properties:
         version: { type: string }
         ready: { type: boolean }
-        auditedAt: { type: [string, "null"], format: date-time, description: The start of the last finished audit. }
+        auditedAt: { type: [string, "null"], format: date-time, description: "The start of the last finished audit; of several connections, the oldest." }
         streams: { type: array, items: { $ref: "#/components/schemas/Stream" } }
         alerts: { type: array, items: { $ref: "#/components/schemas/Alert" } }
     Stream:
@@ -57,7 +57,7 @@ components:
       type: object
       properties:
         kind: { type: string }
-        chain: { type: string, description: The chain's ID; empty for the whole connection. }
+        chain: { type: string, description: "The chain's ID; empty for a whole connection, or the watcher." }
         subject: { type: string, description: Distinguishes the alerts of one kind on one chain. }
         detail: { type: string }
         remedy: { type: string }

@@ -459,8 +459,7 @@ final class StreamWatchTest extends StreamWatchTestBase {
   @Test
   void theManualAndTheRulesMatchTheMetricsAndAlerts() throws IOException {
     run(10, 0);
-    Set<String> published =
-        metrics(new WatchRoutes(List.of(watch), alerts, Optional::empty).metrics());
+    Set<String> published = metrics(routes(watch).metrics());
     String manual = Files.readString(Path.of("../docs/operate/WATCHER.md"));
     assertEquals(published, metrics(manual));
     assertTrue(

@@ -52,6 +52,13 @@ abstract class WatchTestBase {
         alerts);
   }
 
+  /** Returns the routes of a watcher that has found these streams. */
+  final WatchRoutes routes(StreamWatch... streams) {
+    return new WatchRoutes(
+        () -> new NetworkWatch.State(List.of(streams), /* isComplete= */ true, Optional.empty()),
+        alerts);
+  }
+
   final void assertAlerts(AlertKind... kinds) {
     assertEquals(List.of(kinds), alerts.active().stream().map(Alert::kind).toList());
   }

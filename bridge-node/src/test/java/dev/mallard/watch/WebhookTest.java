@@ -152,7 +152,7 @@ final class WebhookTest extends WatchTestBase {
   }
 
   private boolean isReady() {
-    return new WatchRoutes(List.of(), alerts, Optional::empty).status().ready();
+    return routes().status().ready();
   }
 
   private List<String> fields(String pointer) {

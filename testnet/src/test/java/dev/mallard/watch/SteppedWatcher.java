@@ -2,6 +2,7 @@ package dev.mallard.watch;
 
 import dev.mallard.bridge.family.Chains;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,7 +17,7 @@ public final class SteppedWatcher implements AutoCloseable {
   public static final Duration MARGIN = Duration.ofSeconds(30);
 
   private final WatchContext context;
-  private final BridgeWatch watch;
+  private final NetworkWatch watch;
   private Instant now;
 
   /** Creates a watcher that pauses only on proof. */
@@ -43,7 +44,8 @@ public final class SteppedWatcher implements AutoCloseable {
       throws IOException {
     now = start;
     WatchStore store =
-        WatchStore.open(folder, Set.of(sides.getFirst().inbox(), sides.getLast().inbox()));
+        WatchStore.open(
+            folder, sides.stream().map(WatchedEndpoints::inbox).collect(Collectors.toSet()));
     WatchSettings settings =
         new WatchSettings(
             quorum, Duration.ZERO, Duration.ofHours(1), MARGIN, MARGIN, pauseUnchecked, headAgeMax);
@@ -54,26 +56,45 @@ public final class SteppedWatcher implements AutoCloseable {
             Runnable::run,
             store,
             new Alerts(store, () -> now, /* hasWebhook= */ false));
-    watch = BridgeWatch.open(context, chains, sides.getFirst(), sides.getLast());
+    watch = new NetworkWatch(context, chains, sides);
   }
 
   /** Polls the stream from the first chain, and returns its number of verified entries. */
   public long pollFirst(Instant time) {
     now = time;
-    watch.streams().getFirst().poll();
-    return watch.streams().getFirst().status().map(StreamWatch.Status::verified).orElse(0L);
+    watch.state().streams().getFirst().poll();
+    return watch.state().streams().getFirst().status().map(StreamWatch.Status::verified).orElse(0L);
   }
 
-  /** Polls both streams. The audit is due once an hour. */
+  /** Polls all streams. The audit is due once an hour. */
   public void poll(Instant time) {
     now = time;
-    watch.streams().forEach(StreamWatch::poll);
-    watch.audit().poll();
+    watch.state().streams().forEach(StreamWatch::poll);
+    try {
+      watch.poll().forEach(StreamWatch::poll);
+    } catch (IOException damaged) {
+      throw new UncheckedIOException(damaged);
+    }
   }
 
   /** Returns the start of the last finished audit. */
   public Optional<Instant> auditedAt() {
-    return watch.audit().auditedAt();
+    return watch.state().auditedAt();
+  }
+
+  /** Returns the streams that a quorum has shown. */
+  public Set<String> streams() {
+    return new WatchRoutes(watch::state, context.alerts())
+        .status().streams().stream().map(StreamWatch.Status::stream).collect(Collectors.toSet());
+  }
+
+  public boolean isReady() {
+    return new WatchRoutes(watch::state, context.alerts()).status().ready();
+  }
+
+  /** Returns the keys of the active alerts. */
+  public Set<String> alertKeys() {
+    return context.alerts().active().stream().map(Alert::key).collect(Collectors.toSet());
   }
 
   /** Returns the details of the active alerts, by kind. */

@@ -7,6 +7,7 @@ import dev.mallard.bridge.family.chain.ChainFileUrl;
 import dev.mallard.bridge.family.chain.Fingerprint;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -108,7 +109,12 @@ public final class ChainArguments {
 
   private Path file(ArgSpec argument, String text, Path folder) throws IOException {
     if (!ChainFileUrl.isUrl(text)) {
-      return new UserPath().convert(text);
+      Path file = new UserPath().convert(text);
+      // Picocli passes on the name of an argument file that it cannot read.
+      if (text.startsWith("@") && !Files.exists(file)) {
+        throw usageError("the argument file " + file + " cannot be read");
+      }
+      return file;
     }
     ChainFileUrl url;
     try {

@@ -3,7 +3,6 @@ package dev.mallard.app.cli;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Parameters;
@@ -29,12 +28,7 @@ public final class ChainPairParameters extends CommandSupport {
    * or {@code --dir}.
    */
   public List<ChainDescriptor> descriptors(BridgeOptions bridge) throws IOException {
-    for (Path file : files) {
-      // Picocli passes on the name of an argument file that it cannot read.
-      require(
-          !file.toString().startsWith("@") || Files.exists(file),
-          "the argument file " + file + " cannot be read");
-    }
+
     require(
         files.isEmpty() || (files.size() == 2 && !bridge.isChosen()),
         "name two files, or use only --chain or --dir");

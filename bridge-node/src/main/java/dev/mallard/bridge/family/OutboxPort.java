@@ -45,7 +45,10 @@ public interface OutboxPort {
 
   PriceBasis priceBasis(RsmId destination) throws IOException;
 
-  /** Returns the chains to which the Outbox sends. */
+  /**
+   * Returns the connected chains: those to which the Outbox sends. They include every source of the
+   * Inbox, because registering a source opens the stream for its receipts.
+   */
   List<BigInteger> destinations() throws IOException;
 
   /** Returns the overhead that each message to a chain will pay, given both chains' validators. */

@@ -61,6 +61,11 @@ public record DataFolder(Path root) {
     return chain.id() + ":" + chain.inbox().toHex();
   }
 
+  /** Returns the id of the chain in a name that {@link #inboxOf} has returned. */
+  public static String chainOf(String inbox) {
+    return inbox.split(":", 2)[0];
+  }
+
   public Path path(String name) {
     return root.resolve(name + ".json");
   }
@@ -104,8 +109,8 @@ public record DataFolder(Path root) {
   }
 
   /**
-   * Returns whether the folder is that of the connection between two chains. It returns false for
-   * any other connection of these chains, or of the known ones.
+   * Returns whether the folder's watcher has both of two chains. It returns false if that has only
+   * one of them, or only other known ones.
    *
    * @throws IOException if it is no watcher's folder, or that of another bridge
    */

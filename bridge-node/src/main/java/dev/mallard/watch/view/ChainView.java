@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** One chain of the watched connection, as one RPC endpoint serves it. All reads block. */
+/** One chain of a watched connection, as one RPC endpoint serves it. All reads block. */
 public interface ChainView {
   /**
    * The incoming stream at the newest block.

@@ -53,19 +53,34 @@ final class AuditedBridge implements AutoCloseable {
     b = new SetupChain(folder, 31452, 1);
     try {
       for (SetupChain chain : List.of(a, b)) {
-        chain.deploy(version, deployOptions);
-        chain.send(
-            chain.registry(), chain.registry().activate(BigInteger.ONE, BigInteger.TEN.pow(18)));
+        activate(chain, version, deployOptions);
       }
-      for (SetupChain chain : List.of(a, b, a, b)) {
-        List<String> connect = new ArrayList<>(List.of("connect", "--key", chain.key, "--yes"));
-        connect.addAll(List.of(a.path.toString(), b.path.toString()));
-        connect.addAll(connectOptions);
-        TestCli.run(connect.toArray(String[]::new));
-      }
+      connect(connectOptions);
     } catch (Exception | AssertionError failed) {
       close();
       throw failed;
+    }
+  }
+
+  /** Connects two activated chains. Closing the fixture would close both. */
+  AuditedBridge(SetupChain a, SetupChain b) {
+    this.a = a;
+    this.b = b;
+    connect(List.of());
+  }
+
+  /** Deploys the contracts, and begins the first epoch. */
+  static void activate(SetupChain chain, int version, String... deployOptions) throws Exception {
+    chain.deploy(version, deployOptions);
+    chain.send(chain.registry(), chain.registry().activate(BigInteger.ONE, BigInteger.TEN.pow(18)));
+  }
+
+  private void connect(List<String> options) {
+    for (SetupChain chain : List.of(a, b, a, b)) {
+      List<String> connect = new ArrayList<>(List.of("connect", "--key", chain.key, "--yes"));
+      connect.addAll(List.of(a.path.toString(), b.path.toString()));
+      connect.addAll(options);
+      TestCli.run(connect.toArray(String[]::new));
     }
   }
 

@@ -3,7 +3,7 @@ package dev.mallard.app.cli.watch;
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ChainName;
-import dev.mallard.app.cli.ChainPairParameters;
+import dev.mallard.app.cli.ChainSource;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.app.cli.TransactionOptions.AccountOptions;
@@ -14,14 +14,18 @@ import dev.mallard.bridge.family.chain.ChainNames;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.TrustedProxies;
 import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.RsmId;
 import dev.mallard.watch.WatchService;
 import dev.mallard.watch.WatchSettings;
 import dev.mallard.watch.WatchedEndpoints;
 import dev.mallard.watch.webhook.Receiver;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,11 +33,12 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code mallard watch}: runs a watcher until the process is asked to exit. */
 @Command(
     name = "watch",
-    description = "Watch a bridge for forgeries, raise alerts, and pause payouts on proof.",
+    description = "Watch connected chains for forgeries, raise alerts, and pause payouts on proof.",
     footer = {
       "",
       "Needs no stake and no bridge node. Without the guardian's key it only alerts.",
@@ -44,7 +49,15 @@ public final class WatchCommand extends BaseCommand {
   private static final Logger LOG = LoggerFactory.getLogger(WatchCommand.class);
   private static final int PORT_MAX = 65_535;
 
-  @Mixin private ChainPairParameters files = new ChainPairParameters();
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "FILE",
+      converter = ChainSource.class,
+      description =
+          "Two or more chain files written by `mallard deploy`; an alternative to --chain."
+              + ChainSource.HELP)
+  private List<Path> files = List.of();
+
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private WatchRpcs rpcs = new WatchRpcs();
   @Mixin private AccountOptions guardian = new AccountOptions();
@@ -54,8 +67,15 @@ public final class WatchCommand extends BaseCommand {
       paramLabel = "CHAIN",
       converter = ChainName.class,
       description =
-          "Pause only this chain, by name or ID, because the key is not the other's guardian.")
-  private @Nullable Long at;
+          "Pause only this chain, by name or ID, because the key is not the guardian of all. Repeat it for each chain.")
+  private List<Long> at = List.of();
+
+  @Option(
+      names = "--ignore-chain",
+      paramLabel = "ID",
+      description =
+          "Raise no alert for this connected chain, which the watcher leaves out. Repeat it for each chain.")
+  private List<String> ignored = List.of();
 
   @Mixin private WatchTimes times = new WatchTimes();
   @Mixin private ShortfallOptions shortfalls = new ShortfallOptions();
@@ -115,25 +135,64 @@ public final class WatchCommand extends BaseCommand {
     require(
         api.isLoopback() || tokenFile != null,
         "--api-host " + host + " is not a loopback address: add --api-token-file");
-    List<ChainDescriptor> chains = files.descriptors(bridge);
-    require(chains.stream().anyMatch(this::isGuarded), "--at " + at + " is not a watched chain");
-    WatchSettings settings = timing.withAcknowledged(shortfalls.acknowledged(chains));
+    List<ChainDescriptor> chains = chains();
+    for (long id : at) {
+      require(
+          chains.stream().anyMatch(chain -> chain.id().value() == id),
+          "--at " + id + " is not a watched chain");
+    }
+    WatchSettings settings = timing.expecting(shortfalls.byConnection(chains), ignored(chains));
     Optional<AccountKey> key = openGuardian();
-    WatchedEndpoints first = endpoints(chains.getFirst(), chains, key);
-    WatchedEndpoints second = endpoints(chains.getLast(), chains, key);
+    List<WatchedEndpoints> watched =
+        chains.stream().map(chain -> endpoints(chain, chains, key)).toList();
+    List<String> names = watched.stream().map(WatchCommand::describe).toList();
     var outputs = new WatchService.Outputs(folder, api, receiver);
     return ChainNames.shareWithProcess(() -> {
-      try (WatchService service = WatchService.start(settings, first, second, outputs)) {
+      try (WatchService service = WatchService.start(settings, watched, outputs)) {
         LOG.info(
             "Watching {} and {}; status on port {} at /v1/watch",
-            describe(first),
-            describe(second),
+            String.join(", ", names.subList(0, names.size() - 1)),
+            names.getLast(),
             port);
         LOG.error(
             "The watcher has failed; restart it, and please report this", service.awaitFailure());
         return ExitCode.FAILED;
       }
     });
+  }
+
+  private List<ChainDescriptor> chains() throws IOException {
+    if (files.isEmpty()) {
+      return bridge.descriptors();
+    }
+    require(
+        files.size() >= 2 && !bridge.isChosen(),
+        "name two files or more, or use only --chain or --dir");
+    List<ChainDescriptor> chains = new ArrayList<>();
+    for (Path file : files) {
+      ChainDescriptor chain = Families.read(file);
+      require(
+          ChainDescriptor.find(chains, chain.id()).isEmpty(),
+          "two files describe chain " + chain.id() + ": give one for each chain");
+      chains.add(chain);
+    }
+    return chains;
+  }
+
+  private Set<RsmId> ignored(List<ChainDescriptor> chains) {
+    Set<RsmId> ids = new HashSet<>();
+    for (String text : ignored) {
+      try {
+        RsmId id = RsmId.parse(text);
+        require(
+            ChainDescriptor.find(chains, id).isEmpty(),
+            "--ignore-chain " + id + " is a watched chain");
+        ids.add(id);
+      } catch (IllegalArgumentException invalid) {
+        throw usageError("--ignore-chain '" + text + "': " + invalid.getMessage());
+      }
+    }
+    return ids;
   }
 
   private int sendTest(Receiver receiver) {
@@ -175,16 +234,18 @@ public final class WatchCommand extends BaseCommand {
   }
 
   private boolean isGuarded(ChainDescriptor chain) {
-    return at == null || at == chain.id().value();
+    return at.isEmpty() || at.contains(chain.id().value());
   }
 
   private WatchedEndpoints endpoints(
-      ChainDescriptor chain, List<ChainDescriptor> both, Optional<AccountKey> key) {
+      ChainDescriptor chain, List<ChainDescriptor> all, Optional<AccountKey> key) {
     Optional<AccountKey> own = key.filter(_ -> isGuarded(chain));
     require(
         own.stream().allMatch(one -> Families.of(chain).accountOf(one).isPresent()),
-        "the key has no account on " + chain.label() + ": name the chain that it guards with --at");
-    return new WatchedEndpoints(rpcs.endpoints(chain, both), own);
+        "the key has no account on "
+            + chain.label()
+            + ": name the chains that it guards with --at");
+    return new WatchedEndpoints(rpcs.endpoints(chain, all), own);
   }
 
   private static String describe(WatchedEndpoints chain) {

@@ -169,7 +169,7 @@ public record Problem(
               503,
               "not-ready",
               "Not ready",
-              "The watcher has a critical alert, or has not read both chains yet.",
+              "The watcher has a critical alert, or has not read all chains yet.",
               "see /v1/watch")
           .retryAfter(5);
 

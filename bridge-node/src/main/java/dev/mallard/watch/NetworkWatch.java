@@ -1,0 +1,293 @@
+package dev.mallard.watch;
+
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.stake.RsmId;
+import dev.mallard.watch.evidence.Connections;
+import dev.mallard.watch.view.Link;
+import dev.mallard.watch.view.Link.Fact;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the connections between the watcher's chains, runs their audits, and names the connected
+ * chains that it does not watch. A connection stays watched once it was found, whatever the RPCs
+ * show later. One thread polls it.
+ */
+final class NetworkWatch {
+  private static final Logger LOG = LoggerFactory.getLogger(NetworkWatch.class);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration INTERVAL = Duration.ofMinutes(1);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
+  private static final String OWNER = "connections";
+
+  private final WatchContext context;
+  private final Chains chains;
+
+  private final List<Member> members = new ArrayList<>();
+  private final List<StreamWatch> streams = new ArrayList<>();
+  private final List<AuditWatch> audits = new ArrayList<>();
+  private Connections connections;
+  private volatile State state;
+
+  /**
+   * What the last poll has found.
+   *
+   * @param streams of each connection, the stream from the earlier chain comes first
+   * @param isComplete whether the watcher has a connection, and has looked for all others
+   * @param auditedAt the start of the oldest among the connections' last audits
+   */
+  record State(List<StreamWatch> streams, boolean isComplete, Optional<Instant> auditedAt) {}
+
+  private final class Member {
+    final WatchedEndpoints chain;
+    final Poller<ChainDescriptor, List<Link>> poller;
+
+    /** The facts on which a quorum of endpoints agrees; empty while too few respond. */
+    Optional<List<Link>> links = Optional.empty();
+
+    boolean wasRead;
+    Instant lastRead = context.now();
+
+    Member(WatchedEndpoints chain) {
+      this.chain = chain;
+      this.poller = new Poller<>(context, chain.files(), TIMEOUT);
+    }
+
+    void poll() {
+      List<ChainDescriptor> compared =
+          unpaired().map(other -> other.chain.files().getFirst()).toList();
+      Duration interval = links.isPresent() ? INTERVAL : RETRY_INTERVAL;
+      poller.start(
+          Collections.min(List.of(interval, context.settings().auditInterval())),
+          file -> Link.read(chains.open(file), compared));
+      List<List<Link>> found = poller.values();
+      links = Optional.of(found).filter(all -> all.size() >= context.quorum()).map(context::agreed);
+      if (links.isPresent()) {
+        wasRead = true;
+        lastRead = context.now();
+      }
+    }
+
+    /** Returns the other chains with which no connection is watched. */
+    Stream<Member> unpaired() {
+      return members.stream()
+          .filter(other -> !other.equals(this) && !connections.contains(inboxes(this, other)));
+    }
+
+    BigInteger number() {
+      return BigInteger.valueOf(chain.id().value());
+    }
+
+    boolean shows(Fact fact, Member other) {
+      return links.orElse(List.of()).contains(new Link(other.number(), fact));
+    }
+  }
+
+  /** Continues from the store, without a request. Two chains alone are watched at once. */
+  NetworkWatch(WatchContext context, Chains chains, List<WatchedEndpoints> watched)
+      throws IOException {
+    this.context = context;
+    this.chains = chains;
+
+    this.connections = context.store().connections();
+    watched.forEach(chain -> members.add(new Member(chain)));
+    for (int i = 0; i < members.size(); i++) {
+      for (Member second : members.subList(i + 1, members.size())) {
+        if (members.size() == 2 || connections.contains(inboxes(members.get(i), second))) {
+          open(members.get(i), second);
+        }
+      }
+    }
+    state = new State(List.copyOf(streams), knowsAllConnections(), Optional.empty());
+  }
+
+  /** Thread-safe. */
+  State state() {
+    return state;
+  }
+
+  /**
+   * Returns the streams of new connections, which the caller must poll from now on.
+   *
+   * @throws IOException if the folder has a damaged file of one
+   */
+  List<StreamWatch> poll() throws IOException {
+    int known = streams.size();
+    members.forEach(Member::poll);
+    for (Member first : members) {
+      for (Member second : first.unpaired().toList()) {
+        if (areConnected(first, second)) {
+          open(first, second);
+        }
+      }
+    }
+    if (!connections.later().isEmpty()) {
+      context.store().write(Connections.FILE, connections);
+    }
+    members.forEach(this::report);
+    audits.forEach(AuditWatch::poll);
+    Optional<Instant> auditedAt =
+        audits.stream().allMatch(audit -> audit.auditedAt().isPresent())
+            ? audits.stream().flatMap(audit -> audit.auditedAt().stream()).min(Instant::compareTo)
+            : Optional.empty();
+    state = new State(List.copyOf(streams), knowsAllConnections(), auditedAt);
+    return state.streams().subList(known, streams.size());
+  }
+
+  private boolean knowsAllConnections() {
+    return !audits.isEmpty()
+        && members.stream().allMatch(one -> one.wasRead || one.unpaired().findAny().isEmpty());
+  }
+
+  /**
+   * The file of another deployment would refute genuine entries, so both chains are asked. But a
+   * source cannot escape by denying a connection whose entries were accepted.
+   */
+  private static boolean areConnected(Member first, Member second) {
+    if (Stream.of(first, second).anyMatch(one -> one.links.isEmpty())
+        || first.shows(Fact.FOREIGN, second)
+        || second.shows(Fact.FOREIGN, first)) {
+      return false;
+    }
+    return (first.shows(Fact.MATCHING, second) && second.shows(Fact.MATCHING, first))
+        || first.shows(Fact.USED, second)
+        || second.shows(Fact.USED, first);
+  }
+
+  private static Set<String> inboxes(Member first, Member second) {
+    return Set.of(first.chain.inbox(), second.chain.inbox());
+  }
+
+  private void open(Member one, Member other) throws IOException {
+    WatchedEndpoints first = one.chain;
+    WatchedEndpoints second = other.chain;
+    WatchContext own = context.within(scope(one, other));
+    StreamWatch toSecond = new StreamWatch(own, first.streamTo(second, chains, own));
+    StreamWatch toFirst = new StreamWatch(own, second.streamTo(first, chains, own));
+    audits.add(
+        new AuditWatch(
+            own,
+            new AuditPairs(
+                first.audited(own, chains, toFirst::isDestinationAdvancing),
+                second.audited(own, chains, toSecond::isDestinationAdvancing))));
+    if (!connections.contains(inboxes(one, other))) {
+      connections = connections.with(inboxes(one, other));
+      context.store().write(Connections.FILE, connections);
+      LOG.info("Now watching the connection between {} and {}", first.label(), second.label());
+    }
+    streams.addAll(List.of(toSecond, toFirst));
+  }
+
+  private WatchContext.Scope scope(Member one, Member other) {
+    boolean isOrdered = one.number().compareTo(other.number()) < 0;
+    WatchedEndpoints low = (isOrdered ? one : other).chain;
+    WatchedEndpoints high = (isOrdered ? other : one).chain;
+    return new WatchContext.Scope(
+        connections.original().equals(inboxes(one, other)) ? "" : low.id() + "+" + high.id(),
+        members.size() == 2 ? "" : "between " + low.label() + " and " + high.label() + ": ");
+  }
+
+  /** Without a quorum, a chain's earlier findings stand. */
+  private void report(Member member) {
+    String owner = OWNER + "-" + member.chain.id();
+    member.links.ifPresent(links -> context.report(owner, findings(member, links)));
+    // If all of the chain's connections are watched, their streams report the outage.
+    boolean isBlind =
+        member.links.isEmpty()
+            && member.unpaired().findAny().isPresent()
+            && context.hasPassed(context.settings().grace(), member.lastRead);
+    if (isBlind) {
+      context.report(owner + "-failures", List.of(unreadable(member)));
+    } else if (member.links.isPresent() || member.unpaired().findAny().isEmpty()) {
+      context.report(owner + "-failures", List.of());
+    }
+  }
+
+  private List<Alert> findings(Member member, List<Link> links) {
+    List<Alert> alerts = new ArrayList<>();
+    String label = member.chain.label();
+    for (Link link : links) {
+      if (link.fact() == Fact.LISTED && !isExpected(link.remote())) {
+        alerts.add(
+            alert(
+                AlertKind.UNWATCHED,
+                member,
+                link.remote().toString(),
+                (label + " is connected to chain " + link.remote())
+                    + ", which this watcher does not watch: it would not notice a forgery from there",
+                "restart the watcher with that chain's file too. If another watcher covers it, or it has no contracts, add --ignore-chain "
+                    + link.remote()));
+      }
+    }
+    for (Member other : member.unpaired().toList()) {
+      if (member.shows(Fact.FOREIGN, other)) {
+        alerts.add(
+            alert(
+                AlertKind.MISMATCH,
+                member,
+                other.number().toString(),
+                (label + " is connected to other contracts on " + other.chain.label())
+                    + " than that chain's file names, so the connection is not watched",
+                "restart the watcher with the right chain files; `mallard connect --dry-run` compares two"));
+      } else if (member.shows(Fact.LISTED, other) && other.links.isPresent()) {
+        alerts.add(
+            alert(
+                AlertKind.UNWATCHED,
+                member,
+                other.number().toString(),
+                (label + " is connected to " + other.chain.label())
+                    + ", which has not confirmed that, so the connection is not watched yet",
+                "the administrators finish `mallard connect`; if they have, see the other alerts"));
+      }
+    }
+    boolean isAlone =
+        member.unpaired().count() == members.size() - 1
+            && member.unpaired().noneMatch(other -> member.shows(Fact.LISTED, other));
+    if (isAlone) {
+      alerts.add(
+          alert(
+              AlertKind.UNWATCHED,
+              member,
+              "",
+              label + " is connected to none of the watcher's other chains",
+              "check its chain file. The watcher finds a new connection without a restart"));
+    }
+    return alerts;
+  }
+
+  private boolean isExpected(BigInteger remote) {
+    return Stream.concat(
+            members.stream().map(one -> one.chain.id()), context.settings().ignored().stream())
+        .map(RsmId::value)
+        .map(BigInteger::valueOf)
+        .anyMatch(remote::equals);
+  }
+
+  private static Alert unreadable(Member member) {
+    return alert(
+        AlertKind.NO_QUORUM,
+        member,
+        OWNER,
+        ("the connections of "
+                + member.chain.label()
+                + " cannot be read, so one could go unwatched: ")
+            + member.poller.error().orElse("no response yet"),
+        "repair or replace its RPC endpoints");
+  }
+
+  private static Alert alert(
+      AlertKind kind, Member member, String subject, String detail, String remedy) {
+    return new Alert(kind, member.chain.id().toString(), subject, detail, remedy);
+  }
+}

@@ -1,0 +1,225 @@
+package dev.mallard.testnet.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.fixture.StubHttpServer;
+import dev.mallard.testnet.demo.forgery.WatcherProcess;
+import dev.mallard.watch.SteppedWatcher;
+import dev.mallard.watch.WatchedEndpoints;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Watches three chains. A is connected to B from the start, and the first test connects C to B. */
+@Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+final class ThreeChainsTest {
+  private static final Set<String> ALL_STREAMS =
+      Set.of("31451-31452", "31452-31451", "31452-31453", "31453-31452");
+
+  @AutoClose private final Chains chains = new Chains(Access.COMMAND);
+  @AutoClose private AuditedBridge ab;
+  @AutoClose private SetupChain c;
+  private AuditedBridge cb;
+  private SetupChain a;
+  private SetupChain b;
+
+  /** An earlier deployment on chain C, which is never connected. */
+  private ChainFile abandoned;
+
+  @BeforeAll
+  void start(@TempDir Path temp) throws Exception {
+    ab = new AuditedBridge(temp, 2);
+    a = ab.a;
+    b = ab.b;
+    c = new SetupChain(temp, 31453, 0);
+    TestCli.run(c.deployCommand());
+    abandoned = c.file();
+    c.reset();
+    AuditedBridge.activate(c, 2);
+  }
+
+  private SteppedWatcher open(Path folder, ChainDescriptor... files) throws IOException {
+    List<WatchedEndpoints> sides =
+        Stream.of(files)
+            .map(file ->
+                new WatchedEndpoints(
+                    List.of(file),
+                    Optional.of(WatchCommandTest.guardianKey())
+                        .filter(_ -> file.id().value() == 31452)))
+            .toList();
+    return new SteppedWatcher(
+        folder, chains, sides, 1, Duration.ZERO, chains.open(b.file()).time());
+  }
+
+  /** Polls five minutes later, and returns the keys of the alerts of the given kinds. */
+  private Set<String> poll(SteppedWatcher watcher, String... kinds) throws IOException {
+    for (SetupChain chain : List.of(a, b, c)) {
+      chain.advanceTime(Duration.ofMinutes(5));
+    }
+    watcher.poll(chains.open(b.file()).time());
+    return watcher.alertKeys().stream()
+        .filter(key -> Stream.of(kinds).anyMatch(kind -> key.startsWith(kind + "/")))
+        .collect(Collectors.toSet());
+  }
+
+  @Test
+  @Order(1)
+  void aNewConnectionIsWatchedOrNamedWithoutARestart(@TempDir Path temp) throws Exception {
+    try (SteppedWatcher two = open(temp.resolve("two"), a.file(), b.file());
+        SteppedWatcher three = open(temp.resolve("three"), a.file(), b.file(), c.file())) {
+      assertEquals(Set.of(), poll(two, "unwatched"));
+      assertFalse(three.isReady());
+      assertEquals(Set.of("unwatched/31453/"), poll(three, "unwatched"));
+      assertEquals(Set.of("31451-31452", "31452-31451"), three.streams());
+
+      cb = new AuditedBridge(c, b);
+
+      assertEquals(Set.of("unwatched/31452/31453"), poll(two, "unwatched"));
+      TestCli.assertContains(two.alerts().get("unwatched"), "is connected to chain 31453");
+      assertTrue(two.isReady(), two.alerts()::toString);
+      assertEquals(Set.of(), poll(three, "unwatched"));
+      assertEquals(ALL_STREAMS, three.streams());
+      assertTrue(three.isReady(), three.alerts()::toString);
+      assertTrue(three.auditedAt().isPresent());
+    }
+  }
+
+  @Test
+  @Order(2)
+  void theFileOfAnotherDeploymentCausesNoPauseAndCanBeCorrected(@TempDir Path folder)
+      throws Exception {
+    cb.transfer(c, 500, AuditedBridge.HOLDER);
+    cb.relay(c);
+    try (SteppedWatcher watcher = open(folder, a.file(), b.file(), abandoned)) {
+      poll(watcher);
+      assertEquals(Set.of("mismatch/31452/31453"), poll(watcher, "mismatch", "forgery"));
+      assertFalse(b.bridge().isPaused(c.id).send());
+    }
+    try (SteppedWatcher watcher = open(folder, a.file(), b.file(), c.file())) {
+      assertEquals(Set.of(), poll(watcher, "mismatch", "forgery", "unwatched"));
+      assertEquals(ALL_STREAMS, watcher.streams());
+    }
+  }
+
+  @Test
+  @Order(3)
+  void anUnreachableChainIsCriticalAndAKnownConnectionStaysWatched(@TempDir Path folder)
+      throws Exception {
+    try (StubHttpServer down = WatcherSample.unavailableServer()) {
+      ChainDescriptor unreachable = c.file().withRpc(URI.create(down.url()));
+      try (SteppedWatcher watcher = open(folder, a.file(), b.file(), unreachable)) {
+        assertEquals(Set.of("no_quorum/31453/connections"), poll(watcher, "no_quorum"));
+        assertFalse(watcher.isReady());
+      }
+      try (SteppedWatcher watcher = open(folder, a.file(), b.file(), c.file())) {
+        assertEquals(Set.of(), poll(watcher, "no_quorum"));
+      }
+      try (SteppedWatcher watcher = open(folder, unreachable, b.file(), a.file())) {
+        poll(watcher);
+        assertTrue(watcher.streams().contains("31453-31452"), watcher.streams()::toString);
+      }
+    }
+  }
+
+  @Test
+  @Order(4)
+  void theCommandWatchesEveryConnectionOrIgnoresAChain(@TempDir Path folder) throws Exception {
+    Files.copy(a.path, folder.resolve("31451.toml"));
+    Files.copy(b.path, folder.resolve("31452.toml"));
+    try (WatcherProcess watcher = WatcherSample.start(folder, "--head-age-max=0")) {
+      WatcherSample.await(watcher, () -> watcher.alert("unwatched").isPresent());
+    }
+    try (WatcherProcess watcher =
+        WatcherSample.start(folder, "--head-age-max=0", "--ignore-chain=31453")) {
+      WatcherSample.await(watcher, () -> watcher.lacksAlert("unwatched"));
+    }
+    try (WatcherProcess watcher =
+        WatcherSample.start(folder, c.path.toString(), "--head-age-max=0")) {
+      WatcherSample.await(watcher, watcher::isUpToDate);
+      assertEquals(ALL_STREAMS.size(), watcher.status().path("streams").size());
+    }
+  }
+
+  @ParameterizedTest
+  @Order(4)
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --ignore-chain=31453 | is a watched chain
+          --ignore-chain=gamma | --ignore-chain 'gamma'
+          --acknowledge-shortfall=31452:native:5 | must end with @ID
+          --acknowledge-shortfall=31452:native:5@31452 | must end with @ID
+          --acknowledge-shortfall=7:native:5@31452 | names no chain
+          """)
+  void invalidOptionsAreUsageErrors(String option, String error) {
+    TestCli.assertContains(
+        TestCli.output("watch", a.path.toString(), b.path.toString(), c.path.toString(), option),
+        error,
+        "--help");
+  }
+
+  @Test
+  @Order(5)
+  void aFolderOfTwoChainsGainsAThirdAndKeepsTwoForgeriesApart(@TempDir Path folder)
+      throws Exception {
+    ab.deliver(a, List.of(ab.forged(a, ab.sent(a).size() + 1, 9_000)));
+    try (SteppedWatcher watcher = open(folder, a.file(), b.file())) {
+      poll(watcher);
+      assertEquals(Set.of("forgery/31452/"), poll(watcher, "forgery"));
+    }
+    assertTrue(b.bridge().isPaused(a.id).send());
+    Set<String> both = Set.of("forgery/31452/", "forgery/31452/31452+31453");
+    try (SteppedWatcher watcher = open(folder, c.file(), b.file(), a.file())) {
+      assertEquals(Set.of("forgery/31452/"), poll(watcher, "forgery", "unwatched"));
+      assertFalse(b.bridge().isPaused(c.id).send());
+
+      cb.deliver(c, List.of(cb.forged(c, cb.sent(c).size() + 1, 9_000)));
+      poll(watcher);
+
+      assertEquals(both, poll(watcher, "forgery"));
+      assertTrue(b.bridge().isPaused(c.id).send(), watcher.alerts()::toString);
+    }
+    try (SteppedWatcher watcher = open(folder, a.file(), b.file(), c.file())) {
+      assertEquals(both, poll(watcher, "forgery"));
+    }
+    TestCli.assertContains(
+        assertThrows(IOException.class, () -> open(folder, a.file(), b.file())).getMessage(),
+        "give the file of its deployment on chain 31453");
+    TestCli.assertContains(
+        TestCli.output(
+            "recover",
+            "status",
+            "--dir=" + b.path.getParent(),
+            "--from=31453",
+            "--evidence=" + folder),
+        "evidence-31453-31452");
+  }
+}
