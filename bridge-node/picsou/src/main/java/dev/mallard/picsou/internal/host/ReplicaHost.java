@@ -14,8 +14,10 @@ import dev.mallard.picsou.internal.replica.port.StreamObserver;
 import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.picsou.internal.sign.PlaceholderSigner;
 import dev.mallard.picsou.internal.sign.SignatureScheme;
+import dev.mallard.picsou.internal.sign.SigningDomain;
 import dev.mallard.stake.RsmId;
 import io.vertx.core.Vertx;
+import java.util.List;
 import java.util.Set;
 
 /** The worker pools and the peer network that the replicas of one key share. */
@@ -104,6 +106,14 @@ public final class ReplicaHost implements AutoCloseable {
         isSigned ? scheme : PlaceholderSigner.UNVERIFIED_RECOVERY,
         wakeReader,
         memory);
+  }
+
+  /** Changes the remote RSMs for which there may be a replica. Signing may be slow. */
+  public void serve(Set<RsmId> remotes, List<SigningDomain> signsFor) {
+    memory.outgoing().divideAmong(remotes.size());
+    memory.incoming().divideAmong(remotes.size());
+    router.serve(remotes);
+    network.signFor(signsFor);
   }
 
   public PeerRouter router() {

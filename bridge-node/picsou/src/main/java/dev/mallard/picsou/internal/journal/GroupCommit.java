@@ -5,6 +5,7 @@ import dev.mallard.picsou.internal.kv.RecordStore;
 import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.picsou.internal.kv.StoreLimits;
 import dev.mallard.picsou.internal.kv.StoreMetrics;
+import dev.mallard.stake.StreamId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +36,10 @@ public final class GroupCommit implements AutoCloseable {
     this.steps = new JournalSteps(disk, identity, limits, metrics, System::nanoTime);
     this.thread =
         new DrainingThread<>("mallard-journal", queue::isEmpty, queue::takeGroup, this::commit);
+  }
+
+  void addStreams(List<StreamId> streams) {
+    steps.addStreams(streams);
   }
 
   /** Starts the journal thread. */

@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Combines commits into one write batch. It tracks each stream's highest signed, quacked, executed
@@ -40,7 +41,7 @@ final class JournalBatch implements AutoCloseable {
   private static final long RETAINED_BUNDLES_MAX = C3bParameters.HELD_AHEAD_MAX;
 
   private final RecordStore store;
-  private final Set<StreamId> streams;
+  private final Set<StreamId> streams = ConcurrentHashMap.newKeySet();
   private final long retainedBatchBytesMax;
   private final RecordWriter out;
   private RecordBatch batch;
@@ -54,10 +55,15 @@ final class JournalBatch implements AutoCloseable {
 
   JournalBatch(RecordStore store, StoreIdentity identity, StoreLimits limits) {
     this.store = store;
-    this.streams = Set.copyOf(identity.streams());
+    this.streams.addAll(identity.streams());
     this.retainedBatchBytesMax = limits.groupBytesMax();
     this.out = new RecordWriter(limits.commitBytesMax(), store::newBuffer);
     this.batch = store.newBatch();
+  }
+
+  /** Accepts the writes of further streams. May be called on any thread. */
+  void addStreams(List<StreamId> more) {
+    streams.addAll(more);
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.mallard.picsou.internal.kv.RecordStore;
 import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.picsou.internal.kv.StoreLimits;
 import dev.mallard.picsou.internal.kv.StoreMetrics;
+import dev.mallard.stake.StreamId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +59,10 @@ public final class JournalSteps implements AutoCloseable {
     this.metrics = metrics;
     this.nanos = nanos;
     this.batch = new JournalBatch(store, identity, limits);
+  }
+
+  void addStreams(List<StreamId> streams) {
+    batch.addStreams(streams);
   }
 
   /**

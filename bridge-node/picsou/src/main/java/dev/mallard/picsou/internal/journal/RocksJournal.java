@@ -4,6 +4,7 @@ import dev.mallard.picsou.internal.kv.RecordStore;
 import dev.mallard.picsou.internal.kv.StoreDatabase;
 import dev.mallard.picsou.internal.kv.StoreLimits;
 import dev.mallard.picsou.internal.kv.StoreMetrics;
+import dev.mallard.stake.StreamId;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -22,6 +23,11 @@ public class RocksJournal extends StoredJournal implements AutoCloseable {
       StoreDatabase database, RecordStore disk, StoreIdentity identity, StoreLimits limits) {
     this.database = database;
     this.commits = new GroupCommit(disk, identity, limits, metrics);
+  }
+
+  /** Accepts commits for further streams of the store's RSM. */
+  public final void addStreams(List<StreamId> streams) {
+    commits.addStreams(streams);
   }
 
   /** Starts the journal's thread. */

@@ -35,6 +35,7 @@ import dev.mallard.picsou.internal.net.tls.TlsSockets;
 import dev.mallard.picsou.internal.net.vertx.VertxInternals;
 import dev.mallard.picsou.internal.sign.SignatureScheme;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
+import dev.mallard.picsou.internal.sign.SigningDomain;
 import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.picsou.internal.wire.WireFormat;
 import dev.mallard.picsou.internal.wire.identity.Introduction;
@@ -85,7 +86,6 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   private final ReplicaId self;
   private final SignatureScheme scheme = SignatureSchemes.fastest();
   private final TlsEngine engine;
-  private final Handshake handshake;
   private final PeerTable peers = new PeerTable();
   private final TrafficCounter traffic = new TrafficCounter();
   private final Optional<ContactFile> contactFile;
@@ -101,6 +101,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   private final HostResolver hosts;
   private final NetServer server;
   private final NetClient client;
+  private volatile Handshake handshake;
   private volatile boolean isListening;
   private volatile long sweepTimer = -1;
 
@@ -151,7 +152,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     NetLimits.Inbound inbound = limits.inbound();
     connectionContext =
         new ConnectionContext(
-            handshake,
+            () -> handshake,
             peers,
             contacts,
             gossip,
@@ -216,6 +217,24 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
         add(new KnownPeer(id, connectionContext));
       }
     }
+    peers.removeExpired().forEach(this::removePeer);
+  }
+
+  /**
+   * Changes the chains that this node announces. Local peers reconnect, because a handshake settles
+   * the chains whose messages they exchange. Other connections stay. Signing may be slow.
+   */
+  public synchronized void signFor(List<SigningDomain> domains) {
+    handshake = handshake.signingFor(domains);
+    peers.all().stream()
+        .filter(peer -> peer.id().rsm().equals(self.rsm()))
+        .forEach(KnownPeer::renewHello);
+  }
+
+  /** Disconnects and forgets the peers of a remote chain. Close its streams first. */
+  public synchronized void removeChain(RsmId rsm) {
+    discovery.forget(rsm);
+    peers.forget(rsm);
     peers.removeExpired().forEach(this::removePeer);
   }
 

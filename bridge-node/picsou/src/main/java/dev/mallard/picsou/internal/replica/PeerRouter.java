@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PeerRouter implements PeerListener {
   private final RsmId local;
-  private final Set<RsmId> served;
+  private final Set<RsmId> served = ConcurrentHashMap.newKeySet();
   private final Map<RsmId, BridgeReplica> replicas = new ConcurrentHashMap<>();
   private @Nullable PeerTransport peers;
   private volatile Optional<PeerChannel.Receiver> connector = Optional.empty();
@@ -40,7 +40,7 @@ public final class PeerRouter implements PeerListener {
    */
   public PeerRouter(RsmId local, Set<RsmId> served) {
     this.local = local;
-    this.served = Set.copyOf(served);
+    this.served.addAll(served);
   }
 
   /**
@@ -69,6 +69,16 @@ public final class PeerRouter implements PeerListener {
    */
   public void add(BridgeReplica replica) {
     replicas.put(replica.source().stream().destination(), replica);
+  }
+
+  /** Lets peers send messages about further remote RSMs. */
+  public void serve(Set<RsmId> remotes) {
+    served.addAll(remotes);
+  }
+
+  /** Ignores the messages about a remote RSM from now on. Peers may not know that yet. */
+  public void remove(RsmId remote) {
+    replicas.remove(remote);
   }
 
   @Override

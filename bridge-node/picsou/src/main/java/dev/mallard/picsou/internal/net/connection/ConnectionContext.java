@@ -7,10 +7,11 @@ import dev.mallard.picsou.internal.net.flow.NetLimits;
 import dev.mallard.picsou.internal.net.flow.ReceiveBudget;
 import dev.mallard.picsou.internal.net.flow.SendBudget;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** The services, limits and memory budgets that all peers and connections of a node share. */
 public record ConnectionContext(
-    Handshake handshake,
+    Supplier<Handshake> handshakes,
     PeerTable peers,
     AddressBook contacts,
     ContactGossip gossip,
@@ -23,4 +24,10 @@ public record ConnectionContext(
     GlobalRateLimit formerValidatorRate,
     SendBudget sendBudget,
     ReceiveBudget receiveBudget,
-    PartialFrameBudget partialFrames) {}
+    PartialFrameBudget partialFrames) {
+
+  /** Returns the handshake for the chains that the node serves now. */
+  public Handshake handshake() {
+    return handshakes.get();
+  }
+}

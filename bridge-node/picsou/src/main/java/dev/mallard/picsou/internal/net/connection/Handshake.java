@@ -29,6 +29,11 @@ public record Handshake(
     List<SigningDomain> signsFor,
     SignatureScheme scheme) {
 
+  /** Returns the same node's handshake for other chains. */
+  public Handshake signingFor(List<SigningDomain> domains) {
+    return new Handshake(self, key, tlsKey, SigningDomain.ordered(domains), scheme);
+  }
+
   /**
    * Returns a signed Hello addressed to one peer, or to {@link Introduction#anyValidator}. Signing
    * may be slow.

@@ -41,13 +41,14 @@ public final class KnownPeer {
 
   private final ReplicaId id;
   private final ConnectionContext context;
-  private final PeerMessage.Hello hello;
+
   private final OutboundQueue queue;
   private final Penalty penalty;
   private final TokenBucket connectionRate;
   private final TokenBucket messageRate;
   private final PeerLog log;
   private final Map<PeerFault, Long> faults = new EnumMap<>(PeerFault.class);
+  private volatile PeerMessage.Hello hello;
   private volatile @Nullable PeerConnection connection;
   private volatile Optional<Endpoint> endpoint = Optional.empty();
 
@@ -90,6 +91,17 @@ public final class KnownPeer {
 
   PeerMessage.Hello hello() {
     return hello;
+  }
+
+  /**
+   * Signs a new Hello if the node's chains have changed, which may be slow. The next sweep then
+   * closes a connection that began with the old one.
+   */
+  public void renewHello() {
+    Handshake handshake = context.handshake();
+    if (!hello.introduction().signsFor().equals(handshake.signsFor())) {
+      hello = handshake.hello(id);
+    }
   }
 
   /**
@@ -320,12 +332,15 @@ public final class KnownPeer {
   }
 
   /**
-   * Logs that the peer is unreachable, if it has been disconnected for long enough. Called
-   * periodically.
+   * Logs that the peer is unreachable, if it has been disconnected for long enough, and closes a
+   * connection with an outdated Hello. Called periodically.
    */
   public synchronized void onSweep() {
-    if (connection == null) {
+    PeerConnection current = connection;
+    if (current == null) {
       log.onStillDisconnected(lastError, nowMillis());
+    } else if (!current.hasSent(hello)) {
+      current.closeSoon("this node has changed the chains that it serves");
     }
   }
 

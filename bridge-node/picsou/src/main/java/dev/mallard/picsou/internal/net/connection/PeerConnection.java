@@ -84,7 +84,7 @@ final class PeerConnection implements FrameReader.Sink, PartialFrameBudget.Recei
   /** The peer that was dialed or that the Hello identified, or null while the peer is unknown. */
   private @Nullable KnownPeer peer;
 
-  private boolean hasSentHello;
+  private volatile PeerMessage.@Nullable Hello sentHello;
 
   /** Whether this node dialed only to exchange contacts, without expecting a particular peer. */
   private boolean isVisiting;
@@ -144,9 +144,13 @@ final class PeerConnection implements FrameReader.Sink, PartialFrameBudget.Recei
   }
 
   void sendHello(PeerMessage.Hello hello) {
-    hasSentHello = true;
+    sentHello = hello;
     isVisiting = peer == null;
     writer.sendDirectly(List.of(hello));
+  }
+
+  boolean hasSent(PeerMessage.Hello hello) {
+    return hello.equals(sentHello);
   }
 
   /** Returns the peer. Must not be called before the peer is known. */
@@ -338,7 +342,7 @@ final class PeerConnection implements FrameReader.Sink, PartialFrameBudget.Recei
     switch (messages.getFirst()) {
       case PeerMessage.Hello hello when messages.size() == 1 -> onHello(hello);
       case PeerMessage.ForeignHello(int protocol) -> {
-        if (!hasSentHello) {
+        if (sentHello == null) {
           // Tell the peer this node's lowest version, in a message that all versions can decode.
           writer.sendDirectly(List.of(new PeerMessage.ForeignHello(WireFormat.VERSION_MIN)));
         }
@@ -377,7 +381,7 @@ final class PeerConnection implements FrameReader.Sink, PartialFrameBudget.Recei
     boolean isVisit = isVisit(introduction);
     Optional<String> problem =
         isVisit ? Optional.empty() : handshake.incompatibility(introduction, knownPeer().id());
-    if (!hasSentHello) {
+    if (sentHello == null) {
       // An incompatible Hello does not count against the peer's connection rate. The peer may be
       // dialing another validator, which has advertised this node's address as its own.
       if (problem.isEmpty() && !knownPeer().mayConnect()) {
@@ -405,7 +409,7 @@ final class PeerConnection implements FrameReader.Sink, PartialFrameBudget.Recei
    * opens the lasting connection. Both sides reach the same result.
    */
   private boolean isVisit(Introduction introduction) {
-    boolean isDialer = hasSentHello;
+    boolean isDialer = sentHello != null;
     ReplicaId self = context.handshake().self();
     return isVisiting
         || introduction.isDiscovery()

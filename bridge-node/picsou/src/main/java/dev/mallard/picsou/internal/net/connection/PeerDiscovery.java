@@ -68,6 +68,11 @@ public final class PeerDiscovery {
     bootstraps.put(rsm, new Bootstrap(List.copyOf(endpoints), hello));
   }
 
+  /** Forgets the bootstrap addresses of a chain. May be called on any thread. */
+  public void forget(RsmId rsm) {
+    bootstraps.remove(rsm);
+  }
+
   /** Opens the discovery connections that are due. May be called on any thread. */
   public void onSweep() {
     VertxInternals.runUnlessStopped(context, () -> startDueVisits());

@@ -53,6 +53,11 @@ public final class PeerTable {
         });
   }
 
+  /** Forgets a chain's validator sets, so that its peers expire. */
+  public void forget(RsmId rsm) {
+    tables.remove(rsm);
+  }
+
   private @Nullable StakeTable newest(RsmId rsm) {
     var known = tables.get(rsm);
     return known == null ? null : known.lastEntry().getValue();

@@ -571,5 +571,6 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
   @Override
   public void close() {
     loop.close();
+    memory.close();
   }
 }

@@ -6,8 +6,9 @@ package dev.mallard.picsou.internal.replica.port;
  * pool, so a single busy stream can use more than its equal share. Thread-safe.
  */
 public final class SharedBytes {
-  private final long reserve;
+  private final long reservedBytes;
   private final long poolBytes;
+  private long reserve;
   private long borrowed;
 
   /**
@@ -15,8 +16,14 @@ public final class SharedBytes {
    * pool of {@code poolBytes}.
    */
   public SharedBytes(long reservedBytes, long poolBytes, int streams) {
-    this.reserve = reservedBytes / Math.max(1, streams);
+    this.reservedBytes = reservedBytes;
     this.poolBytes = poolBytes;
+    divideAmong(streams);
+  }
+
+  /** Changes the number of streams. A stream's loan follows at its next change of usage. */
+  public synchronized void divideAmong(int streams) {
+    reserve = reservedBytes / Math.max(1, streams);
   }
 
   /** Creates the object through which one stream tracks its usage of this budget. */
@@ -31,6 +38,8 @@ public final class SharedBytes {
   /** One stream's usage of the budget. */
   public final class Account {
     private long held;
+    private long loan;
+    private boolean isClosed;
 
     private Account() {}
 
@@ -40,8 +49,8 @@ public final class SharedBytes {
      */
     public boolean hasCapacity(long bytes) {
       synchronized (SharedBytes.this) {
-        long more = borrowedFor(held + bytes) - borrowedFor(held);
-        return held == 0 || more == 0 || borrowed + more <= poolBytes;
+        long more = borrowedFor(held + bytes) - loan;
+        return held == 0 || more <= 0 || borrowed + more <= poolBytes;
       }
     }
 
@@ -55,8 +64,17 @@ public final class SharedBytes {
     /** Sets the stream's total usage. */
     public void set(long bytes) {
       synchronized (SharedBytes.this) {
-        borrowed += borrowedFor(bytes) - borrowedFor(held);
-        held = bytes;
+        held = isClosed ? 0 : bytes;
+        borrowed += borrowedFor(held) - loan;
+        loan = borrowedFor(held);
+      }
+    }
+
+    /** Releases the stream's usage, and ignores later changes. */
+    public void close() {
+      synchronized (SharedBytes.this) {
+        isClosed = true;
+        set(0);
       }
     }
   }

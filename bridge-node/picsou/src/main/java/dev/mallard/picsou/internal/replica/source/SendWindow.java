@@ -47,6 +47,10 @@ final class SendWindow {
     shared.add(-payloadBytes(read));
   }
 
+  void close() {
+    shared.close();
+  }
+
   private static long payloadBytes(OutboxRead.Progress read) {
     return read.blocks().stream()
         .flatMap(block -> block.entries().stream())

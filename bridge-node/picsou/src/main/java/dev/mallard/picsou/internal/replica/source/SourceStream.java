@@ -585,6 +585,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
   @Override
   public void close() {
     loop.close();
+    window.close();
   }
 
   /** Returns the state machine, for the simulator's checks. Call only on the event loop. */
