@@ -139,6 +139,14 @@ groups:
           summary: "Chain {{ $labels.rsm }} has a governance notice: {{ $labels.kind }}."
           remedy: "Read it at /v1/governance, or with `mallard audit`."
 
+      - alert: MallardConfigurationOutdated
+        expr: mallard_configuration_outdated > 0
+        for: 10m
+        labels: { severity: ticket }
+        annotations:
+          summary: "The configuration of {{ $labels.instance }} differs from its contracts."
+          remedy: "Run `mallard doctor`. A connected chain that is missing needs `mallard remote add`."
+
       - alert: MallardGovernanceUnread
         expr: mallard_governance_current == 0
         for: 30m

@@ -40,6 +40,8 @@ import dev.mallard.app.cli.node.DoctorCommand;
 import dev.mallard.app.cli.node.IndexCommand;
 import dev.mallard.app.cli.node.InitCommand;
 import dev.mallard.app.cli.node.NodeCommand;
+import dev.mallard.app.cli.node.ReloadCommand;
+import dev.mallard.app.cli.node.RemoteCommand;
 import dev.mallard.app.cli.node.StatusCommand;
 import dev.mallard.app.cli.price.PriceCommand;
 import dev.mallard.app.cli.validator.ValidatorCommand;
@@ -233,6 +235,8 @@ public final class Mallard extends CommandGroup {
             CheckCommand.class, () -> new CheckCommand(new ConfiguredNodeDependencies())),
         new Subcommand(
             NodeCommand.class, () -> new NodeCommand(MallardNode::start, ExitHook.ofProcess())),
+        new Subcommand(ReloadCommand.class, ReloadCommand::new),
+        new Subcommand(RemoteCommand.class, RemoteCommand::new),
         new Subcommand(StatusCommand.class, StatusCommand::new),
         new Subcommand(DoctorCommand.class, DoctorCommand::new),
         new Subcommand(IndexCommand.class, IndexCommand::new),

@@ -87,7 +87,8 @@ public final class ConfigFile {
       return new ConfigResult.Invalid(errors);
     }
     warnings.addAll(config.get().chain().familyConfig().warnings());
-    return new ConfigResult.Valid(config.get(), warnings);
+    return new ConfigResult.Valid(
+        config.get(), warnings, new FixedSettings(layers.settings(), families.values()));
   }
 
   /** Returns all configuration keys, including those that the installed chain connectors define. */

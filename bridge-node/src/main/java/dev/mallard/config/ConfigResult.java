@@ -11,7 +11,8 @@ public sealed interface ConfigResult {
    * @param warnings warnings that do not prevent the node from starting, for example about
    *     deprecated or ignored settings
    */
-  record Valid(NodeConfig config, List<String> warnings) implements ConfigResult {
+  record Valid(NodeConfig config, List<String> warnings, FixedSettings fixed)
+      implements ConfigResult {
     public Valid {
       warnings = List.copyOf(warnings);
     }

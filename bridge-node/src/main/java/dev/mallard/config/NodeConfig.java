@@ -8,6 +8,7 @@ import dev.mallard.picsou.internal.sign.SigningDomain;
 import dev.mallard.picsou.internal.wire.identity.Introduction;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Endpoint;
 import java.net.URI;
 import java.nio.file.Path;
@@ -18,6 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The validated configuration of a bridge node: every path is absolute, and every number is within
@@ -100,6 +103,36 @@ public record NodeConfig(
     return bridges;
   }
 
+  /** Returns this configuration with the given TokenBridges in place of its own. */
+  public NodeConfig withTokenBridges(Map<RsmId, BridgeAddress> bridges) {
+    ConfiguredChain own =
+        Optional.ofNullable(bridges.get(chain.id()))
+            .map(chain.familyConfig()::withBridge)
+            .orElse(chain.familyConfig());
+    return new NodeConfig(
+        identity,
+        new Chain(chain.id(), own, chain.pollMillis(), chain.headAgeSecondsMax(), chain.rpcCa()),
+        remotes.stream().map(remote -> remote.withBridge(bridges.get(remote.id()))).toList(),
+        net,
+        api,
+        dataFolder,
+        c3b,
+        delivery,
+        http,
+        index,
+        routine);
+  }
+
+  /** Returns the stream to each remote chain. */
+  public List<StreamId> outgoing() {
+    return remotes.stream().map(remote -> new StreamId(chain.id(), remote.id())).toList();
+  }
+
+  /** Returns both streams with each remote chain. */
+  public List<StreamId> streams() {
+    return outgoing().stream().flatMap(stream -> Stream.of(stream, stream.reverse())).toList();
+  }
+
   /** Returns the remote chains of one family. */
   public List<Remote> remotesOf(String family) {
     return remotes.stream().filter(remote -> remote.family().equals(family)).toList();
@@ -178,6 +211,11 @@ public record NodeConfig(
         List<Endpoint> contacts,
         Optional<RemoteRegistry> registry) {
       this(id, inbox, bridge, contacts, registry, DEFAULT_FAMILY);
+    }
+
+    private Remote withBridge(@Nullable BridgeAddress other) {
+      return new Remote(
+          id, inbox, Optional.ofNullable(other).or(() -> bridge), contacts, registry, family);
     }
 
     /**

@@ -50,16 +50,20 @@ public final class SecretFile {
         target,
         text,
         draft -> {
-          PosixFileAttributeView view =
-              Files.getFileAttributeView(draft, PosixFileAttributeView.class);
-          if (view != null) {
-            PosixFileAttributes before = Files.readAttributes(target, PosixFileAttributes.class);
-            view.setOwner(before.owner());
-            view.setGroup(before.group());
-            view.setPermissions(before.permissions());
-          }
+          copyAccess(target, draft);
           Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
         });
+  }
+
+  /** Gives a file the owner, group and permissions of another, where files have them. */
+  public static void copyAccess(Path model, Path file) throws IOException {
+    PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
+    if (view != null) {
+      PosixFileAttributes wanted = Files.readAttributes(model, PosixFileAttributes.class);
+      view.setOwner(wanted.owner());
+      view.setGroup(wanted.group());
+      view.setPermissions(wanted.permissions());
+    }
   }
 
   /** Gives a complete temporary file its final name. */

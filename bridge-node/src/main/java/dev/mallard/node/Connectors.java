@@ -11,6 +11,7 @@ import dev.mallard.picsou.internal.sign.SignerUnavailableException;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /** Opens the local chain through the provider of its chain family, such as EVM or etcd. */
@@ -31,6 +32,16 @@ public final class Connectors {
           throw new ChainUnavailableException("a read-only validator list has no signing key");
         };
     return config.chain().familyConfig().validators(context(config, BridgeAddress.ZERO, none));
+  }
+
+  /** Returns a running node's source of the local chain's validator sets. */
+  static ValidatorList validatorList(NodeConfig config, ChainConnector chain) throws IOException {
+    Optional<ValidatorList> shared = chain.validators();
+    // Read validator sets through the existing connector if possible. A separate source might be a
+    // second light client, which would be queried so rarely that its trusting period would expire.
+    return chain instanceof ValidatorList own
+        ? own
+        : shared.isPresent() ? shared.get() : localValidators(config);
   }
 
   static NodeContext context(NodeConfig config, BridgeSigner key) {

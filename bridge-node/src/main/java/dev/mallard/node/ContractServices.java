@@ -37,6 +37,7 @@ public final class ContractServices implements AutoCloseable {
   private final Optional<NodeChain> local;
   private final List<NodeChain> remotes;
   private final List<WatchedChain> watched = new CopyOnWriteArrayList<>();
+  private final Optional<WatchedChain> forFacts;
 
   /** Creates the services without sending a request. */
   public ContractServices(NodeConfig config, List<ChainDescriptor> files) {
@@ -47,6 +48,12 @@ public final class ContractServices implements AutoCloseable {
             .flatMap(remote -> NodeChain.remote(remote, files).stream())
             .sorted(Comparator.comparingInt(chain -> Families.all().indexOf(chain.family())))
             .toList();
+    this.forFacts = local.map(this::watch);
+  }
+
+  /** Returns the local chain for the reader of {@code ContractFacts}; empty without contracts. */
+  Optional<WatchedChain> own() {
+    return forFacts;
   }
 
   private Stream<NodeChain> chains() {

@@ -6,6 +6,7 @@ import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.spi.IncomingStream;
 import dev.mallard.node.health.ChainStatus;
+import dev.mallard.node.health.NodeClock;
 import dev.mallard.node.status.CoverageStatus;
 import dev.mallard.node.status.GovernanceStatus;
 import dev.mallard.node.status.IndexStatus;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +46,6 @@ final class LiveView implements NodeView {
   private final ChainConnector chain;
   private final ChainStatus chainStatus;
   private final NodeHealth checks;
-  private final GovernanceWatch governance;
-  private final CoverageWatch coverage;
   private final BridgeStore store;
   private final IndexStatus unreadIndex;
   private final String version;
@@ -65,8 +65,6 @@ final class LiveView implements NodeView {
       ChainConnector chain,
       ChainStatus chainStatus,
       NodeHealth checks,
-      GovernanceWatch governance,
-      CoverageWatch coverage,
       BridgeStore store,
       IndexStatus unreadIndex,
       String version,
@@ -76,8 +74,6 @@ final class LiveView implements NodeView {
     this.chain = chain;
     this.chainStatus = chainStatus;
     this.checks = checks;
-    this.governance = governance;
-    this.coverage = coverage;
     this.store = store;
     this.unreadIndex = unreadIndex;
     this.version = version;
@@ -120,6 +116,29 @@ final class LiveView implements NodeView {
 
   void onConnected(RsmId remote) {
     unconnected.remove(remote);
+  }
+
+  /** Forgets why any other chain is not served. */
+  void onRemotes(Set<RsmId> configured) {
+    unconnected.keySet().retainAll(configured);
+  }
+
+  void onConfig(List<NodeStatus.Health> configChecks, ChainWatches watches) {
+    checks.onConfig(configChecks, watches);
+  }
+
+  Optional<String> whyNotServed(RsmId remote) {
+    RunningNode node = running;
+    Optional<Throwable> failure =
+        node == null ? startFailure : Optional.ofNullable(unconnected.get(remote));
+    return node != null && node.serves(remote)
+        ? Optional.empty()
+        : Optional.of(failure.map(Throwable::getMessage).orElse(NodeHealth.STARTING));
+  }
+
+  /** Returns whether the follower has read the chain, and has met no lasting fault since. */
+  boolean isChainReadable() {
+    return chainStatus.isReadable(NodeClock.SYSTEM.nowMillis());
   }
 
   @Override
@@ -219,17 +238,17 @@ final class LiveView implements NodeView {
 
   @Override
   public List<GovernanceStatus> governance() {
-    return governance.statuses();
+    return checks.watches().governance().statuses();
   }
 
   @Override
   public CoverageStatus coverage() {
-    return coverage.status(identity());
+    return checks.watches().coverage().status(identity());
   }
 
   @Override
   public BridgeTraits traits() {
-    return checks.traits();
+    return checks.watches().traits();
   }
 
   @Override

@@ -4,21 +4,24 @@ import dev.mallard.bridge.family.ConfiguredChains;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.guide.BridgeGuide;
 import dev.mallard.bridge.flow.guide.ChainGuide;
+import dev.mallard.bridge.flow.node.ContractFacts;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.chain.spi.NodeService;
-import dev.mallard.config.KeyLocation;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.node.api.ApiServer;
 import dev.mallard.node.health.ChainStatus;
 import dev.mallard.node.health.HealthLog;
 import dev.mallard.node.health.NodeClock;
 import dev.mallard.node.health.RestoreDiagnosis;
+import dev.mallard.node.index.IndexCorrection;
 import dev.mallard.node.metrics.EmptyBlocksMetric;
 import dev.mallard.node.metrics.NodeMetrics;
 import dev.mallard.node.metrics.RebuildsMetric;
 import dev.mallard.node.metrics.StoreSamples;
 import dev.mallard.node.metrics.TrafficMetrics;
+import dev.mallard.node.reload.Reloadable;
+import dev.mallard.node.reload.Replaceable;
 import dev.mallard.node.status.NodeView;
 import dev.mallard.node.store.BridgeStore;
 import dev.mallard.node.thread.PooledCallThreads;
@@ -31,12 +34,9 @@ import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.picsou.internal.sign.SignatureScheme;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.picsou.internal.wire.Release;
-import dev.mallard.stake.StreamId;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -48,7 +48,7 @@ import org.slf4j.LoggerFactory;
  * immediately and reports what the node is waiting for, and the other components start once the
  * chain responds.
  */
-public final class MallardNode implements AutoCloseable {
+public final class MallardNode implements AutoCloseable, Reloadable {
   private static final Logger LOG = LoggerFactory.getLogger(MallardNode.class);
   private static final int HEALTH_MILLIS = 5_000;
 
@@ -56,56 +56,47 @@ public final class MallardNode implements AutoCloseable {
   private final List<NodeService> services;
   private final BridgeStore store;
   private final Vertx vertx;
-  private final ContractServices contracts;
-  private final GovernanceWatch governance;
-  private final FeeWatch fees;
-  private final List<TransferWatch> transfers;
-  private final CoverageWatch coverage;
   private final LiveView view;
   private final ApiServer api;
   private final NodeUpkeep upkeep;
   private final Watchdog watchdog;
+  private final Reconfiguration reconfiguration;
 
-  private MallardNode(NodeConfig config, NodeEnvironment environment) throws IOException {
+  private MallardNode(NodeConfig written, NodeEnvironment environment) throws IOException {
     SignatureScheme scheme = SignatureSchemes.fastest();
-
-    List<ChainDescriptor> files = ConfiguredChains.read(config);
-    this.contracts = new ContractServices(config, files);
-    BridgeGuide guide = ChainGuide.open(files);
-    this.governance = new GovernanceWatch(contracts.governance());
-    this.fees = new FeeWatch(contracts.fees());
-    this.coverage = new CoverageWatch(contracts.coverage(), InstantSource.system());
+    List<ChainDescriptor> files = ConfiguredChains.read(written);
     this.watchdog =
         new Watchdog(
-            config.delivery().stallSecondsMax(), new PooledCallThreads(), NodeClock.SYSTEM);
-    BridgeSigner key = openKey(config, environment, scheme);
-    this.store =
-        BridgeStore.open(
-            config.dataFolder(),
-            new StoreIdentity(config.chain().id(), key.address(), streams(config)),
-            MemoryBudget.ofThisJvm().store().withHistory(config.index().history()),
-            environment::journalDisk,
-            config.tokenBridges(),
-            config.remoteInboxes());
+            written.delivery().stallSecondsMax(), new PooledCallThreads(), NodeClock.SYSTEM);
+    NodeKey nodeKey = new NodeKey(written, environment, scheme, watchdog);
+    BridgeSigner key = nodeKey.view();
+    this.store = openStore(written, key, environment);
+    IndexCorrection index = new IndexCorrection(written.chain().id(), store.messages(), store);
+    LiveConfig live;
+    NodeConnector local;
     try {
-      requireSameProtection(config);
-      this.chain = environment.chain(config, key);
+      requireSameProtection(written);
+      live = LiveConfig.of(written, files, ContractFacts.NONE, index);
+      local = new NodeConnector(live.effective(), environment, key, store);
       this.services =
-          config.chain().familyConfig().services(chain, Connectors.context(config, key));
+          written
+              .chain()
+              .familyConfig()
+              .services(local.present(), Connectors.context(written, key));
     } catch (IOException e) {
       store.close();
       throw e;
     }
-    this.transfers =
-        TransferWatch.attach(
-            contracts.transfers(), store.messages(), config.chain().id(), streams(config));
-    chain.useStoredEntries(new JournalEntries(store));
+    NodeConfig config = live.effective();
+    this.chain = local.view();
+    index.use(config.streams(), config.tokenBridges());
+    ChainWatches watches = ChainWatches.open(config, files, store.messages());
     if (chain.hasPrivatePayloads()) {
       store.startErasing();
     }
     ServicesView provided = new ServicesView(services);
     // This can fail, so it comes before Vert.x starts its threads.
-    ValidatorList registry = NodeUpkeep.validatorList(config, chain);
+    ValidatorList registry = local.validators(config);
     ChainStatus chainStatus = chainStatus(config, key, chain);
     this.vertx = PeerVertx.start();
     this.view =
@@ -114,10 +105,7 @@ public final class MallardNode implements AutoCloseable {
             key.address(),
             chain,
             chainStatus,
-            new NodeHealth(
-                chainStatus, provided, governance, fees, store, ContractServices.traits(config)),
-            governance,
-            coverage,
+            new NodeHealth(chainStatus, provided, store, watches),
             store,
             NodeIndexer.unread(config),
             Release.version(),
@@ -136,18 +124,29 @@ public final class MallardNode implements AutoCloseable {
             vertx,
             view);
 
-    this.api = new ApiServer(config.api(), view, metrics(provided)::scrape, guide);
+    Replaceable<BridgeGuide> guide =
+        new Replaceable<>(ChainGuide.open(files), BridgeGuide::close, List.of());
+    this.api =
+        new ApiServer(config.api(), view, metrics(provided)::scrape, guide.view(BridgeGuide.class));
+    this.reconfiguration =
+        new Reconfiguration(
+            new Reconfiguration.Parts(nodeKey, local, store, index, guide, view, api, upkeep),
+            live,
+            watches);
     HealthLog healthLog = new HealthLog();
     long _ = vertx.setPeriodic(HEALTH_MILLIS, timer -> logHealth(healthLog));
     HeapTrimmer.startIfEnabled();
   }
 
-  /** A key in this process only computes, so it cannot stall. */
-  private BridgeSigner openKey(
-      NodeConfig config, NodeEnvironment environment, SignatureScheme scheme) throws IOException {
-    return config.identity().key() instanceof KeyLocation.Signer
-        ? watchdog.signer(() -> environment.key(config, scheme))
-        : environment.key(config, scheme);
+  private static BridgeStore openStore(
+      NodeConfig config, BridgeSigner key, NodeEnvironment environment) throws IOException {
+    return BridgeStore.open(
+        config.dataFolder(),
+        new StoreIdentity(config.chain().id(), key.address(), config.streams()),
+        MemoryBudget.ofThisJvm().store().withHistory(config.index().history()),
+        environment::journalDisk,
+        config.tokenBridges(),
+        config.remoteInboxes());
   }
 
   private static ChainStatus chainStatus(
@@ -176,15 +175,6 @@ public final class MallardNode implements AutoCloseable {
                     "Tasks queued on event loops and workers.",
                     queuedTasks())),
         System::currentTimeMillis);
-  }
-
-  private static List<StreamId> streams(NodeConfig config) {
-    List<StreamId> streams = new ArrayList<>();
-    for (NodeConfig.Remote remote : config.remotes()) {
-      StreamId outgoing = new StreamId(config.chain().id(), remote.id());
-      streams.addAll(List.of(outgoing, outgoing.reverse()));
-    }
-    return streams;
   }
 
   /**
@@ -236,15 +226,17 @@ public final class MallardNode implements AutoCloseable {
     node.services.forEach(service -> service.observe(node.view::incoming));
     node.services.forEach(NodeService::start);
     node.upkeep.startThread();
-    node.governance.start();
-    node.fees.start();
-    node.transfers.forEach(TransferWatch::start);
-    node.coverage.start(node.view::identity, node.view::finalizedBlock);
+    node.reconfiguration.start();
     long _ = node.vertx.setPeriodic(HEALTH_MILLIS, timer -> node.upkeep.checkSignerAndRewinds());
     if (node.watchdog.isOn()) {
       long _ = node.vertx.setPeriodic(Watchdog.TICK_MILLIS, timer -> node.watchdog.onTick());
     }
     return node;
+  }
+
+  @Override
+  public List<String> reload(NodeConfig next) throws IOException {
+    return reconfiguration.reload(next);
   }
 
   /** Returns the read model behind the REST API. */
@@ -280,11 +272,7 @@ public final class MallardNode implements AutoCloseable {
   @Override
   public void close() {
     upkeep.requestStop();
-    governance.close();
-    fees.close();
-    transfers.forEach(TransferWatch::close);
-    coverage.close();
-    contracts.close();
+    reconfiguration.close();
     upkeep.awaitStop();
     closeQuietly(api::close);
     upkeep.closeRunning();

@@ -1,10 +1,10 @@
 package dev.mallard.node;
 
-import dev.mallard.bridge.family.model.traits.BridgeTraits;
 import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.node.health.ChainStatus;
 import dev.mallard.node.health.RemoteInboxCheck;
+import dev.mallard.node.status.GovernanceStatus;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.HealthId;
 import dev.mallard.node.status.NodeStatus.Health;
@@ -30,28 +30,26 @@ final class NodeHealth {
 
   private final ChainStatus chainStatus;
   private final ServicesView services;
-  private final GovernanceWatch governance;
-  private final FeeWatch fees;
   private final BridgeStore store;
-  private final BridgeTraits traits;
+  private volatile ChainWatches watches;
+  private volatile List<Health> configChecks = List.of();
 
   NodeHealth(
-      ChainStatus chainStatus,
-      ServicesView services,
-      GovernanceWatch governance,
-      FeeWatch fees,
-      BridgeStore store,
-      BridgeTraits traits) {
+      ChainStatus chainStatus, ServicesView services, BridgeStore store, ChainWatches watches) {
     this.services = services;
     this.chainStatus = chainStatus;
-    this.governance = governance;
-    this.fees = fees;
     this.store = store;
-    this.traits = traits;
+    this.watches = watches;
   }
 
-  BridgeTraits traits() {
-    return traits;
+  ChainWatches watches() {
+    return watches;
+  }
+
+  /** Adopts the checks and the watches of another configuration. */
+  void onConfig(List<Health> checks, ChainWatches next) {
+    configChecks = List.copyOf(checks);
+    watches = next;
   }
 
   /** Returns the checks of a node that is not running yet, given its last failure to start. */
@@ -103,9 +101,11 @@ final class NodeHealth {
                 .failing(
                     "not served yet: " + reason.getMessage(),
                     remedy(reason) + ", and other chains are unaffected")));
-    governance.statuses().forEach(status -> health.add(GovernanceWatch.health(status)));
-    governance.statuses().forEach(status -> health.addAll(GovernanceWatch.priceHealth(status)));
-    health.addAll(fees.health());
+    health.addAll(configChecks);
+    List<GovernanceStatus> governance = watches.governance().statuses();
+    governance.forEach(status -> health.add(GovernanceWatch.health(status)));
+    governance.forEach(status -> health.addAll(GovernanceWatch.priceHealth(status)));
+    health.addAll(watches.fees().health());
     return health;
   }
 
@@ -143,7 +143,7 @@ final class NodeHealth {
    * check reports that configuration error instead.
    */
   private Health peers(RunningNode node, ChainLink link) {
-    Notation notation = traits.of(link.remoteChain()).notation();
+    Notation notation = watches.traits().of(link.remoteChain()).notation();
     List<PeerStatus> peers = node.network().statuses();
     Optional<Health> wrongInbox =
         RemoteInboxCheck.problem(link.inbox(), link.validators(), peers, notation)

@@ -29,7 +29,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -39,22 +38,33 @@ import java.util.concurrent.TimeUnit;
 final class NodeIndexer implements AutoCloseable {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
-  private final NodeConfig config;
   private final ChainConnector chain;
   private final BridgeStore store;
   private final Backfill backfill;
-  private final Optional<WatchedChain> contracts;
   private final Map<RsmId, LinkIndex> links = new ConcurrentHashMap<>();
   private final Semaphore stop = new Semaphore(0);
   private final Thread thread = Thread.ofPlatform().daemon().name("backfill").unstarted(this::run);
+  private volatile NodeConfig config;
+  private volatile Optional<WatchedChain> contracts;
 
   NodeIndexer(NodeConfig config, ChainConnector chain, BridgeStore store) {
     this.config = config;
     this.chain = chain;
     this.store = store;
-    this.contracts =
-        NodeChain.local(config.chain(), ConfiguredChains.valid(config)).map(WatchedChain::of);
+    this.contracts = contractsOf(config);
     this.backfill = new Backfill(config.index().readsPerSecond());
+  }
+
+  private static Optional<WatchedChain> contractsOf(NodeConfig config) {
+    return NodeChain.local(config.chain(), ConfiguredChains.valid(config)).map(WatchedChain::of);
+  }
+
+  /** Adopts a configuration's endpoints and remote chains. */
+  void onConfig(NodeConfig next) {
+    Optional<WatchedChain> before = contracts;
+    config = next;
+    contracts = contractsOf(next);
+    before.ifPresent(WatchedChain::close);
   }
 
   /** Returns the status of a node that has not read its chain yet. */
@@ -98,7 +108,8 @@ final class NodeIndexer implements AutoCloseable {
     EntrySource others =
         chain.hasPrivatePayloads()
             ? EntrySource.NONE
-            : new MissingEntries(replica, store.messages(), contracts);
+            : new MissingEntries(
+                replica, store.messages(), contracts.map(_ -> () -> contracts.orElseThrow()));
     LinkIndex link =
         new LinkIndex(
             setup, chain.history().map(past -> new LinkIndex.PastChain(past, outgoing)), others);
@@ -109,9 +120,13 @@ final class NodeIndexer implements AutoCloseable {
     return link;
   }
 
+  void remove(RsmId remote) {
+    Optional.ofNullable(links.remove(remote)).ifPresent(backfill::remove);
+  }
+
   /** Notes that a client has read a message of the link with a remote chain. */
   void onRead(RsmId remote, MessageRecord message) {
-    Objects.requireNonNull(links.get(remote)).watch().onRead(message);
+    Optional.ofNullable(links.get(remote)).ifPresent(link -> link.watch().onRead(message));
   }
 
   void start() {

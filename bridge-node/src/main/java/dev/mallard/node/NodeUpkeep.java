@@ -28,12 +28,12 @@ import dev.mallard.stake.registry.Registry;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -72,7 +72,6 @@ final class NodeUpkeep {
   /** The longest time between those searches. */
   private static final long ALONE_MILLIS_MAX = 300_000;
 
-  private final NodeConfig config;
   private final NodeEnvironment environment;
   private final SignatureScheme scheme;
   private final BridgeSigner key;
@@ -83,13 +82,10 @@ final class NodeUpkeep {
   private final Watchdog watchdog;
   private final Vertx vertx;
   private final LiveView view;
-  private final List<StreamId> outgoing;
   private final StartupState state;
   private final KeyMembership membership;
   private final StoreRewinder rewinds;
   private final ValidatorDuties duties;
-  private final MisbehaviourReporter reports;
-  private final List<NodeConfig.Remote> unconnected;
   private final Thread upkeepThread = new Thread(this::runUpkeep, "upkeep");
   private final Semaphore wake = new Semaphore(0);
   private final ReadPace rewindPace = new ReadPace(REWIND_BLOCKS);
@@ -97,6 +93,14 @@ final class NodeUpkeep {
 
   /** The remote chains' validator sets at the last check for rewinds. */
   private List<StakeTable> checkedSets = List.of();
+
+  /** The configuration of the present round, and the reporter for its streams. */
+  private NodeConfig config;
+
+  private MisbehaviourReporter reports;
+
+  /** The newest configuration, which the next round adopts. */
+  private volatile Request requested;
 
   private volatile @Nullable RunningNode running;
   private volatile boolean closed;
@@ -106,6 +110,8 @@ final class NodeUpkeep {
    * before, for example after a rewind.
    */
   private final Set<RsmId> withdrawn = new HashSet<>();
+
+  private record Request(NodeConfig config, CountDownLatch roundEnded) {}
 
   NodeUpkeep(
       NodeConfig config,
@@ -129,27 +135,25 @@ final class NodeUpkeep {
     this.watchdog = watchdog;
     this.vertx = vertx;
     this.view = view;
-    this.unconnected = new ArrayList<>(config.remotes());
+    this.requested = new Request(config, new CountDownLatch(1));
     this.state = new StartupState(chain, registry, store);
     this.membership = new KeyMembership(key.address(), registry, InstantSource.system());
     this.rewinds = new StoreRewinder(chain, store);
     this.duties = chain.duties();
     this.store = store;
-    this.outgoing =
-        config.remotes().stream()
-            .map(remote -> new StreamId(config.chain().id(), remote.id()))
-            .toList();
-    this.reports = new MisbehaviourReporter(chain, outgoing, store, InstantSource.system());
+    this.reports = newReporter();
   }
 
-  /** Returns the source of the local chain's validator sets. */
-  static ValidatorList validatorList(NodeConfig config, ChainConnector chain) throws IOException {
-    Optional<ValidatorList> shared = chain.validators();
-    // Read validator sets through the existing connector if possible. A separate source might be a
-    // second light client, which would be queried so rarely that its trusting period would expire.
-    return chain instanceof ValidatorList own
-        ? own
-        : shared.isPresent() ? shared.get() : Connectors.localValidators(config);
+  private MisbehaviourReporter newReporter() {
+    return new MisbehaviourReporter(chain, config.outgoing(), store, InstantSource.system());
+  }
+
+  /** Has the next round adopt a configuration. The result opens once that round has ended. */
+  CountDownLatch adopt(NodeConfig next) {
+    Request request = new Request(next, new CountDownLatch(1));
+    requested = request;
+    wake.release();
+    return request.roundEnded();
   }
 
   void startThread() {
@@ -190,7 +194,16 @@ final class NodeUpkeep {
   private void runUpkeep() {
     int pause = RETRY_MILLIS_MIN;
     while (!closed) {
+      Request request = requested;
+      if (!request.config().equals(config)) {
+        boolean hasOtherStreams = !request.config().outgoing().equals(config.outgoing());
+        config = request.config();
+        reports = hasOtherStreams ? newReporter() : reports;
+        view.onRemotes(config.remoteInboxes().keySet());
+        pause = RETRY_MILLIS_MIN;
+      }
       boolean isComplete = runUpkeepRound();
+      request.roundEnded().countDown();
       try {
         if (wake.tryAcquire(isComplete ? UPKEEP_MILLIS : pause, TimeUnit.MILLISECONDS)) {
           wake.drainPermits();
@@ -216,8 +229,6 @@ final class NodeUpkeep {
       view.onRewinding();
       closeRunning();
       rewind(node);
-      unconnected.clear();
-      unconnected.addAll(config.remotes());
       node = null;
     }
     if (node == null && !closed) {
@@ -226,16 +237,7 @@ final class NodeUpkeep {
     if (node == null) {
       return false;
     }
-    for (NodeConfig.Remote remote : List.copyOf(unconnected)) {
-      try {
-        connect(node, remote);
-        unconnected.remove(remote);
-        view.onConnected(remote.id());
-      } catch (IOException | RuntimeException e) {
-        LOG.debug("chain {} is not served yet: {}", remote.id(), e.getMessage());
-        view.onWaiting(remote.id(), e);
-      }
-    }
+    boolean isServing = serveRemotes(node);
     view.onRemotesTried();
     performDuties(node.validators());
     refreshValidatorsIfUncertified(node);
@@ -245,7 +247,28 @@ final class NodeUpkeep {
       findPeers(node, remote);
       isFound &= !node.network().needsDiscovery(remote.id());
     }
-    return unconnected.isEmpty() && isFound;
+    return isServing && isFound;
+  }
+
+  /** Serves exactly the configured remote chains, and returns whether that has succeeded. */
+  private boolean serveRemotes(RunningNode node) {
+    boolean isServing = true;
+    for (NodeConfig.Remote remote : config.remotes()) {
+      try {
+        node.adopt(config);
+        if (!node.serves(remote.id())) {
+          connect(node, remote);
+        }
+        view.onConnected(remote.id());
+      } catch (IOException | RuntimeException e) {
+        LOG.debug("chain {} is not served yet: {}", remote.id(), e.getMessage());
+        isServing = false;
+        if (!node.serves(remote.id())) {
+          view.onWaiting(remote.id(), e);
+        }
+      }
+    }
+    return isServing;
   }
 
   private @Nullable RunningNode start() {
@@ -292,7 +315,7 @@ final class NodeUpkeep {
    * also have {@code net.endpoint} set.
    */
   private Registry local() throws IOException {
-    ChainMonitor.expectStored(chain, store, outgoing);
+    ChainMonitor.expectStored(chain, store, config.outgoing());
     Registry local = state.local();
     if (!membership.mayServe(local.table())) {
       throw new IOException(

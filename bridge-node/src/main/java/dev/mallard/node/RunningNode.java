@@ -39,6 +39,7 @@ import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.EpochTables;
 import dev.mallard.stake.ReplicaId;
+import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.stake.registry.Registry;
@@ -46,10 +47,11 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,7 +71,6 @@ final class RunningNode implements AutoCloseable {
    */
   private static final int DELIVERY_WORK_MAX = 4;
 
-  private final NodeConfig config;
   private final StakeTable validators;
   private final BridgeSigner key;
   private final ChainConnector chain;
@@ -98,7 +99,8 @@ final class RunningNode implements AutoCloseable {
   private final ChainMonitor monitor;
   private final FollowerThread followerThread;
   private final List<ChainLink> links = new CopyOnWriteArrayList<>();
-  private final List<LedgerLinkWatch> ledgerWatches = new CopyOnWriteArrayList<>();
+  private final Map<RsmId, LedgerLinkWatch> ledgerWatches = new ConcurrentHashMap<>();
+  private volatile NodeConfig config;
 
   /**
    * Wires a node that serves no remote chain yet.
@@ -141,7 +143,7 @@ final class RunningNode implements AutoCloseable {
                 budget.net(config.net().protection()),
                 config.net().protection()),
             scheme,
-            config.remotes().stream().map(NodeConfig.Remote::id).collect(Collectors.toSet()),
+            config.remoteInboxes().keySet(),
             budget,
             environment);
     this.network = host.network();
@@ -154,6 +156,7 @@ final class RunningNode implements AutoCloseable {
         new ChainMonitor(
             followed, chainStatus, settings(config, key), NodeClock.SYSTEM, this::showUnfinal);
     this.followerThread = new FollowerThread(chain, monitor.follower(), monitor);
+    monitor.onEachPoll(block -> ledgerWatches.values().forEach(watch -> watch.onPoll(block)));
   }
 
   static ChainMonitor.Settings settings(NodeConfig config, BridgeSigner key) {
@@ -208,6 +211,46 @@ final class RunningNode implements AutoCloseable {
     watchdog.watchFollower(monitor);
     followerThread.start();
     indexer.start();
+  }
+
+  /**
+   * Adopts a reloaded configuration. It stops the streams with each remote chain that is gone or
+   * has another Inbox, and leaves new chains to {@link #connect}. After a failure, call it again.
+   */
+  void adopt(NodeConfig next) {
+    if (next.equals(config)) {
+      return;
+    }
+    links.stream()
+        .filter(link -> !next.signsFor().contains(link.inbox()))
+        .forEach(this::disconnect);
+    host.serve(next.remoteInboxes().keySet(), next.signsFor());
+    next.remotes().stream().filter(remote -> serves(remote.id())).forEach(this::bootstrap);
+    indexer.onConfig(next);
+    config = next;
+  }
+
+  private void disconnect(ChainLink link) {
+    RsmId remote = link.remoteChain();
+    host.router().remove(remote);
+    links.remove(link);
+    monitor.remove(link.replica());
+    indexer.remove(remote);
+    watchdog.forget(link.replica().destination().stream());
+    Optional.ofNullable(ledgerWatches.remove(remote)).ifPresent(LedgerLinkWatch::checkWithdrawal);
+    link.close();
+    network.removeChain(remote);
+    // If the chain is served again, its streams must find all that the closed ones have written.
+    store.commit(List.of()).join();
+    LOG.info("chain {} is no longer served", remote);
+  }
+
+  boolean serves(RsmId remote) {
+    return links.stream().anyMatch(link -> link.remoteChain().equals(remote));
+  }
+
+  void onConnectorReplaced() {
+    followerThread.onConnectorReplaced();
   }
 
   /**
@@ -297,6 +340,10 @@ final class RunningNode implements AutoCloseable {
     host.router().add(replica);
 
     followerThread.wake();
+    bootstrap(remote);
+  }
+
+  private void bootstrap(NodeConfig.Remote remote) {
     if (!remote.contacts().isEmpty()) {
       network.bootstrap(remote.id(), remote.contacts());
     }
@@ -326,8 +373,7 @@ final class RunningNode implements AutoCloseable {
             eraser -> eraser.retain(replica.destination().stream(), remote.hasContracts() ? 1 : 0));
     LedgerLinkWatch watch =
         new LedgerLinkWatch(followed, replica, store, chainStatus.restores(), isBetweenLedgers);
-    ledgerWatches.add(watch);
-    monitor.onEachPoll(watch::onPoll);
+    ledgerWatches.put(remote.id(), watch);
   }
 
   IndexStatus indexStatus() {
@@ -384,7 +430,7 @@ final class RunningNode implements AutoCloseable {
     monitor.follower().close();
     eventWorker.close();
     indexer.close();
-    ledgerWatches.forEach(LedgerLinkWatch::checkWithdrawal);
+    ledgerWatches.values().forEach(LedgerLinkWatch::checkWithdrawal);
     unfinalWorker.close();
     network.close();
     links.forEach(ChainLink::close);

@@ -67,7 +67,6 @@ class LiveViewTest {
             new StoreIdentity(
                 Blocks.STREAM.source(), KEY, List.of(Blocks.STREAM, Blocks.STREAM.reverse())),
             StoreLimits.defaults());
-    GovernanceWatch governance = new GovernanceWatch(new LinkedHashMap<>());
     view =
         new LiveView(
             Blocks.STREAM.source(),
@@ -77,12 +76,14 @@ class LiveViewTest {
             new NodeHealth(
                 ChainStatusTest.status(600, true),
                 new ServicesView(List.of()),
-                governance,
-                new FeeWatch(Map.of()),
                 store,
-                BridgeTraits.DEFAULT),
-            governance,
-            new CoverageWatch(Optional.empty(), InstantSource.system()),
+                new ChainWatches(
+                    Optional.empty(),
+                    BridgeTraits.DEFAULT,
+                    new GovernanceWatch(new LinkedHashMap<>()),
+                    new FeeWatch(Map.of()),
+                    new CoverageWatch(Optional.empty(), InstantSource.system()),
+                    List.of())),
             store,
             IndexStatus.UNTRACKED,
             "test",

@@ -7,8 +7,9 @@ import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.text.Plural;
-import java.io.PrintWriter;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,27 @@ public final class ConfigOptions extends CommandSupport {
   /** Reads the configuration. If it is invalid, prints all errors and returns empty. */
   public Optional<NodeConfig> load() {
     return report(read());
+  }
+
+  /** Like {@link #load}, but prints no warnings and applies nothing to the process. */
+  public Optional<NodeConfig> loadQuietly() {
+    ConfigResult reading = read();
+    return reading instanceof ConfigResult.Valid valid
+        ? Optional.of(valid.config())
+        : report(reading);
+  }
+
+  /** Validates a text that is about to replace the file, except for its chain files. */
+  public ConfigResult readDraft(String text) {
+    return ConfigFile.readDraft(file, text, System.getenv(), flags);
+  }
+
+  /**
+   * Makes the process use a configuration's certificate authorities and {@code [http]} table in
+   * place of earlier ones. The command's flags still take precedence.
+   */
+  public void replaceHttpSettings(NodeConfig config) throws IOException {
+    HttpOptions.replace(command(), config.chain().rpcCa(), config.http());
   }
 
   /** Reads and validates the configuration, including the chain files that it names. */
@@ -78,18 +100,20 @@ public final class ConfigOptions extends CommandSupport {
         yield Optional.of(valid.config());
       }
       case ConfigResult.Invalid invalid -> {
-        print(command.err(), file, invalid.errors());
+        describe(file, invalid).forEach(command.err()::println);
         yield Optional.empty();
       }
     };
   }
 
-  private static void print(PrintWriter err, Path file, List<Mistake> errors) {
-    String count = Plural.of(errors.size(), "error");
-    err.println(file + ": " + count);
-    for (Mistake error : errors) {
-      err.println("  " + error.key() + " = " + error.value());
-      err.println("    -> " + error.remedy());
+  /** Returns the lines that report a file's errors. */
+  public static List<String> describe(Path file, ConfigResult.Invalid invalid) {
+    List<String> lines = new ArrayList<>();
+    lines.add(file + ": " + Plural.of(invalid.errors().size(), "error"));
+    for (Mistake error : invalid.errors()) {
+      lines.add("  " + error.key() + " = " + error.value());
+      lines.add("    -> " + error.remedy());
     }
+    return lines;
   }
 }

@@ -4,10 +4,12 @@ import dev.mallard.chain.http.CaFile;
 import dev.mallard.chain.http.HeadersFile;
 import dev.mallard.chain.http.ProxySetting;
 import dev.mallard.chain.http.ServerTrust;
+import dev.mallard.config.HttpSettings;
 import dev.mallard.config.TomlText;
 import dev.mallard.config.input.UserPaths;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,11 +52,14 @@ public final class HttpOptions {
           "mirror",
           "reconcile",
           "index",
+          "reload",
+          "remote remove",
           "help",
           "completion");
 
   /** The commands that need the options only for a download, and otherwise ignore them. */
-  private static final Set<String> DOWNLOAD_ONLY = Set.of("mallard doctor", "mallard ledger init");
+  private static final Set<String> DOWNLOAD_ONLY =
+      Set.of("mallard doctor", "mallard ledger init", "mallard remote add");
 
   private record Setting(String flag, String label, String variable, String description) {
     Optional<String> value(CommandLine command, Map<String, String> environment) {
@@ -129,6 +134,30 @@ public final class HttpOptions {
   /** Applies the flags again, because they take precedence over a configuration file. */
   static void applyFlags(CommandLine command) {
     applyHttpTable(command, Map.of(), System.getenv());
+  }
+
+  /**
+   * Replaces the process's settings by those of a configuration and of the command's options. If a
+   * file of an option is unusable, it changes nothing.
+   */
+  static void replace(CommandLine command, Optional<CaFile> rpcCa, HttpSettings http)
+      throws IOException {
+    Map<String, String> environment = System.getenv();
+    List<CaFile> authorities = new ArrayList<>(rpcCa.stream().toList());
+    Optional<Path> caFile = caFile(command, environment);
+    if (caFile.isPresent()) {
+      authorities.add(CaFile.read(caFile.get()));
+    }
+    Optional<String> headersFile = HEADERS_FILE.given(command);
+    HeadersFile headers =
+        headersFile.isPresent()
+            ? HeadersFile.read(path(headersFile.get()))
+            : http.headers().orElse(HeadersFile.NONE);
+    ServerTrust.replaceRpcCas(authorities);
+    headers.apply();
+    if (PROXY.given(command).isEmpty()) {
+      http.proxy().orElseGet(() -> ProxySetting.unset(environment)).apply();
+    }
   }
 
   private static void applyHttpTable(

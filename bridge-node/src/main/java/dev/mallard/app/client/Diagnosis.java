@@ -94,12 +94,11 @@ public final class Diagnosis {
   }
 
   /**
-   * Returns whether the health check is an informational one about governance, prices or fees,
-   * which is shown as a warning.
+   * Returns whether a health check is shown as a warning. Overdue messages and endpoints have their
+   * own.
    */
   static boolean isShownAsWarning(NodeStatus.Health check) {
-    return check.isNotice()
-        && OlderNodes.withCode(check).is(HealthCode.GOVERNANCE, HealthCode.PRICE, HealthCode.FEES);
+    return check.isNotice() && !OlderNodes.withCode(check).is(HealthCode.OVERDUE, HealthCode.RPC);
   }
 
   /**

@@ -64,10 +64,14 @@ public final class ConfigUpdate {
 
   /** Writes the changes, if there are any. Fails if the file was edited since it was read. */
   public void save() throws IOException {
+    save(file, original, text);
+  }
+
+  static void save(Path file, String original, String text) throws IOException {
     if (!TextFile.read(file).equals(original)) {
       throw new IOException(file + " has changed meanwhile: repeat the command");
     }
-    if (!changes.isEmpty()) {
+    if (!text.equals(original)) {
       SecretFile.replace(file, text);
     }
   }

@@ -227,7 +227,8 @@ public final class NodeFolder {
         .collect(Collectors.joining(", ", "chain-files = [", "]\n"));
   }
 
-  private static String nameOf(ChainDescriptor chain) {
+  /** Returns the name of the folder's copy of a chain file. */
+  public static String nameOf(ChainDescriptor chain) {
     return "chain-" + chain.id() + ".toml";
   }
 
@@ -293,6 +294,19 @@ public final class NodeFolder {
     Path copy = folder.resolve(nameOf(chain));
     if (!chain.rpc().equals(chain.publicRpc()) && differingCopy(chain).isEmpty()) {
       PrivateRpcFile.beside(copy).write(chain.rpc());
+    }
+  }
+
+  /**
+   * Gives a chain's files the owner, group and permissions of another file, so that a node can read
+   * what root has added.
+   */
+  public void shareWithOwnerOf(Path model, ChainDescriptor chain) throws IOException {
+    Path copy = folder.resolve(nameOf(chain));
+    for (Path file : List.of(copy, PrivateRpcFile.beside(copy).path())) {
+      if (Files.exists(file)) {
+        SecretFile.copyAccess(model, file);
+      }
     }
   }
 

@@ -46,6 +46,14 @@ public interface OutboxPort {
   PriceBasis priceBasis(RsmId destination) throws IOException;
 
   /**
+   * Returns the TokenBridge that the Outbox names, if the chain's description could lack it or name
+   * another.
+   */
+  default Optional<BridgeAddress> tokenBridge() throws IOException {
+    return Optional.empty();
+  }
+
+  /**
    * Returns the connected chains: those to which the Outbox sends. They include every source of the
    * Inbox, because registering a source opens the stream for its receipts.
    */

@@ -91,6 +91,17 @@ public final class ApiServer implements AutoCloseable {
     return listener.listen(config, limits, operations, webUi, errorLog);
   }
 
+  /**
+   * Returns the action that applies a reloaded token, origins and chains to later requests.
+   *
+   * @param guide the guide that will then be behind the one that the constructor was given
+   * @throws IOException if the token is unusable
+   */
+  public Runnable prepare(NodeConfig.Api next, BridgeGuide guide) throws IOException {
+    return listener.prepare(
+        next, WebUi.read(WebUi.FOLDER, guide.browserRpcs(), next.algorandWallets()));
+  }
+
   /** Stops listening, closes all connections and stops the server's threads. */
   @Override
   public void close() {

@@ -4,6 +4,7 @@ import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.FailureKind;
+import dev.mallard.stake.StreamId;
 import dev.mallard.stake.internal.Backoff;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,17 @@ public final class ChainFollower {
    */
   public void add(LinkFollower link) {
     links.add(link);
+  }
+
+  /** Stops following the streams with one remote chain. May be called from any thread. */
+  public void remove(StreamId outgoing) {
+    links.removeIf(link -> {
+      boolean isRemoved = link.outgoing().equals(outgoing);
+      if (isRemoved) {
+        link.close();
+      }
+      return isRemoved;
+    });
   }
 
   /**

@@ -167,6 +167,10 @@ public final class LinkFollower {
     return next;
   }
 
+  StreamId outgoing() {
+    return outgoing;
+  }
+
   boolean isHalted() {
     return finalityBroken;
   }

@@ -52,6 +52,10 @@ final class AccountWatch {
     sources.add(source);
   }
 
+  void remove(SourceStream source) {
+    sources.remove(source);
+  }
+
   /**
    * Reads the balance of the account that pays for deliveries, and checks whether the sent messages
    * all have receipts. Does nothing unless a read is due. Called after each successful poll of the

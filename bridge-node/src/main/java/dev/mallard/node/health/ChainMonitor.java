@@ -190,6 +190,13 @@ public final class ChainMonitor implements ChainListener {
             chain, outgoing, cursor, eventsFrom, events, recovery, link.eventWorker()));
   }
 
+  /** Stops following and checking the streams of a replica. The caller closes it. */
+  public void remove(BridgeReplica replica) {
+    follower.remove(replica.source().stream());
+    accounts.remove(replica.source());
+    links.removeIf(link -> link.replica().equals(replica));
+  }
+
   /** Registers a listener that receives the finalized block after each successful poll. */
   public void onEachPoll(Consumer<BlockRef> listener) {
     finalizedListeners.add(listener);

@@ -437,6 +437,11 @@ public final class ChainStatus {
         : fault;
   }
 
+  /** Returns whether the chain has been read, and {@link #readFault} knows no fault. */
+  public boolean isReadable(long nowMillis) {
+    return heads != null && readFault(nowMillis).isEmpty();
+  }
+
   private Optional<Fault> fault(long nowMillis) {
     ChainHeads now = heads;
     boolean isOld = now == null || isHeadOld(nowMillis);

@@ -84,6 +84,6 @@ public final class RemoteInboxCheck {
                 + notation.address(other),
             "write inbox = \""
                 + notation.address(other)
-                + "\" below its [[remote]] if their operators confirm it, then restart");
+                + "\" below its [[remote]] if their operators confirm it, then run `mallard reload`");
   }
 }

@@ -8,7 +8,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Shares one budget of reads among the gaps of all links, in turn. Without gaps it makes no
- * request. One thread calls {@link #step}; any thread may add a link.
+ * request. One thread calls {@link #step}; any thread may add or remove a link.
  */
 public final class Backfill {
   private static final Logger LOG = LoggerFactory.getLogger(Backfill.class);
@@ -21,7 +21,7 @@ public final class Backfill {
     boolean step(long nowMillis) throws IOException;
   }
 
-  private record Turn(Task task, RetryPause failures) {}
+  private record Turn(LinkIndex link, Task task, RetryPause failures) {}
 
   private final long readMillis;
   private final List<Turn> turns = new CopyOnWriteArrayList<>();
@@ -33,14 +33,19 @@ public final class Backfill {
   }
 
   public void add(LinkIndex link) {
-    link.tasks().forEach(task -> turns.add(new Turn(task, RetryPause.afterFailure())));
+    link.tasks().forEach(task -> turns.add(new Turn(link, task, RetryPause.afterFailure())));
+  }
+
+  public void remove(LinkIndex link) {
+    turns.removeIf(turn -> turn.link().equals(link));
   }
 
   /** Makes at most one read, and returns the milliseconds to wait before the next call. */
   public long step(long nowMillis) {
-    for (int i = 0; i < turns.size(); i++) {
-      Turn turn = turns.get(next);
-      next = (next + 1) % turns.size();
+    List<Turn> all = List.copyOf(turns);
+    for (int i = 0; i < all.size(); i++) {
+      Turn turn = all.get(next % all.size());
+      next = (next + 1) % all.size();
       if (turn.failures().isDue(nowMillis) && take(turn, nowMillis)) {
         return readMillis;
       }

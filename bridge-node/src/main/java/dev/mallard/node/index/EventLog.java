@@ -112,7 +112,8 @@ public final class EventLog {
   /** Returns the unread blocks that the follower has passed, and leaves to the backfill. */
   Ranges passedGaps(long from) {
     Ranges read = read();
-    return read.missing(from, Math.max(read.highest(), droppedTo));
+    // A correction of the index leaves no block read, and no further block need follow.
+    return read.missing(from, Math.max(read.isEmpty() ? reportedTo : read.highest(), droppedTo));
   }
 
   /** Returns {@link #passedGaps} and the follower's backlog. */

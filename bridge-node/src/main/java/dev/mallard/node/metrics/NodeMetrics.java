@@ -7,6 +7,7 @@ import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.Funds;
 import dev.mallard.node.status.CoverageStatus;
 import dev.mallard.node.status.GovernanceStatus;
+import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.IndexStatus;
 import dev.mallard.node.status.NodeStatus;
 import dev.mallard.node.status.NodeView;
@@ -80,6 +81,12 @@ public record NodeMetrics(NodeView view, List<MetricSource> sources, LongSupplie
         status.startedMillis() / 1e3);
     samples.gauge(
         "mallard_ready", "1 when all health checks pass.", view.unhealthy().isEmpty() ? 1 : 0);
+    samples.gauge(
+        "mallard_configuration_outdated",
+        "Connected chains that the node does not serve, and chains whose settings the contracts contradict.",
+        status.health().stream()
+            .filter(check -> check.is(HealthCode.REMOTE_MISSING, HealthCode.SETTINGS))
+            .count());
     samples.gauge("mallard_epoch", "Epoch of the local validator set.", self.epoch().number());
     for (NodeStatus.Health check : status.health()) {
       String[] component = {"component", check.component()};

@@ -39,6 +39,11 @@ public final class CometBftProvider implements ConnectorProvider {
   }
 
   @Override
+  public Set<String> reloadableKeys() {
+    return Set.of(ProofsReader.ABCI_URLS);
+  }
+
+  @Override
   public Optional<ConfiguredChain> configure(ChainSettings settings) {
     return new ProofsReader(settings).readAbci().map(Application::new);
   }

@@ -41,6 +41,19 @@ public final class EvmProvider implements ConnectorProvider {
   }
 
   @Override
+  public Set<String> reloadableKeys() {
+    Set<String> keys = new HashSet<>(secretKeys());
+    keys.addAll(List.of("bridge", QuorumSetting.KEY));
+    Stream.of(
+            ProfileKey.TIP_WEI_MIN,
+            ProfileKey.FEE_WEI_MAX,
+            ProfileKey.LOG_RANGE_BLOCKS_MAX,
+            ProfileKey.BATCH_CALLS_MAX)
+        .forEach(key -> keys.add(key.toString()));
+    return keys;
+  }
+
+  @Override
   public Optional<ConfiguredChain> configure(ChainSettings fields) {
     Optional<List<URI>> rpcUrls = fields.urls("rpc-urls", Urls.HTTP);
     Optional<URI> webSocketUrl = fields.url("web-socket-url", Set.of("ws", "wss"));

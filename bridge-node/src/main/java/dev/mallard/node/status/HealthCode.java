@@ -19,6 +19,8 @@ public enum HealthCode {
   CHAIN_UNSEEN("chain"),
   CHAIN_RESTORED("chain"),
   REMOTE_NOT_SERVED("chain"),
+  REMOTE_MISSING("connection"),
+  SETTINGS("settings"),
   RPC("rpc"),
   CLOCK("clock"),
   BALANCE("coins"),

@@ -38,6 +38,13 @@ public final class FollowerThread implements AutoCloseable {
     thread.start();
   }
 
+  /** Makes the next poll begin as after a start, with a connector that is new. */
+  public void onConnectorReplaced() {
+    chain.onHeadHint(this::onNewHead);
+    follower.rebuild();
+    wake();
+  }
+
   private void onNewHead() {
     hasNewHead = true;
     wake();

@@ -122,6 +122,11 @@ public final class Watchdog {
     return submitter;
   }
 
+  /** Stops watching the submitter of a stream that the node no longer serves. */
+  public void forget(StreamId incoming) {
+    parts.remove(HealthCode.SUBMITTER.of(incoming).component());
+  }
+
   /** Observes all parts, and rebuilds those that are due. Never blocks. */
   public void onTick() {
     parts.values().forEach(part -> part.onTick(clock.nowMillis()));
@@ -142,7 +147,7 @@ public final class Watchdog {
   private static Health signerHealth(String reason) {
     return SIGNER.failing(
         reason,
-        "start the signer, or correct identity.signer and restart; until then this node signs"
+        "start the signer, or correct identity.signer and run `mallard reload`; until then this node signs"
             + " nothing");
   }
 

@@ -65,6 +65,11 @@ public final class AlgorandProvider implements ConnectorProvider {
   }
 
   @Override
+  public Set<String> reloadableKeys() {
+    return Set.of(URLS, TOKEN_FILE, QuorumSetting.KEY);
+  }
+
+  @Override
   public Optional<ConfiguredChain> configure(ChainSettings settings) {
     Optional<List<URI>> urls = settings.urls(URLS, Set.of("http", "https"));
     Optional<String> token = settings.has(TOKEN_FILE) ? token(settings) : Optional.of("");

@@ -37,6 +37,13 @@ public final class ServerTrust {
     }
   }
 
+  /** Like {@link #addRpcCas}, but stops trusting the CAs that were added before. */
+  public static synchronized void replaceRpcCas(List<CaFile> files) {
+    RPC_CAS.clear();
+    rpcContext = null;
+    files.forEach(ServerTrust::addRpcCas);
+  }
+
   /**
    * Returns a context that trusts only the file's CAs, or only the JVM's CAs if no file is given.
    */

@@ -40,6 +40,14 @@ public interface ConfiguredChain {
   }
 
   /**
+   * Returns these settings with the TokenBridge that the chain's contracts name. The default suits
+   * a family without a setting for it.
+   */
+  default ConfiguredChain withBridge(BridgeAddress address) {
+    return this;
+  }
+
+  /**
    * Returns whether the connector can resume from a checkpoint after the chain node has pruned its
    * logs ([CATCH-2]).
    */

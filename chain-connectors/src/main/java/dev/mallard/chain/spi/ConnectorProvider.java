@@ -31,6 +31,15 @@ public interface ConnectorProvider {
   }
 
   /**
+   * Returns the keys that {@code mallard reload} may change, such as URLs and fee bounds. The node
+   * then opens a second connector, and closes the first once its calls have ended. A family whose
+   * chain has services, or whose connector exchanges peer messages, must return none.
+   */
+  default Set<String> reloadableKeys() {
+    return Set.of();
+  }
+
+  /**
    * Reads this family's settings without network access, and records every error in {@code
    * settings}. May return empty only after recording an error.
    */

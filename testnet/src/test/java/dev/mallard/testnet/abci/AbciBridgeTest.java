@@ -133,7 +133,7 @@ final class AbciBridgeTest {
               chain.port(node) + 3);
       Path file = Files.writeString(chain.home(node).resolve("node.toml"), text);
       switch (ConfigFile.read(file, Map.of(), Map.of())) {
-        case ConfigResult.Valid(var config, _) ->
+        case ConfigResult.Valid(var config, _, _) ->
             nodes.put(chain.home(node), MallardNode.start(config));
         case ConfigResult.Invalid(var errors) -> throw new AssertionError(errors);
       }

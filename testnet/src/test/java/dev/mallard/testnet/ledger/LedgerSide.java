@@ -113,7 +113,8 @@ final class LedgerSide implements AutoCloseable {
     Path file =
         Files.writeString(node.resolve("node.toml"), configEdit.apply(config(member, other)));
     switch (ConfigFile.read(file, Map.of(), Map.of())) {
-      case ConfigResult.Valid(var config, _) -> nodes.add(MallardNode.start(config, environment));
+      case ConfigResult.Valid(var config, _, _) ->
+          nodes.add(MallardNode.start(config, environment));
       case ConfigResult.Invalid(var errors) -> throw new IllegalStateException(errors.toString());
     }
   }

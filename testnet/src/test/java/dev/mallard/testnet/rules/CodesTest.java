@@ -21,6 +21,7 @@ final class CodesTest {
         submitter peers remote-inbox net-protection trusting-period stream stream-waiting
         stream-cannot-deliver stream-halted stream-restored forgery forgery-restored history
         events overdue governance price fees connector service stream-no-quorum
+        remote-missing settings
         """,
         Stream.of(HealthCode.values()).map(HealthCode::id),
         "Health checks");
@@ -34,7 +35,7 @@ final class CodesTest {
         contracts-version deployment deployment-unfinished known-weakness shortened-delay
         stake-module council connect-unfinished not-compared same-chain remote-address
         digest-version trusted-set trusting-period accumulator source-rules free-messages
-        chain-setting bridge-key registry membership balance inbox peer node
+        chain-setting bridge-key registry membership balance inbox peer node remote-missing
         """,
         Stream.of(Finding.Code.values()).map(Finding.Code::id),
         "Configuration checks");

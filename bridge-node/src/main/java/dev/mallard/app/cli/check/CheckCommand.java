@@ -81,12 +81,12 @@ public final class CheckCommand extends BaseCommand {
 
   /** Adds a warning if other users can read the node's data folder. */
   public static ConfigResult withFolderWarning(ConfigResult reading) {
-    if (!(reading instanceof ConfigResult.Valid(var config, var warnings))) {
+    if (!(reading instanceof ConfigResult.Valid(var config, var warnings, var fixed))) {
       return reading;
     }
     Optional<String> folder = FolderPrivacy.warning(config.dataFolder());
     return new ConfigResult.Valid(
-        config, Stream.concat(warnings.stream(), folder.stream()).toList());
+        config, Stream.concat(warnings.stream(), folder.stream()).toList(), fixed);
   }
 
   private int show(List<CheckRow> rows) {

@@ -9,6 +9,7 @@ import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.Finding.Code;
 import dev.mallard.bridge.family.model.traits.FamilyTexts;
 import dev.mallard.bridge.family.model.validator.KeyStatus;
+import dev.mallard.bridge.flow.node.ContractFacts;
 import dev.mallard.bridge.flow.node.NodeChain;
 import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.spi.HealthCheck;
@@ -24,8 +25,10 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -98,6 +101,7 @@ final class LiveCheck {
     }
     rows.addAll(inbox(key.map(BridgeSigner::address), files, BigInteger.ZERO));
     rows.addAll(new RemoteChecks(config, files, stage, chains).run());
+    rows.addAll(contractFacts(files));
     if (local.isPresent() && key.isPresent() && config.net().protection().isEncrypted()) {
       // Peers are checked only if connections are encrypted, because PeerProbe supports only TLS.
 
@@ -112,6 +116,35 @@ final class LiveCheck {
     return new InboxChecks(
             config, dependencies, stage, ConfiguredChains.currency(config.chain(), files), fundWei)
         .run(key);
+  }
+
+  /** Compares the configuration with the local contracts. */
+  private List<CheckRow> contractFacts(List<ChainDescriptor> files) {
+    ContractFacts facts = ContractFacts.NONE;
+    try {
+      // The second pass opens the TokenBridge that the first has found.
+      for (int pass = 0; pass < 2 && family.isPresent(); pass++) {
+        NodeConfig.Chain own = facts.applyTo(config, files, Map.of()).chain();
+        facts = facts.update(NodeChain.requireLocal(own, files).openUnchecked(chains), config);
+      }
+    } catch (IOException unreadable) {
+      return List.of(
+          CheckRow.warning(
+              Code.NOT_COMPARED,
+              "connected chains",
+              "could not read them: " + unreadable.getMessage(),
+              "check again when the chain's RPC responds"));
+    }
+    return Stream.concat(
+            facts.unserved(config).stream()
+                .map(found -> row(Code.REMOTE_MISSING, "connection to", found)),
+            facts.contradictions(config, files).stream()
+                .map(found -> row(Code.CHAIN_SETTING, "settings of", found)))
+        .toList();
+  }
+
+  private static CheckRow row(Code code, String name, ContractFacts.Difference found) {
+    return CheckRow.warning(code, name, found.detail(), found.remedy()).about(found.chain());
   }
 
   private Optional<BridgeSigner> bridgeKey() {

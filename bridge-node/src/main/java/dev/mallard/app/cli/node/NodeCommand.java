@@ -6,7 +6,10 @@ import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.ExitHook;
 import dev.mallard.bridge.family.chain.ChainNames;
 import dev.mallard.config.ConfigFile;
+import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.node.reload.ReloadSocket;
+import dev.mallard.node.reload.Reloadable;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -27,6 +30,7 @@ import picocli.CommandLine.Option;
     footer = {
       "",
       "mallard init creates node.toml; mallard check --live reports setup problems.",
+      "mallard reload applies a changed node.toml to the running node.",
       "Environment variables override the file: MALLARD_NET_PORT sets net.port.",
       "The log goes to standard error; MALLARD_LOG_LEVEL=DEBUG makes it more verbose.",
       "MALLARD_LOG_FORMAT=json writes it as JSON lines.",
@@ -65,13 +69,14 @@ public final class NodeCommand extends BaseCommand {
       return ExitCode.OK;
     }
 
-    Optional<NodeConfig> config = options.load();
-    return config.isEmpty()
-        ? ExitCode.CONFIG
-        : ChainNames.shareWithProcess(() -> run(config.get()));
+    ConfigResult reading = options.read();
+    return options.report(reading).isPresent() && reading instanceof ConfigResult.Valid valid
+        ? ChainNames.shareWithProcess(() -> run(valid))
+        : ExitCode.CONFIG;
   }
 
-  private int run(NodeConfig config) throws InterruptedException {
+  private int run(ConfigResult.Valid valid) throws InterruptedException {
+    NodeConfig config = valid.config();
     AutoCloseable node;
     try {
       node = starter.start(config);
@@ -81,15 +86,33 @@ public final class NodeCommand extends BaseCommand {
 
       return ExitCode.FAILED;
     }
-    exitHook.atExit(new Thread(() -> stop(node), "stop"));
+    Optional<ReloadSocket> socket = listenForReloads(valid, node);
+    exitHook.atExit(new Thread(() -> stop(node, socket), "stop"));
     LOG.info("The node is running; REST on http://{}:{}", config.api().host(), config.api().port());
     stopped.await();
     return ExitCode.OK;
   }
 
-  private void stop(AutoCloseable node) {
+  private Optional<ReloadSocket> listenForReloads(ConfigResult.Valid valid, AutoCloseable node) {
+    if (!(node instanceof Reloadable reloadable)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(
+          ReloadSocket.listen(
+              valid.config().dataFolder(), new ConfigReload(options, valid, reloadable)::run));
+    } catch (IOException | UnsupportedOperationException noSocket) {
+      LOG.warn(
+          "`mallard reload` will not work, because the data folder takes no socket: {}",
+          noSocket.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  private void stop(AutoCloseable node, Optional<ReloadSocket> socket) {
     try {
       LOG.info("Stopping");
+      socket.ifPresent(ReloadSocket::close);
       node.close();
       LOG.info("Stopped");
     } catch (Exception failure) {

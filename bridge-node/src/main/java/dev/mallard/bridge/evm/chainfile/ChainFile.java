@@ -164,6 +164,11 @@ public record ChainFile(
   }
 
   @Override
+  public Optional<BridgeAddress> tokenBridge() {
+    return Optional.of(bridge).filter(address -> !address.equals(BridgeAddress.ZERO));
+  }
+
+  @Override
   public String family() {
     return DEFAULT_FAMILY;
   }

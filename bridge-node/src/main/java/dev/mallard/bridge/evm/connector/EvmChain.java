@@ -65,6 +65,21 @@ public record EvmChain(
   }
 
   @Override
+  public EvmChain withBridge(BridgeAddress address) {
+    return new EvmChain(
+        rpcUrls,
+        webSocketUrl,
+        outbox,
+        inbox,
+        registry,
+        Optional.of(address),
+        deploymentBlock,
+        proofs,
+        profile,
+        rpcQuorum);
+  }
+
+  @Override
   public boolean hasCheckpoints() {
     return true;
   }

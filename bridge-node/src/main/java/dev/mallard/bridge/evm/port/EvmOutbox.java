@@ -98,6 +98,13 @@ record EvmOutbox(DeployedChain chain, PolledChain polled) implements OutboxPort 
   }
 
   @Override
+  public Optional<BridgeAddress> tokenBridge() throws IOException {
+    return callViewIfImplemented(chain.outbox().bridge())
+        .map(BridgeAddress::fromHex)
+        .filter(address -> !address.equals(BridgeAddress.ZERO));
+  }
+
+  @Override
   public List<BigInteger> destinations() throws IOException {
     return ContractViews.destinations(chain.outbox());
   }

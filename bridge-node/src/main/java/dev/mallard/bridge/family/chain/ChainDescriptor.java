@@ -50,6 +50,11 @@ public interface ChainDescriptor {
   /** Returns the unit of the native token for display, with its symbol if that is known. */
   Currency currency();
 
+  /** Returns the TokenBridge that the file names. */
+  default Optional<BridgeAddress> tokenBridge() {
+    return Optional.empty();
+  }
+
   /** Returns the ERC-7786 gateway that the file names. */
   default Optional<BridgeAddress> gateway() {
     return Optional.empty();

@@ -60,6 +60,7 @@ public record Finding(
 
     // A node.
     CHAIN_SETTING,
+    REMOTE_MISSING,
     BRIDGE_KEY,
     REGISTRY,
     MEMBERSHIP,

@@ -36,6 +36,12 @@ public final class HttpListener implements AutoCloseable {
           .withTransport(transport)
           .build();
 
+  private volatile Optional<Served> served = Optional.empty();
+
+  /** What a listening server serves, and to whom. */
+  private record Served(
+      ApiLimits limits, List<Operation> operations, InternalErrorLog errorLog, Routes routes) {}
+
   /** Returns the event loop that runs all handlers. */
   public ScheduledExecutorService eventLoop() {
     return transport.eventLoop();
@@ -55,9 +61,7 @@ public final class HttpListener implements AutoCloseable {
       WebUi webUi,
       InternalErrorLog errorLog)
       throws IOException {
-    OriginPolicy origins = new OriginPolicy(config.allowedOrigins());
-    RequestFilter filter = new RequestFilter(config, token(config), origins, limits, webUi);
-    Routes routes = new Routes(vertx, filter, origins, operations, webUi, errorLog);
+    served = Optional.of(serve(config, limits, operations, webUi, errorLog));
     var memory = new ConnectionMemoryBudget(limits.memoryBytes());
     var streams = new ConnectionMemoryBudget(limits.events().streamsMax());
     var forwarded = new ForwardedHeaders(config, LOG::warn);
@@ -73,7 +77,7 @@ public final class HttpListener implements AutoCloseable {
           .createHttpServer(options)
           .connectionHandler(connection ->
               SingleRequestConnection.install(connection, limits, memory, streams, forwarded))
-          .requestHandler(routes::handle)
+          .requestHandler(request -> served.orElseThrow().routes().handle(request))
           .invalidRequestHandler(Routes::refuseUnreadable)
           .listen(
               SocketAddress.inetSocketAddress(new InetSocketAddress(config.host(), config.port())))
@@ -92,6 +96,32 @@ public final class HttpListener implements AutoCloseable {
               failed.getCause() == null ? failed : failed.getCause().getMessage()),
           failed);
     }
+  }
+
+  /**
+   * Reads the token of new settings, and returns the action that applies it, the allowed origins
+   * and the web UI to later requests. The server must be listening.
+   */
+  public Runnable prepare(NodeConfig.Api config, WebUi webUi) throws IOException {
+    Served now = served.orElseThrow();
+    Served next = serve(config, now.limits(), now.operations(), webUi, now.errorLog());
+    return () -> served = Optional.of(next);
+  }
+
+  private Served serve(
+      NodeConfig.Api config,
+      ApiLimits limits,
+      List<Operation> operations,
+      WebUi webUi,
+      InternalErrorLog errorLog)
+      throws IOException {
+    OriginPolicy origins = new OriginPolicy(config.allowedOrigins());
+    RequestFilter filter = new RequestFilter(config, token(config), origins, limits, webUi);
+    return new Served(
+        limits,
+        operations,
+        errorLog,
+        new Routes(vertx, filter, origins, operations, webUi, errorLog));
   }
 
   private static Optional<ApiToken> token(NodeConfig.Api config) throws IOException {

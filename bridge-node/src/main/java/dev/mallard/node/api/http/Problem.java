@@ -148,7 +148,7 @@ public record Problem(
           "no-chain-files",
           "No chain files",
           "This node is not configured with the addresses of the bridge's contracts.",
-          "Set api.chain-files to the files that `mallard deploy` wrote, and restart the node.");
+          "Set api.chain-files to the files that `mallard deploy` wrote, and run `mallard reload`.");
 
   public static final Problem CHAIN_UNREACHABLE =
       of(

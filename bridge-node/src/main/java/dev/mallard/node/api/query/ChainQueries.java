@@ -8,13 +8,12 @@ import dev.mallard.node.api.http.InternalErrorLog;
 import dev.mallard.node.api.http.Problem;
 import dev.mallard.picsou.internal.limit.TokenBucket;
 import dev.mallard.picsou.internal.limit.TokenBuckets;
-import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
@@ -38,8 +37,10 @@ public final class ChainQueries implements AutoCloseable {
   private static final int ALL_BURST = 100;
 
   private final BridgeGuide guide;
+  private final Executor eventLoop;
+  private final ThreadFactory threads = Thread.ofVirtual().name("api-chains-", 0).factory();
   private final BlockingExecutor reads;
-  private final Map<StreamId, BlockingExecutor> streamExecutors = new HashMap<>();
+  private final Map<StreamId, BlockingExecutor> streamExecutors = new ConcurrentHashMap<>();
   private final InternalErrorLog errorLog;
   private final TokenBuckets<Client> clientRates;
   private final TokenBucket totalRate;
@@ -48,18 +49,8 @@ public final class ChainQueries implements AutoCloseable {
   public ChainQueries(
       BridgeGuide guide, Executor eventLoop, ApiLimits limits, InternalErrorLog errorLog) {
     this.guide = guide;
-    ThreadFactory threads = Thread.ofVirtual().name("api-chains-", 0).factory();
     this.reads = new BlockingExecutor(threads, 1, READS_WAITING_MAX, eventLoop);
-    for (RsmId from : guide.chains()) {
-      for (RsmId to : guide.chains()) {
-        if (!from.equals(to)) {
-          streamExecutors.put(
-              new StreamId(from, to),
-              new BlockingExecutor(
-                  threads, CONCURRENT_QUERIES_MAX, QUERIES_WAITING_MAX, eventLoop));
-        }
-      }
-    }
+    this.eventLoop = eventLoop;
     this.errorLog = errorLog;
     this.clientRates =
         new TokenBuckets<>(CLIENT_PER_SECOND, CLIENT_BURST, limits.clientsMax(), System::nanoTime);
@@ -71,7 +62,7 @@ public final class ChainQueries implements AutoCloseable {
    * queried.
    */
   public boolean canQuery(StreamId stream) {
-    return streamExecutors.containsKey(stream);
+    return guide.chains().containsAll(List.of(stream.source(), stream.destination()));
   }
 
   /** Returns whether any chains are configured. If not, also responds with status 404. */
@@ -109,7 +100,12 @@ public final class ChainQueries implements AutoCloseable {
     if (!clientRates.tryAcquire(exchange.request().client())) {
       exchange.sendProblem(Problem.RATE_LIMITED);
     } else if (!totalRate.tryAcquire(1, System.nanoTime())
-        || !Objects.requireNonNull(streamExecutors.get(stream))
+        || !streamExecutors
+            .computeIfAbsent(
+                stream,
+                _ ->
+                    new BlockingExecutor(
+                        threads, CONCURRENT_QUERIES_MAX, QUERIES_WAITING_MAX, eventLoop))
             .trySubmit(query, onResult, cause -> onFailure.accept(problem(cause)))) {
       exchange.sendProblem(Problem.BUSY);
     }

@@ -15,6 +15,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Supplies the missing entries of a replica's two streams. See {@link StreamEntries}. */
 public final class MissingEntries implements EntrySource {
@@ -25,9 +26,11 @@ public final class MissingEntries implements EntrySource {
   /**
    * Creates the source, without a request.
    *
-   * @param local the local chain, with clients that relaying does not use; empty for a ledger
+   * @param local supplies the local chain, with clients that relaying does not use; empty for a
+   *     ledger
    */
-  public MissingEntries(BridgeReplica replica, MessageIndex index, Optional<WatchedChain> local) {
+  public MissingEntries(
+      BridgeReplica replica, MessageIndex index, Optional<Supplier<WatchedChain>> local) {
     this.replica = replica;
     StreamId in = replica.destination().stream();
     this.outgoing =
@@ -68,7 +71,7 @@ public final class MissingEntries implements EntrySource {
         .map(inbox -> new PastBundles.Anchor(inbox.sequence(), inbox.count(), inbox.acc()));
   }
 
-  private Optional<DeliveryWalk> newWalk(WatchedChain chain) {
+  private Optional<DeliveryWalk> newWalk(Supplier<WatchedChain> chain) {
     StreamId stream = replica.destination().stream();
     return replica
         .destination()
@@ -78,15 +81,15 @@ public final class MissingEntries implements EntrySource {
   }
 
   /** Reads each page or transaction from the first endpoint that has it. */
-  private record AnyEndpoint(WatchedChain chain, RsmId source) implements DeliveryLog {
+  private record AnyEndpoint(Supplier<WatchedChain> chain, RsmId source) implements DeliveryLog {
     @Override
     public Page endingAt(long block) throws IOException {
-      return chain.read(endpoint -> logOf(endpoint).endingAt(block));
+      return chain.get().read(endpoint -> logOf(endpoint).endingAt(block));
     }
 
     @Override
     public Contents contents(Logged delivery) throws IOException {
-      return chain.read(endpoint -> logOf(endpoint).contents(delivery));
+      return chain.get().read(endpoint -> logOf(endpoint).contents(delivery));
     }
 
     private DeliveryLog logOf(Deployment endpoint) throws IOException {

@@ -161,6 +161,12 @@ public interface IndexWriter {
     onEntries(stream, sequence, epoch, entries, transactions);
   }
 
+  /** Adds the transfers of consecutive entries to those of them that are stored without one. */
+  default void onTransfers(StreamId stream, List<OutboxEntry> entries) {}
+
+  /** Makes all blocks of a stream a gap again. The facts from them stay. */
+  default void onBlocksUnread(StreamId stream) {}
+
   /**
    * Records that a delay was released or cancelled. The index finds its message, in either
    * direction of {@code stream}, even if {@link #onDelay} follows only later.

@@ -138,6 +138,17 @@ public interface MessageIndex extends IndexWriter {
   /** Names a chain's TokenBridge, unless one is configured. */
   default void onTokenBridge(RsmId chain, BridgeAddress bridge) {}
 
+  /** Like {@link #onTokenBridge}, but replaces an earlier address. */
+  default void setTokenBridge(RsmId chain, BridgeAddress bridge) {}
+
+  /**
+   * Returns the newest bundles in which a message of the source's TokenBridge is stored without a
+   * transfer. It reads all messages of the stream.
+   */
+  default List<Long> unparsedBundles(StreamId stream) throws StoreException {
+    return List.of();
+  }
+
   /**
    * Sets a listener for each transfer with a ticket and an unknown sender, when it is added or
    * read. It must not block.

@@ -18,10 +18,12 @@ import dev.mallard.stake.StreamId;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +39,8 @@ import org.apache.tuweni.bytes.Bytes;
  * still have a continuation token.
  */
 final class MessageSearch {
+  private static final int UNPARSED_MAX = 100_000;
+
   private final StoreDatabase database;
   private final int scanMax;
   private final TokenBridges bridges;
@@ -65,6 +69,25 @@ final class MessageSearch {
     return stored.isEmpty()
         ? Optional.empty()
         : Optional.of(withStages(confirmed(stored.get(), stages), stages));
+  }
+
+  /** Implements {@link MessageIndex#unparsedBundles}. */
+  List<Long> unparsedBundles(StreamId stream) throws StoreException {
+    SequencedSet<Long> sequences = new LinkedHashSet<>();
+    runs.scan(
+        stream,
+        0,
+        Long.MAX_VALUE,
+        run -> {
+          if (run.messages().stream()
+                  .anyMatch(message -> message.transfer().isEmpty() && bridges.isSenderOf(message))
+              && sequences.add(run.messages().getFirst().sequence())
+              && sequences.size() > UNPARSED_MAX) {
+            sequences.removeFirst();
+          }
+          return true;
+        });
+    return List.copyOf(sequences);
   }
 
   /**
@@ -338,7 +361,9 @@ final class MessageSearch {
   private Optional<TransferDelay> delay(
       MessageRecord stored, boolean isExecuted, Optional<StageRange> payer, StageTable stages)
       throws StoreException {
-    if (stored.transfer().isEmpty()) {
+    // A transfer that was indexed before its TokenBridge was known can be delayed too.
+    boolean isUnknownPayout = isExecuted && bridges.of(stored.stream()).isEmpty();
+    if (stored.transfer().isEmpty() && !bridges.isSenderOf(stored) && !isUnknownPayout) {
       return Optional.empty();
     }
     Optional<TransferDelay> reported = payer.flatMap(StageRange::delay);

@@ -82,6 +82,11 @@ final class MessageTable implements AutoCloseable {
       case MessageUpdate.Group group -> addGroup(group);
       case MessageUpdate.Entries entries -> addMessages(entries.messages());
       case MessageUpdate.OlderEntries older -> addOlder(older);
+      case MessageUpdate.Transfers transfers -> {
+        runs.addTransfers(transfers.messages());
+        onAdded(transfers.messages());
+      }
+      case MessageUpdate.BlocksUnread unread -> coverage.forgetBlocks(unread.stream());
       case MessageUpdate.Stage stage ->
           stages.putIfAbsent(stage.stream(), stage.stage().code(), StageRange.of(stage));
       case MessageUpdate.Outcomes outcomes ->

@@ -65,6 +65,12 @@ sealed interface MessageUpdate {
   /** Records that the events of a range of finalized blocks were applied. */
   record BlocksRead(StreamId stream, long first, long last) implements MessageUpdate {}
 
+  /** See {@link IndexWriter#onBlocksUnread}. */
+  record BlocksUnread(StreamId stream) implements MessageUpdate {}
+
+  /** See {@link IndexWriter#onTransfers}. */
+  record Transfers(List<MessageRecord> messages) implements MessageUpdate {}
+
   /** Replaces a reader's progress record. */
   record Progress(StreamId stream, String name, Bytes record) implements MessageUpdate {}
 

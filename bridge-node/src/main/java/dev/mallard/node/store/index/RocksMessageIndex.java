@@ -147,6 +147,16 @@ public final class RocksMessageIndex extends UpdateWriter implements MessageInde
   }
 
   @Override
+  public void setTokenBridge(RsmId chain, BridgeAddress bridge) {
+    tokenBridges().set(chain, bridge);
+  }
+
+  @Override
+  public List<Long> unparsedBundles(StreamId stream) throws StoreException {
+    return read(reader -> reader.unparsedBundles(stream));
+  }
+
+  @Override
   public void setTicketListener(Consumer<MessageRecord> listener) {
     ticketListener = listener;
   }

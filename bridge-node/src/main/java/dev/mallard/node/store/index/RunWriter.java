@@ -185,6 +185,30 @@ final class RunWriter implements IndexBatch.Participant {
     return !gaps.isEmpty();
   }
 
+  /** Gives the stored ones among consecutive messages the transfers that they lack. */
+  void addTransfers(List<MessageRecord> messages) throws StoreException {
+    batch.write();
+    long first = messages.getFirst().index();
+    long last = messages.getLast().index();
+    runs.scan(
+        messages.getFirst().stream(),
+        first,
+        last,
+        run -> {
+          List<MessageRecord> completed = new ArrayList<>(run.messages());
+          completed.replaceAll(stored -> {
+            if (stored.transfer().isPresent() || stored.index() < first || stored.index() > last) {
+              return stored;
+            }
+            MessageRecord parsed = messages.get((int) (stored.index() - first));
+            return stored.withTransfer(parsed.transfer(), parsed.accounts());
+          });
+          cut(run, run.first(), run.last());
+          put(new MessageRun(run.start(), completed));
+          return true;
+        });
+  }
+
   /** Adds a run that is newer than all stored runs, and overlaps none of them. */
   void append(MessageRun run) throws StoreException {
     if (arrivalOldest == arrivalNext) {

@@ -19,6 +19,10 @@ final class TokenBridges {
     addresses.putIfAbsent(chain, Bytes.wrap(bridge.toBytes()));
   }
 
+  void set(RsmId chain, BridgeAddress bridge) {
+    addresses.put(chain, Bytes.wrap(bridge.toBytes()));
+  }
+
   void expect(RsmId chain) {
     expected.add(chain);
   }

@@ -105,6 +105,19 @@ abstract class UpdateWriter implements IndexWriter {
   }
 
   @Override
+  public void onTransfers(StreamId stream, List<OutboxEntry> entries) {
+    enqueue(
+        new MessageUpdate.Transfers(
+            MessageUpdate.of(stream, 0, 0, entries, List.of(), tokenBridges.of(stream)::equals)
+                .messages()));
+  }
+
+  @Override
+  public void onBlocksUnread(StreamId stream) {
+    enqueue(new MessageUpdate.BlocksUnread(stream));
+  }
+
+  @Override
   public void onDelay(StreamId stream, long index, TransferDelay delay, boolean isFinal) {
     enqueue(
         new MessageUpdate.Delay(

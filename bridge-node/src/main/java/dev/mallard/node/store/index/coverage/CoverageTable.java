@@ -114,6 +114,11 @@ public final class CoverageTable implements IndexBatch.Participant {
     set(stream, old.entries(), old.blocks().with(first, last), old.floor());
   }
 
+  public void forgetBlocks(StreamId stream) {
+    Coverage old = current(stream);
+    set(stream, old.entries(), Ranges.NONE, old.floor());
+  }
+
   /** Records that a stream has no stored entry after {@code count}. */
   public void truncate(StreamId stream, long count) {
     Coverage old = current(stream);

@@ -1,0 +1,169 @@
+package dev.mallard.bridge.flow.node;
+
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.stream.Opening;
+import dev.mallard.bridge.family.model.token.BridgePeer;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What a node's own contracts know of the facts that its configuration repeats. Each address is set
+ * only once on chain. Contracts of version 1 know no remote Inbox, nor their own TokenBridge.
+ *
+ * @param bridges the TokenBridge of the local chain, and those that it has bound for remote chains
+ * @param inboxes the Inboxes of remote chains
+ * @param connected the chains to which the Outbox sends
+ */
+public record ContractFacts(
+    Map<RsmId, BridgeAddress> bridges, Map<RsmId, BridgeAddress> inboxes, List<RsmId> connected) {
+  public static final ContractFacts NONE = new ContractFacts(Map.of(), Map.of(), List.of());
+
+  /** A difference between the contracts and the configuration, with regard to one chain. */
+  public record Difference(RsmId chain, String detail, String remedy) {}
+
+  public ContractFacts {
+    bridges = Map.copyOf(bridges);
+    inboxes = Map.copyOf(inboxes);
+    connected = List.copyOf(connected);
+  }
+
+  /**
+   * Reads the connected chains, and the addresses that are still unknown. The remote TokenBridges
+   * are left out unless the deployment was opened with the right local one.
+   */
+  public ContractFacts update(Deployment local, NodeConfig config) throws IOException {
+    Map<RsmId, BridgeAddress> tokenBridges = new HashMap<>(bridges);
+    Map<RsmId, BridgeAddress> remoteInboxes = new HashMap<>(inboxes);
+    List<RsmId> chains = connectedTo(local);
+    if (!bridges.containsKey(local.id())) {
+      local.outbox().tokenBridge().ifPresent(own -> tokenBridges.put(local.id(), own));
+    }
+    BridgeAddress opened = local.tokenBridge().address();
+    boolean hasBridge =
+        !opened.equals(BridgeAddress.ZERO)
+            && opened.equals(tokenBridges.getOrDefault(local.id(), opened));
+    for (RsmId remote : chains.stream().filter(config.remoteInboxes()::containsKey).toList()) {
+      if (hasBridge && !bridges.containsKey(remote)) {
+        local
+            .tokenBridge()
+            .peer(remote)
+            .map(BridgePeer::bridge)
+            .ifPresent(peer -> tokenBridges.put(remote, peer));
+      }
+      if (!inboxes.containsKey(remote)) {
+        // Zero records that the stream was opened without an Inbox.
+        local
+            .outbox()
+            .opening(remote)
+            .map(Opening::remoteInbox)
+            .ifPresent(inbox -> remoteInboxes.put(remote, inbox));
+      }
+    }
+    return new ContractFacts(tokenBridges, remoteInboxes, chains);
+  }
+
+  private static List<RsmId> connectedTo(Deployment local) throws IOException {
+    return local.outbox().destinations().stream()
+        .filter(id -> id.signum() > 0 && id.bitLength() < Long.SIZE)
+        .map(BigInteger::longValue)
+        .map(RsmId::new)
+        .toList();
+  }
+
+  /**
+   * Returns the configuration with each chain's TokenBridge from the best source: the contracts,
+   * the configuration, the chain's file, or an earlier run, in that order.
+   */
+  public NodeConfig applyTo(
+      NodeConfig config, List<ChainDescriptor> files, Map<RsmId, BridgeAddress> earlier) {
+    Map<RsmId, BridgeAddress> best = new HashMap<>(earlier);
+    files.forEach(file -> file.tokenBridge().ifPresent(bridge -> best.put(file.id(), bridge)));
+    best.putAll(config.tokenBridges());
+    best.putAll(bridges);
+    return config.withTokenBridges(best);
+  }
+
+  /** Returns each connected chain that the configuration lacks. */
+  public List<Difference> unserved(NodeConfig config) {
+    return connected.stream()
+        .filter(chain -> !config.remoteInboxes().containsKey(chain))
+        .map(chain ->
+            new Difference(
+                chain,
+                ("chain " + chain + " is connected to this chain, but this node does not serve it")
+                    + ". Its messages wait until enough validators do",
+                "run `mallard remote add FILE` with the file of chain " + chain))
+        .toList();
+  }
+
+  /**
+   * Returns one difference for each chain about which a setting or a file contradicts the
+   * contracts.
+   */
+  public List<Difference> contradictions(NodeConfig config, List<ChainDescriptor> files) {
+    List<Difference> found = new ArrayList<>();
+    RsmId own = config.chain().id();
+    contradiction(
+            own,
+            "chain",
+            config,
+            files,
+            Families.of(config.chain()).map(family -> family.traits().name()).orElse(""))
+        .ifPresent(found::add);
+    for (NodeConfig.Remote remote : config.remotes()) {
+      contradiction(remote.id(), "remote", config, files, remote.family()).ifPresent(found::add);
+    }
+    return found;
+  }
+
+  private Optional<Difference> contradiction(
+      RsmId chain, String table, NodeConfig config, List<ChainDescriptor> files, String family) {
+    List<String> details = new ArrayList<>();
+    List<String> remedies = new ArrayList<>();
+    BridgeAddress inbox = inboxes.getOrDefault(chain, BridgeAddress.ZERO);
+    BridgeAddress configured = config.remoteInboxes().get(chain);
+    if (!inbox.equals(BridgeAddress.ZERO) && !inbox.equals(configured)) {
+      details.add(
+          "remote.inbox is not " + shown(family, inbox) + ", which this chain's Outbox names");
+      remedies.add("correct remote.inbox");
+    }
+    BridgeAddress bridge = bridges.get(chain);
+    if (bridge != null) {
+      String known = shown(family, bridge) + ", which this chain's contracts name";
+      if (!config.tokenBridges().getOrDefault(chain, bridge).equals(bridge)) {
+        details.add(table + ".bridge is not " + known + " and the node uses");
+        remedies.add("remove " + table + ".bridge");
+      }
+      if (ChainDescriptor.find(files, chain)
+          .flatMap(ChainDescriptor::tokenBridge)
+          .filter(listed -> !listed.equals(bridge))
+          .isPresent()) {
+        details.add("the TokenBridge in its chain file is not " + known);
+        remedies.add("replace its file in api.chain-files");
+      }
+    }
+    return details.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Difference(
+                chain,
+                "chain " + chain + ": " + String.join("; ", details),
+                String.join(", and ", remedies) + ", then run `mallard reload`"));
+  }
+
+  private static String shown(String family, BridgeAddress address) {
+    return Families.named(family)
+        .map(known -> known.traits().notation().address(address))
+        .orElse(address.toHex());
+  }
+}

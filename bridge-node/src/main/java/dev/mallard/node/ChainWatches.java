@@ -1,0 +1,51 @@
+package dev.mallard.node;
+
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.traits.BridgeTraits;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.node.store.index.MessageIndex;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The background readers of what a node only shows. They follow from the configuration, so a reload
+ * replaces them together.
+ */
+record ChainWatches(
+    Optional<ContractServices> contracts,
+    BridgeTraits traits,
+    GovernanceWatch governance,
+    FeeWatch fees,
+    CoverageWatch coverage,
+    List<TransferWatch> transfers)
+    implements AutoCloseable {
+
+  /** Creates the watches without sending a request. Call it before their chains are indexed. */
+  static ChainWatches open(NodeConfig config, List<ChainDescriptor> files, MessageIndex index) {
+    ContractServices contracts = new ContractServices(config, files);
+    return new ChainWatches(
+        Optional.of(contracts),
+        ContractServices.traits(config),
+        new GovernanceWatch(contracts.governance()),
+        new FeeWatch(contracts.fees()),
+        new CoverageWatch(contracts.coverage(), InstantSource.system()),
+        TransferWatch.attach(contracts.transfers(), index, config.chain().id(), config.streams()));
+  }
+
+  void start(LiveView view) {
+    governance.start();
+    fees.start();
+    transfers.forEach(TransferWatch::start);
+    coverage.start(view::identity, view::finalizedBlock);
+  }
+
+  @Override
+  public void close() {
+    governance.close();
+    fees.close();
+    transfers.forEach(TransferWatch::close);
+    coverage.close();
+    contracts.ifPresent(ContractServices::close);
+  }
+}

@@ -1,0 +1,75 @@
+package dev.mallard.node;
+
+import dev.mallard.bridge.family.ConfiguredChains;
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.flow.node.ContractFacts;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.node.index.IndexCorrection;
+import dev.mallard.node.status.HealthCode;
+import dev.mallard.node.status.NodeStatus.Health;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The configuration with which a node runs.
+ *
+ * @param written the operator's configuration
+ * @param files its chain files
+ * @param effective the same configuration, completed and corrected by the facts
+ */
+record LiveConfig(
+    NodeConfig written, List<ChainDescriptor> files, ContractFacts facts, NodeConfig effective) {
+
+  static LiveConfig of(
+      NodeConfig written, List<ChainDescriptor> files, ContractFacts facts, IndexCorrection index)
+      throws IOException {
+    return new LiveConfig(
+        written, files, facts, facts.applyTo(written, files, index.earlier(written.streams())));
+  }
+
+  /** Reads the chain files of another configuration. */
+  LiveConfig with(NodeConfig next, IndexCorrection index) throws IOException {
+    return of(next, ConfiguredChains.read(next), facts, index);
+  }
+
+  /** Returns a warning for each difference between the configuration and the contracts. */
+  List<Health> health() {
+    List<Health> checks = new ArrayList<>();
+    facts
+        .unserved(written)
+        .forEach(found ->
+            checks.add(
+                HealthCode.REMOTE_MISSING
+                    .of(found.chain())
+                    .notice(found.detail(), found.remedy())));
+    facts
+        .contradictions(written, files)
+        .forEach(found ->
+            checks.add(
+                HealthCode.SETTINGS.of(found.chain()).notice(found.detail(), found.remedy())));
+    return checks;
+  }
+
+  /** A connector keeps a share of the balance and a cache for each stream that it has served. */
+  boolean needsNewConnector(LiveConfig next) {
+    boolean isAnyRemoved = !next.remotes().containsAll(remotes());
+    return !effective.chain().familyConfig().equals(next.effective.chain().familyConfig())
+        || (isAnyRemoved && Families.of(effective.chain()).isPresent());
+  }
+
+  boolean needsNewWatches(LiveConfig next) {
+    return !files.equals(next.files)
+        || !effective.routine().equals(next.effective.routine())
+        || !effective.chain().equals(next.effective.chain())
+        || !effective.remotes().equals(next.effective.remotes());
+  }
+
+  Set<RsmId> remotes() {
+    return new TreeSet<>(written.remoteInboxes().keySet());
+  }
+}

@@ -1,0 +1,221 @@
+package dev.mallard.node;
+
+import dev.mallard.bridge.family.model.guide.BridgeGuide;
+import dev.mallard.bridge.flow.guide.ChainGuide;
+import dev.mallard.bridge.flow.node.ContractFacts;
+import dev.mallard.bridge.flow.node.WatchedChain;
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.node.api.ApiServer;
+import dev.mallard.node.index.IndexCorrection;
+import dev.mallard.node.reload.Replaceable;
+import dev.mallard.node.status.NodeStatus.Health;
+import dev.mallard.node.store.BridgeStore;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Changes a running node's configuration, because its operator reloads it or its contracts have
+ * revealed an address. A change first opens and tests what it needs, and only then replaces any
+ * part. Thread-safe.
+ */
+final class Reconfiguration implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Reconfiguration.class);
+
+  /** How long a reload waits to learn whether the new remote chains can be served. */
+  private static final Duration ROUND_TIMEOUT = Duration.ofSeconds(30);
+
+  private final Parts parts;
+  private final FactsWatch factsWatch = new FactsWatch();
+  private LiveConfig config;
+  private ChainWatches watches;
+  private boolean isClosed;
+
+  /** Whether the next comparison reads all addresses again, because the RPC may be another. */
+  private boolean areFactsStale;
+
+  /** The parts of a node that a change concerns. They stay for the node's life. */
+  record Parts(
+      NodeKey key,
+      NodeConnector chain,
+      BridgeStore store,
+      IndexCorrection index,
+      Replaceable<BridgeGuide> guide,
+      LiveView view,
+      ApiServer api,
+      NodeUpkeep upkeep) {}
+
+  Reconfiguration(Parts parts, LiveConfig config, ChainWatches watches) {
+    this.parts = parts;
+    this.config = config;
+    this.watches = watches;
+  }
+
+  synchronized void start() {
+    watches.start(parts.view());
+    factsWatch.start(this::compareWithContracts);
+  }
+
+  /** Implements {@code Reloadable.reload}. */
+  List<String> reload(NodeConfig written) throws IOException {
+    LiveConfig before;
+    LiveConfig next;
+    CountDownLatch roundEnded;
+    synchronized (this) {
+      before = config;
+      next = config.with(written, parts.index());
+      roundEnded = adopt(next, parts.view().isChainReadable());
+      areFactsStale = true;
+    }
+    factsWatch.wake();
+    try {
+      boolean hasEnded = roundEnded.await(ROUND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      return describe(before, next, hasEnded);
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+      return describe(before, next, false);
+    }
+  }
+
+  private List<String> describe(LiveConfig before, LiveConfig next, boolean hasRoundEnded) {
+    List<String> lines = new ArrayList<>();
+    if (!before
+        .effective()
+        .chain()
+        .familyConfig()
+        .equals(next.effective().chain().familyConfig())) {
+      lines.add("the node uses the new settings of its own chain");
+    }
+    for (RsmId remote : before.remotes()) {
+      if (!next.remotes().contains(remote)) {
+        lines.add("chain " + remote + " is removed");
+      }
+    }
+    for (RsmId remote : next.remotes()) {
+      Optional<String> wait = parts.view().whyNotServed(remote);
+      if (wait.isPresent()) {
+        lines.add(
+            "chain "
+                + remote
+                + " is not served yet, and the node keeps trying"
+                + (hasRoundEnded ? ": " + wait.get() : ""));
+      } else if (!before.remotes().contains(remote)) {
+        lines.add("chain " + remote + " is served");
+      }
+    }
+    return lines;
+  }
+
+  /**
+   * Makes a change, and returns a latch that opens once the streams have tried to follow it.
+   *
+   * @param mustRead whether to refuse settings with which the chain cannot be read
+   */
+  private CountDownLatch adopt(LiveConfig next, boolean mustRead) throws IOException {
+    if (isClosed) {
+      throw new IOException("the node is shutting down");
+    }
+    NodeConfig wanted = next.effective();
+    boolean hasOtherSigner = !wanted.identity().equals(config.effective().identity());
+    if (hasOtherSigner) {
+      parts.key().requireUsable(wanted);
+    }
+    Optional<ChainConnector> connector =
+        config.needsNewConnector(next) ? Optional.of(parts.chain().open(wanted)) : Optional.empty();
+    Optional<BridgeGuide> guide =
+        Optional.of(next.files())
+            .filter(files -> !files.equals(config.files()))
+            .map(ChainGuide::open);
+    Runnable replaceRoutes;
+    try {
+      replaceRoutes = parts.api().prepare(wanted.api(), guide.orElseGet(parts.guide()::present));
+      if (mustRead) {
+        NodeConnector.requireReadable(connector.orElseGet(parts.chain()::view));
+      }
+      if (hasOtherSigner) {
+        parts.key().replace(wanted);
+      }
+    } catch (IOException | RuntimeException refused) {
+      connector.ifPresent(ChainConnector::close);
+      guide.ifPresent(BridgeGuide::close);
+      throw refused;
+    }
+
+    parts.store().addStreams(wanted.streams());
+    if (connector.isPresent()) {
+      parts.chain().replace(connector.get());
+      Optional.ofNullable(parts.upkeep().running()).ifPresent(RunningNode::onConnectorReplaced);
+    }
+    parts.index().use(wanted.streams(), wanted.tokenBridges());
+    guide.ifPresent(parts.guide()::replace);
+    replaceRoutes.run();
+    if (config.needsNewWatches(next)) {
+      watches.close();
+      watches = ChainWatches.open(wanted, next.files(), parts.store().messages());
+      watches.start(parts.view());
+    }
+    publish(next);
+    return parts.upkeep().adopt(wanted);
+  }
+
+  private void publish(LiveConfig next) {
+    List<Health> before = config.health();
+    config = next;
+    parts.view().onConfig(next.health(), watches);
+    next.health().stream()
+        .filter(check -> !before.contains(check))
+        .forEach(check -> LOG.warn("{}. To do: {}", check.detail(), check.remedy()));
+  }
+
+  private boolean compareWithContracts() throws IOException {
+    LiveConfig seen;
+    Optional<WatchedChain> own;
+    ContractFacts known;
+    synchronized (this) {
+      seen = config;
+      own = watches.contracts().flatMap(ContractServices::own);
+      known = areFactsStale ? ContractFacts.NONE : seen.facts();
+    }
+    // The index is corrected even while the contracts cannot be read.
+    boolean hasCorrected =
+        parts.index().run(seen.written().chain().familyConfig().bridge().isPresent());
+    if (own.isEmpty()) {
+      return hasCorrected;
+    }
+    ContractFacts facts = own.get().read(chain -> known.update(chain, seen.written()));
+    return onFacts(seen, facts) || hasCorrected;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // A reload may have changed nothing but a token.
+  private synchronized boolean onFacts(LiveConfig seen, ContractFacts facts) throws IOException {
+    if (config != seen) {
+      return true;
+    }
+    areFactsStale = false;
+    if (facts.equals(config.facts())) {
+      return false;
+    }
+    LiveConfig next = LiveConfig.of(seen.written(), seen.files(), facts, parts.index());
+    if (next.effective().equals(seen.effective())) {
+      publish(next);
+    } else {
+      CountDownLatch _ = adopt(next, /* mustRead= */ false);
+    }
+    return true;
+  }
+
+  @Override
+  public synchronized void close() {
+    isClosed = true;
+    factsWatch.close();
+    watches.close();
+  }
+}

@@ -1,0 +1,238 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
+import static dev.mallard.fixture.Waiter.waitForProcess;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.app.cli.node.NodeCommand;
+import dev.mallard.app.setup.NodeFolder;
+import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.node.MallardNode;
+import dev.mallard.node.NodeEnvironment;
+import dev.mallard.node.status.NodeStatus;
+import dev.mallard.node.status.NodeView;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
+import dev.mallard.testnet.localnet.chain.AnvilProcess;
+import dev.mallard.testnet.localnet.process.FreePorts;
+import io.netty.channel.Channel;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Any number of anvil chains and their validators, set up and run through the commands. */
+final class ChainNetwork implements AutoCloseable {
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+  private final Path folder;
+  private final String key;
+  private final Map<Long, AnvilProcess> chains = new ConcurrentHashMap<>();
+  private final List<Node> nodes = new ArrayList<>();
+  private final List<DialectProxy> proxies = new ArrayList<>();
+  private final ScheduledExecutorService miner = Executors.newSingleThreadScheduledExecutor();
+
+  ChainNetwork(Path folder) throws IOException {
+    this.folder = folder;
+    this.key = TestCli.account(folder, "admin", 0);
+    var _ = miner.scheduleWithFixedDelay(this::mine, 0, 500, TimeUnit.MILLISECONDS);
+  }
+
+  private void mine() {
+    try {
+      for (AnvilProcess chain : chains.values()) {
+        chain.rpc().order("anvil_mine", 1, 0);
+      }
+    } catch (IOException stopped) {
+      throw new UncheckedIOException(stopped);
+    }
+  }
+
+  void deploy(long... ids) throws IOException {
+    for (long id : ids) {
+      AnvilProcess chain = AnvilProcess.start(folder, id, List.of());
+      chains.put(id, chain);
+      asAdmin("deploy", "--rpc", chain.url(), "--out", file(id));
+    }
+  }
+
+  Path file(long chain) {
+    return folder.resolve(chain + ".toml");
+  }
+
+  /** Returns a further RPC of a chain. */
+  DialectProxy newRpc(long chain) throws IOException {
+    proxies.add(new DialectProxy(chains.get(chain).url()));
+    return proxies.getLast();
+  }
+
+  String asAdmin(Object... arguments) {
+    return TestCli.run(
+        words(Stream.concat(Stream.of(arguments), Stream.of("--key", key, "--yes")).toArray()));
+  }
+
+  static String[] words(Object... arguments) {
+    return Stream.of(arguments).map(Object::toString).toArray(String[]::new);
+  }
+
+  /** Sends native tokens, and returns the message's id. */
+  String transfer(long from, long to, int amount) {
+    String output =
+        asAdmin(
+            "transfer",
+            "--chain",
+            file(from),
+            "--chain",
+            file(to),
+            "--from",
+            from,
+            "--amount",
+            amount);
+    Matcher id = Pattern.compile("sent ([0-9-]+)").matcher(output);
+    assertTrue(id.find(), output);
+    return id.group(1);
+  }
+
+  /** Sets up a validator whose node serves one remote chain. */
+  Node join(long chain, long remote, String rpc) throws IOException {
+    List<Integer> ports = FreePorts.pick(2);
+    Node node = new Node(folder.resolve("node" + nodes.size()), ports.getLast());
+    nodes.add(node);
+    BridgeKey _ =
+        new NodeFolder(node.home, new SecureRandom()).makeKey(SignatureSchemes.fastest(), 1 << 4);
+    TestCli.run(
+        "init",
+        "--dir=" + node.home,
+        "--chain=" + file(chain),
+        "--remote=" + file(remote),
+        "--rpc=" + rpc,
+        "--endpoint=127.0.0.1:" + ports.getFirst(),
+        "--listen-host=127.0.0.1",
+        "--api-port=" + node.apiPort);
+    asAdmin("validator", "join", "--config", node.config(), "--bond=40", "--fund=100");
+    return node;
+  }
+
+  Node join(long chain, long remote) throws IOException {
+    return join(chain, remote, chains.get(chain).url().toString());
+  }
+
+  @Override
+  public void close() {
+    miner.shutdownNow();
+    nodes.forEach(Node::stop);
+    chains.values().forEach(AnvilProcess::close);
+    proxies.forEach(DialectProxy::close);
+  }
+
+  /** A validator's folder, and its {@code mallard run} in this JVM. */
+  static final class Node implements NodeEnvironment {
+    final Path home;
+    final int apiPort;
+    final List<Channel> peerSockets = new CopyOnWriteArrayList<>();
+    private volatile MallardNode running;
+    private Thread stopper;
+
+    private Node(Path home, int apiPort) {
+      this.home = home;
+      this.apiPort = apiPort;
+    }
+
+    @Override
+    public void onPeerSocket(Channel socket) {
+      peerSockets.add(socket);
+    }
+
+    Path config() {
+      return home.resolve("node.toml");
+    }
+
+    /** Replaces each match of a pattern in the configuration, and returns the previous text. */
+    String edit(String pattern, String replacement) throws IOException {
+      String before = Files.readString(config());
+      String after = before.replaceAll(pattern, replacement);
+      assertNotEquals(before, after);
+      Files.writeString(config(), after);
+      return before;
+    }
+
+    String[] command(Object... arguments) {
+      return words(Stream.concat(Stream.of(arguments), Stream.of("--config", config())).toArray());
+    }
+
+    void start() throws Exception {
+      CompletableFuture<Thread> hook = new CompletableFuture<>();
+      NodeCommand run =
+          new NodeCommand(config -> running = MallardNode.start(config, this), hook::complete);
+      Thread.ofPlatform()
+          .daemon()
+          .start(() -> {
+            int code = new CommandLine(run).execute(command("--set", "chain.poll-millis=200"));
+            hook.completeExceptionally(new AssertionError("the node exited with " + code));
+          });
+      stopper = hook.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    void stop() {
+      if (stopper != null) {
+        stopper.start();
+        waitForProcess("the node to stop", TIMEOUT, () -> !stopper.isAlive());
+        stopper = null;
+      }
+    }
+
+    NodeView view() {
+      return running.view();
+    }
+
+    Optional<NodeStatus.Health> health(String code) {
+      return running.view().status().health().stream()
+          .filter(check -> check.code().equals(code))
+          .findFirst();
+    }
+
+    HttpEndpoint api() {
+      return new HttpEndpoint(URI.create("http://127.0.0.1:" + apiPort), TIMEOUT, 1 << 20)
+          .withHeader("accept", "application/json");
+    }
+
+    JsonNode get(String path) throws IOException {
+      return JsonMapper.shared().readTree(api().throttled(Duration.ofSeconds(4)).getOrThrow(path));
+    }
+
+    void awaitStatus(String message, String status) {
+      await(
+          message + " to be " + status,
+          () -> get("/v1/messages/" + message).path("status").asString().equals(status));
+    }
+
+    void await(String description, Callable<Boolean> condition) {
+      waitForProcess(
+          () -> description + " at " + home.getFileName() + ": " + running.view().status().health(),
+          TIMEOUT,
+          EXPENSIVE_POLL_INTERVAL,
+          condition);
+    }
+  }
+}

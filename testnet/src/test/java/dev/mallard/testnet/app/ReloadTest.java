@@ -1,0 +1,161 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.TestCli.assertContains;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.app.cli.ExitCode;
+import dev.mallard.chain.http.HttpStatusException;
+import dev.mallard.testnet.app.ChainNetwork.Node;
+import io.netty.channel.Channel;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.web3j.crypto.Hash;
+
+/** Running nodes follow their operators' changes, and the facts in their contracts. */
+@Tag("system")
+final class ReloadTest {
+  private static final long A = 7_101;
+  private static final long B = 7_102;
+  private static final long C = 7_103;
+
+  @AutoClose private ChainNetwork network;
+
+  @BeforeEach
+  void create(@TempDir Path folder) throws IOException {
+    network = new ChainNetwork(folder);
+  }
+
+  @Test
+  void nodesGainAndLoseAChainAndAnRpcWithoutARestart() throws Exception {
+    network.deploy(A, B, C);
+    DialectProxy retired = network.newRpc(A);
+    // A certificate of chain A needs both of its nodes.
+    List<Node> onA = List.of(network.join(A, B, retired.url()), network.join(A, B, retired.url()));
+    Node a = onA.getFirst();
+    Node b = network.join(B, A);
+    Node c = network.join(C, A);
+    network.asAdmin("connect", network.file(A), network.file(B));
+    network.asAdmin("connect", network.file(A), network.file(C));
+    for (Node node : List.of(a, onA.getLast(), b, c)) {
+      node.start();
+    }
+    b.awaitStatus(network.transfer(A, B, 1), "delivered");
+    b.await(
+        "both peers",
+        () -> b.view().peers().stream().filter(peer -> peer.status().connected()).count() == 2);
+    List<Channel> socketsOfB = List.copyOf(b.peerSockets);
+
+    String stuck = network.transfer(A, C, 1);
+    a.await("the warning", () -> a.health("remote-missing").isPresent());
+    assertContains(TestCli.output(a.command("doctor")), "chain " + C + " is connected");
+    assertContains(TestCli.output(a.command("check", "--live")), "chain " + C + " is connected");
+    for (Node node : onA) {
+      assertContains(
+          TestCli.run(node.command("remote", "add", network.file(C))), "chain " + C + " is served");
+    }
+    c.awaitStatus(stuck, "delivered");
+    a.awaitStatus(network.transfer(C, A, 1), "delivered");
+    assertFalse(a.health("remote-missing").isPresent());
+    a.await("the new chain in the API", () -> a.get("/v1/deployment").path("chains").size() == 3);
+
+    refusesBadSettings(a, retired);
+    DialectProxy next = network.newRpc(A);
+    retired.setRules(
+        List.of(_ -> {
+          throw new DialectProxy.HttpRefusal(410, "retired");
+        }));
+    String waiting = network.transfer(B, A, 1);
+    for (Node node : onA) {
+      node.edit(retired.url(), next.url());
+      TestCli.run(node.command("reload"));
+    }
+    a.awaitStatus(waiting, "delivered");
+    c.awaitStatus(network.transfer(A, C, 1), "delivered");
+
+    assertContains(TestCli.run(a.command("remote", "remove", C)), "chain " + C + " is removed");
+    b.awaitStatus(network.transfer(A, B, 1), "delivered");
+    assertEquals(2, a.get("/v1/peers").path("peers").size());
+    assertTrue(a.health("remote-missing").isPresent());
+    String held = network.transfer(A, C, 1);
+    TestCli.run(a.command("remote", "add", network.file(C)));
+    c.awaitStatus(held, "delivered");
+    assertEquals(
+        2,
+        socketsOfB.stream().filter(Channel::isActive).count(),
+        "the connections of chain B have stayed");
+
+    rotatesItsToken(b);
+  }
+
+  private void refusesBadSettings(Node node, DialectProxy rpc) throws IOException {
+    String good = node.edit(rpc.url(), network.newRpc(B).url());
+    assertContains(
+        TestCli.runFailing(node.command("reload")), "keeps its previous", "cannot be read");
+    Files.writeString(node.config(), good + "[delivery]\ntakeover-blocks = 5\n");
+    assertContains(
+        TestCli.runFailing(node.command("reload")), "delivery.takeover-blocks needs a restart");
+    Files.writeString(node.config(), good + "[");
+    assertEquals(ExitCode.CONFIG, TestCli.execute(node.command("reload")));
+    Files.writeString(node.config(), good);
+    node.awaitStatus(network.transfer(B, A, 1), "delivered");
+  }
+
+  private static void rotatesItsToken(Node node) throws IOException {
+    node.edit("\\[api]", "[api]\ntoken-file = \"api.token\"");
+    for (String token : List.of("a".repeat(32), "b".repeat(32))) {
+      Files.writeString(node.home.resolve("api.token"), token);
+      TestCli.run(node.command("reload"));
+      assertTrue(
+          node.api().withHeader("authorization", "Bearer " + token).getOrThrow("/v1/status").length
+              > 0);
+    }
+    var stale = node.api().withHeader("authorization", "Bearer " + "a".repeat(32));
+    assertEquals(
+        401,
+        assertThrows(HttpStatusException.class, () -> stale.getOrThrow("/v1/status")).status());
+  }
+
+  @Test
+  void theContractsSupplyTheTokenBridgesAndStoredAnswersAreCorrected() throws Exception {
+    network.deploy(A, B);
+    DialectProxy rpc = network.newRpc(A);
+    Node a = network.join(A, B, rpc.url());
+    Node b = network.join(B, A);
+    network.asAdmin("connect", network.file(A), network.file(B));
+    a.edit("(?m)^(bridge|chain-files) = .*\n", "");
+    // The node then indexes as one that does not ask its contracts.
+    String getter = Hash.sha3String("bridge()").substring(0, 10);
+    rpc.setRules(
+        List.of(call ->
+            call.is("eth_call") && call.params().encode().contains(getter)
+                ? DialectProxy.error(-32000, "busy")
+                : null));
+    a.start();
+    b.start();
+    String delayed = network.transfer(B, A, 2_000);
+    a.awaitStatus(delayed, "delivered");
+    a.stop();
+
+    rpc.setRules(List.of());
+    a.edit("\\[\\[remote]]", "[[remote]]\nbridge = \"0x" + "12".repeat(20) + "\"");
+    a.start();
+    a.awaitStatus(delayed, "payout-delayed");
+    a.await("the transfer", () -> a.get("/v1/messages/" + delayed).path("transfer").has("amount"));
+    assertContains(a.health("settings").orElseThrow().detail(), "remote.bridge is not");
+
+    a.edit("(?m)^bridge = .*\n", "");
+    TestCli.run(a.command("reload"));
+    assertFalse(a.health("settings").isPresent());
+    a.awaitStatus(network.transfer(B, A, 2_000), "payout-delayed");
+  }
+}
