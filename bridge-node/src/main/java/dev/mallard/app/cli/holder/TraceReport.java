@@ -59,14 +59,15 @@ record TraceReport(
     trace
         .departure()
         .found()
-        .ifPresent(mark -> lines.add(line("sent", id.stream().source(), mark, source)));
+        .ifPresent(mark -> lines.addAll(stageLines("sent", id.stream().source(), mark, source)));
     trace
         .departure()
         .obstacle()
         .ifPresent(why -> lines.add("  it was sent, but its transaction is unknown: " + why));
     delivery()
         .ifPresent(mark ->
-            lines.add(line(outcome().orElseThrow(), id.stream().destination(), mark, destination)));
+            lines.addAll(
+                stageLines(outcome().orElseThrow(), id.stream().destination(), mark, destination)));
     trace
         .arrival()
         .obstacle()
@@ -145,14 +146,16 @@ record TraceReport(
         : Optional.of(notation.hash(Hash32.fromHex(mark.transaction())));
   }
 
-  private static String line(String stage, RsmId chain, ChainLocation mark, Notation notation) {
-    return String.format(
-        Locale.ROOT,
-        "  %-8s  %s  %s, block %d%n            transaction %s",
-        stage,
-        mark.at(),
-        chainLabel(chain),
-        mark.block(),
-        display(mark, notation).orElse(mark.transaction()));
+  private static List<String> stageLines(
+      String stage, RsmId chain, ChainLocation mark, Notation notation) {
+    return List.of(
+        String.format(
+            Locale.ROOT,
+            "  %-8s  %s  %s, block %d",
+            stage,
+            mark.at(),
+            chainLabel(chain),
+            mark.block()),
+        "            transaction " + display(mark, notation).orElse(mark.transaction()));
   }
 }

@@ -47,8 +47,14 @@ final class TraceReportTest {
     TraceReport report =
         report(
             new Lookup.Found<>(MARK), new Lookup.Found<>(new Arrival(MARK, Outcome.FAILED, "no")));
-    assertTrue(report.lines().get(1).endsWith("transaction " + HEX));
-    assertTrue(report.lines().get(2).endsWith("transaction " + BASE32));
+    assertEquals(
+        List.of(
+            "  sent      1970-01-01T00:00:00Z  chain 1, block 9",
+            "            transaction " + HEX,
+            "  failed    1970-01-01T00:00:00Z  chain 2, block 9",
+            "            transaction " + BASE32),
+        report.lines().subList(1, 5),
+        "the command replaces a line break within a line");
     assertEquals(Optional.of(HEX), report.toJson().deliveryTransaction());
     assertEquals(Map.of("deliveryTransaction", BASE32), report.toJson().display());
   }
