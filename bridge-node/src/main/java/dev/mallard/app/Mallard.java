@@ -133,7 +133,7 @@ public final class Mallard extends CommandGroup {
                 arguments.length > 0 && one.isNamed(arguments[0]) && !one.needsAllSubcommands())
             .limit(1)
             .toList();
-    CommandLine mallard = new CommandLine(new Mallard());
+    CommandLine mallard = new ArgumentFiles(new Mallard());
     for (Subcommand subcommand : named.isEmpty() ? all : named) {
       Object element = subcommand.factory().get();
       mallard.addSubcommand(
