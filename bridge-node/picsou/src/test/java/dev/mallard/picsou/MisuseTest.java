@@ -98,6 +98,15 @@ final class MisuseTest {
   }
 
   @Test
+  void anIpv6AddressIsNamedInBrackets() {
+    // No machine has an address of the documentation's range, so nothing is bound.
+    refused(
+        IOException.class,
+        "address [2001:db8::1]:",
+        sender.builder().listenHost("2001:db8::1")::start);
+  }
+
+  @Test
   void aDataFolderKeepsItsOwnerAndSettings() throws Exception {
     sender.start();
     refused(IOException.class, "has it open", sender.builder()::start);

@@ -16,6 +16,7 @@ import dev.mallard.node.status.Unknown;
 import dev.mallard.picsou.internal.bundle.BundlePage;
 import dev.mallard.picsou.internal.bundle.BundleSource;
 import dev.mallard.stake.StreamId;
+import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URI;
@@ -99,9 +100,9 @@ public final class NodeApi implements BundleSource {
    */
   public static NodeApi of(NodeConfig.Api api) throws IOException {
     boolean isWildcard = WILDCARD_HOSTS.contains(api.host());
-    String host = api.host().contains(":") ? "[" + api.host() + "]" : api.host();
+
     String token = api.tokenFile().isPresent() ? ApiToken.read(api.tokenFile().get()).text() : "";
-    String url = "http://" + (isWildcard ? "127.0.0.1" : host) + ":" + api.port();
+    String url = "http://" + Endpoint.format(isWildcard ? "127.0.0.1" : api.host(), api.port());
     HttpEndpoint node = new HttpEndpoint(URI.create(url), DIRECT, TIMEOUT, RESPONSE_BYTES_MAX);
     return new NodeApi(
         url,

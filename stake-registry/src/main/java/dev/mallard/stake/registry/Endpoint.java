@@ -52,6 +52,11 @@ public record Endpoint(String host, int port) {
   /** Returns the text form that {@link #parse} accepts. */
   @Override
   public String toString() {
+    return format(host, port);
+  }
+
+  /** Joins any host and port as a URL does, with an IPv6 address in brackets. */
+  public static String format(String host, int port) {
     return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
   }
 }

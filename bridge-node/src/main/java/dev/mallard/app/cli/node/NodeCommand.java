@@ -10,6 +10,7 @@ import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.node.reload.ReloadSocket;
 import dev.mallard.node.reload.Reloadable;
+import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -88,7 +89,9 @@ public final class NodeCommand extends BaseCommand {
     }
     Optional<ReloadSocket> socket = listenForReloads(valid, node);
     exitHook.atExit(new Thread(() -> stop(node, socket), "stop"));
-    LOG.info("The node is running; REST on http://{}:{}", config.api().host(), config.api().port());
+    LOG.info(
+        "The node is running; REST on http://{}",
+        Endpoint.format(config.api().host(), config.api().port()));
     stopped.await();
     return ExitCode.OK;
   }

@@ -359,7 +359,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
         vertx.setPeriodic(options.limits().deadlines().sweepMillis(), ignored -> onSweep());
     reconnectors.values().forEach(PeerReconnector::dialNow);
     LOG.atInfo()
-        .addKeyValue("address", options.listenHost() + ":" + port())
+        .addKeyValue("address", Endpoint.format(options.listenHost(), port()))
         .addKeyValue("tls", engine)
         .log("listening for peers");
   }
@@ -399,7 +399,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   }
 
   private IOException cannotListen(Throwable error) {
-    String address = options.listenHost() + ":" + options.port();
+    String address = Endpoint.format(options.listenHost(), options.port());
     String remedy =
         error instanceof BindException
             ? "is in use or does not belong to this machine; stop the process that uses it, or"

@@ -7,7 +7,9 @@ import dev.mallard.picsou.internal.net.tls.TlsSockets;
 import dev.mallard.picsou.internal.net.vertx.VertxInternals;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.ReplicaId;
+import dev.mallard.stake.registry.Endpoint;
 import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.SocketAddress;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +79,10 @@ public final class PeerAcceptor {
 
   private void refuse(NetSocket socket, String reason) {
     refused.incrementAndGet();
-    LOG.atDebug().addKeyValue("address", socket.remoteAddress()).log("refused: {}", reason);
+    SocketAddress remote = socket.remoteAddress();
+    LOG.atDebug()
+        .addKeyValue("address", () -> Endpoint.format(remote.hostAddress(), remote.port()))
+        .log("refused: {}", reason);
     var _ = socket.close();
   }
 
