@@ -97,6 +97,14 @@ final class ChainGuideTest {
         .withRecipient(AccountAddress.of(recipient));
   }
 
+  private static List<String> remedies(ChainGuide service, QuoteRequest request)
+      throws IOException {
+    return service.quote(request).warnings().stream()
+        .filter(warning -> warning.code().equals("balance"))
+        .map(Quote.Warning::remedy)
+        .toList();
+  }
+
   private static QuoteRequest message(
       Optional<BridgeAddress> account, Optional<BridgeAddress> recipient) {
     return new QuoteRequest.OfMessage(A, B, 100_000, 0, 0, account, recipient);
@@ -166,6 +174,21 @@ final class ChainGuideTest {
     assertEquals(
         List.of("balance"),
         codes(service.quote(transfer(token, BigInteger.TEN.pow(25), UNUSED_ADDRESS, 0))));
+    assertEquals(
+        List.of("Send less."),
+        remedies(service, transfer(token, BigInteger.TEN.pow(25), UNUSED_ADDRESS, 0)));
+    assertEquals(
+        List.of("Send less, or fund the account; it also needs to pay for gas."),
+        remedies(service, transfer(BridgeAddress.ZERO, BigInteger.TEN.pow(40), UNUSED_ADDRESS, 0)));
+    AccountAddress unfunded = AccountAddress.of(UNUSED_ADDRESS);
+    for (QuoteRequest lacksFee :
+        List.of(
+            transfer(token, BigInteger.ZERO, FUNDED_ACCOUNT, 0).withSender(unfunded),
+            transfer(BridgeAddress.ZERO, UNITS, FUNDED_ACCOUNT, 0).withSender(unfunded),
+            message(Optional.of(UNUSED_ADDRESS), Optional.empty()))) {
+      assertEquals(
+          List.of("Fund the account; it also needs to pay for gas."), remedies(service, lacksFee));
+    }
     assertEquals(
         List.of("unknown-token"),
         codes(service.quote(transfer(UNUSED_ADDRESS, UNITS, FUNDED_ACCOUNT, 0))));

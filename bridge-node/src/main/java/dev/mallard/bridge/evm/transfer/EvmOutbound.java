@@ -95,9 +95,14 @@ record EvmOutbound(DeployedChain source, TokenId origin, BigInteger arrivalGas, 
             .fee(fee)
             .map(quoted ->
                 new Quote.Price(quoted, TokenSender.value(quoted, request.nativeAmount())));
-    if (isBelow(balance.get(), request.amount())
-        || isBelow(wei.get(), price.map(Quote.Price::value).orElse(BigInteger.ZERO))) {
-      warnings.insufficientBalance();
+    Optional<BigInteger> funds = wei.get();
+    if (!request.isNativeToken() && isBelow(balance.get(), request.amount())) {
+      warnings.insufficientTokens();
+    }
+    if (funds.isPresent()) {
+      // Without a price, the balance must still cover the amount.
+      Quote.Price due = price.orElse(new Quote.Price(BigInteger.ZERO, request.nativeAmount()));
+      warnings.checkNativeBalance(funds.get(), due, request.nativeAmount(), source.currency());
     }
     Optional<Quote.Call> call =
         request

@@ -49,10 +49,8 @@ public final class MessageQuote {
     Optional<Price> price =
         warnings.fee(fee).map(wei -> new Price(wei, TokenSender.value(wei, BigInteger.ZERO)));
     Optional<BigInteger> balance = funds.get();
-    if (balance.isPresent()
-        && price.isPresent()
-        && balance.get().compareTo(price.get().value()) < 0) {
-      warnings.insufficientBalance();
+    if (balance.isPresent() && price.isPresent()) {
+      warnings.checkNativeBalance(balance.get(), price.get(), BigInteger.ZERO, source.currency());
     }
     return Quote.ofMessage(price, balance, warnings.found());
   }

@@ -3,7 +3,9 @@ package dev.mallard.bridge.evm.transfer;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.evm.client.RefusedException;
+import dev.mallard.bridge.family.chain.Currency;
 import dev.mallard.bridge.family.model.IoFuture;
+import dev.mallard.bridge.family.model.guide.Quote;
 import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.bridge.family.model.guide.StreamWarning;
 import dev.mallard.stake.BridgeAddress;
@@ -40,11 +42,37 @@ final class QuoteWarnings {
     found.add(new StreamWarning(stream).destinationPaused(isFatal));
   }
 
-  void insufficientBalance() {
+  /**
+   * Warns if the native token does not cover a price. It advises a smaller amount only if that
+   * helps.
+   *
+   * @param amount the part of the price's value that is transferred
+   */
+  void checkNativeBalance(
+      BigInteger balance, Quote.Price price, BigInteger amount, Currency currency) {
+    BigInteger fee = price.value().subtract(amount);
+    if (balance.compareTo(fee) < 0) {
+      add(
+          "balance",
+          "The account's balance does not cover the fee and its reserve, "
+              + currency.exact(fee)
+              + ".",
+          "Fund the account; it also needs to pay for gas.",
+          true);
+    } else if (balance.compareTo(price.value()) < 0) {
+      add(
+          "balance",
+          "The account's balance does not cover the fee and the amount sent.",
+          "Send less, or fund the account; it also needs to pay for gas.",
+          true);
+    }
+  }
+
+  void insufficientTokens() {
     add(
         "balance",
-        "The account's balance does not cover the fee and the amount sent.",
-        "Send less, or fund the account; it also needs to pay for gas.",
+        "The account's balance of the token does not cover the amount.",
+        "Send less.",
         true);
   }
 
