@@ -1,7 +1,11 @@
 package dev.mallard.app.cli;
 
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.guide.Quote;
+import dev.mallard.bridge.flow.guide.TransferQuote;
 import dev.mallard.bridge.flow.token.TokenCatalog;
 import dev.mallard.bridge.flow.token.TokenText;
 import dev.mallard.stake.BridgeAddress;
@@ -92,6 +96,27 @@ public record TokenChoice(CommandSupport command) {
                 .collect(Collectors.joining(" or "))
             + ": name it by an address that `mallard token list` shows");
     return found.getFirst();
+  }
+
+  /** Fails with the reason if a text names a registered token, none of which can take a route. */
+  public void refuseOtherRoute(
+      String option, String text, TokenCatalog catalog, RsmId from, RsmId to) throws IOException {
+    List<TokenCatalog.Entry> found = matches(option, text, catalog);
+    String subject = option + " '" + text + "'";
+    Optional<TokenCatalog.Entry> here =
+        found.stream().filter(entry -> entry.at(from).isPresent()).findFirst();
+    if (here.isEmpty()) {
+      command.require(
+          found.isEmpty(),
+          subject + " does not exist on " + chainLabel(from) + ": see `mallard token list`");
+      return;
+    }
+    RsmId origin = here.get().origin().id();
+    command.require(
+        !origin.equals(from),
+        subject + " has no wrapped token on " + chainLabel(to) + ": see `mallard token add`");
+    Quote.Warning onward = TransferQuote.onward(subject, origin, to);
+    throw command.usageError(onward.text() + " " + onward.remedy());
   }
 
   /** Returns the file of the chain whose id an option gives. */

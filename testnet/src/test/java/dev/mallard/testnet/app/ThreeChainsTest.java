@@ -35,7 +35,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Watches three chains. A is connected to B from the start, and the first test connects C to B. */
+/**
+ * Runs the watcher and transfers among three chains. A is connected to B from the start, and the
+ * first test connects C to B.
+ */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -165,6 +168,32 @@ final class ThreeChainsTest {
       WatcherSample.await(watcher, watcher::isUpToDate);
       assertEquals(ALL_STREAMS.size(), watcher.status().path("streams").size());
     }
+  }
+
+  @Test
+  @Order(4)
+  void aTokenThatCannotTakeARouteNamesTheReason() throws Exception {
+    ab.transfer(a, 500, AuditedBridge.HOLDER);
+    ab.relay(a);
+    String onward = "comes from chain 31451, and crosses only between that chain and one other";
+    String remedy = "to chain 31451 first, and from there to chain 31453";
+    TestCli.assertContains(transfer(b, c, "C31451"), onward, remedy);
+    TestCli.assertContains(transfer(b, c, ab.token(b)), onward, remedy);
+    TestCli.assertContains(transfer(a, c, "C31451"), "has no wrapped token on chain 31453");
+    TestCli.assertContains(transfer(c, b, "C31451"), "does not exist on chain 31453");
+    TestCli.assertContains(transfer(b, c, "NONE"), "is not a token of this bridge");
+  }
+
+  private static String transfer(SetupChain from, SetupChain to, String token) {
+    return TestCli.output(
+        "transfer",
+        "--dir=" + from.path.getParent(),
+        "--from=" + from.id,
+        "--to=" + to.id,
+        "--token=" + token,
+        "--amount=0.000000000000000001",
+        "--key=" + from.key,
+        "--dry-run");
   }
 
   @ParameterizedTest

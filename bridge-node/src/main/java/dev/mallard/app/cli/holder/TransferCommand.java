@@ -396,6 +396,11 @@ public final class TransferCommand extends BaseCommand {
         choice.matches("--token", token, catalog).stream()
             .filter(entry -> !entry.wrapped().isEmpty())
             .toList();
+    if (crossing.isEmpty()) {
+      // A third chain that is unreachable only leaves the general error.
+      TokenCatalog all = TokenCatalog.reachable(openChains(), bridge.descriptors(), (_, _) -> {});
+      choice.refuseOtherRoute("--token", token, all, source.id(), chains.getLast().id());
+    }
     return choice.single("--token", token, crossing).at(source.id()).orElseThrow().address();
   }
 

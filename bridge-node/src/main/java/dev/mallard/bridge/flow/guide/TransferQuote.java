@@ -1,5 +1,6 @@
 package dev.mallard.bridge.flow.guide;
 
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 import static dev.mallard.bridge.family.chain.ChainNames.chainTitle;
 
 import dev.mallard.bridge.family.Deployment;
@@ -126,19 +127,39 @@ public final class TransferQuote {
     return outbound.origin().chain().equals(request.from());
   }
 
-  private static Quote unknownToken(
-      TransferRequest request, Deployment source, String destination) {
+  private static Quote unknownToken(TransferRequest request, Deployment source, String destination)
+      throws IOException {
     FamilyTraits family = source.family().traits();
     String token =
         request.isNativeToken() && family.notation().contractForm().isPresent()
             ? family.currency().label()
             : family.notation().address(request.token());
+    RsmId origin = source.tokenBridge().originOf(request.token()).chain();
+    if (!origin.equals(request.from()) && !origin.equals(request.to())) {
+      return Quote.refused(onward("Token " + token, origin, request.to()));
+    }
     return Quote.refused(
         new Warning(
             "unknown-token",
             "Token " + token + " cannot be bridged to " + destination + ".",
             "Choose a token from /v1/deployment or `mallard token list`.",
             true));
+  }
+
+  /** Refuses to send a wrapped token to another chain than its origin. */
+  public static Warning onward(String token, RsmId origin, RsmId destination) {
+    return new Warning(
+        "unknown-token",
+        token
+            + " comes from "
+            + chainLabel(origin)
+            + ", and crosses only between that chain and one other.",
+        "Send it to "
+            + chainLabel(origin)
+            + " first, and from there to "
+            + chainLabel(destination)
+            + ".",
+        true);
   }
 
   private Quote join(Outbound outbound, Inbound inbound, BigInteger dust) throws IOException {
