@@ -10,18 +10,17 @@ final class InactivityTimer {
   private boolean isChangeSeen;
   private long changedAtMillis;
 
-  /**
-   * Records the counter's current value.
-   *
-   * @return the milliseconds since the counter was first seen with this value, or empty if it has
-   *     not changed since the first observation
-   */
-  synchronized OptionalLong observe(long count, long nowMillis) {
+  /** Records the counter's current value. */
+  synchronized void observe(long count, long nowMillis) {
     if (count != last) {
       isChangeSeen = last != UNSEEN;
       last = count;
       changedAtMillis = nowMillis;
     }
+  }
+
+  /** Returns the time since the last change, or empty if there was none since the first value. */
+  synchronized OptionalLong quietMillis(long nowMillis) {
     return isChangeSeen ? OptionalLong.of(nowMillis - changedAtMillis) : OptionalLong.empty();
   }
 }

@@ -89,6 +89,7 @@ final class LinkEvents implements LinkListener {
   @Override
   public void onUnconfirmedInbox(InboxState latest) {
     pruning.onFinalizedState();
+    monitor.onAccepted(latest.count());
     destination.onLatestInbox(latest);
   }
 
@@ -114,6 +115,7 @@ final class LinkEvents implements LinkListener {
   public void onInbox(InboxState latest, InboxState finalized) {
     pruning.onFinalizedState();
     recordCounts(finalized, finalized);
+    monitor.onAccepted(latest.count());
     destination.onInbox(latest, finalized);
   }
 
@@ -121,6 +123,7 @@ final class LinkEvents implements LinkListener {
   public void onPendingInbox(InboxState latest, InboxState finalized, InboxState settled) {
     pruning.onFinalizedState();
     recordCounts(finalized, settled);
+    monitor.onAccepted(latest.count());
     destination.onInbox(latest, finalized, settled);
   }
 
@@ -133,6 +136,7 @@ final class LinkEvents implements LinkListener {
   @Override
   public void onLatestInbox(InboxState latest, String reason) {
     pruning.onMissingState(reason, clock.nowMillis());
+    monitor.onAccepted(latest.count());
     destination.onLatestInbox(latest);
   }
 

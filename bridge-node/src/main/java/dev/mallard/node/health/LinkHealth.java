@@ -45,9 +45,11 @@ final class LinkHealth {
   private final WaitClock reported;
   private final WaitClock executed;
   private final WaitClock unsent;
-  private final InactivityTimer deliveries = new InactivityTimer();
+  private final StreamAges ages;
 
-  LinkHealth(ChainStatus chainStatus, LongSupplier executedRemotely, int waitSecondsMax) {
+  LinkHealth(
+      ChainStatus chainStatus, LongSupplier executedRemotely, StreamAges ages, int waitSecondsMax) {
+    this.ages = ages;
     long millis = waitSecondsMax * 1000L;
     this.chainStatus = chainStatus;
     this.executedRemotely = executedRemotely;
@@ -100,8 +102,7 @@ final class LinkHealth {
   }
 
   Health destination(DestinationStatus stream, long nowMillis) {
-    // Sample the executed count at each health poll, to measure the time since the last delivery.
-    var _ = deliveries.observe(stream.acceptedCount(), nowMillis);
+
     long waited = waited(stream, nowMillis);
     if (stream.halted().isEmpty() && executed.isTooLong(waited)) {
       String remedy =
@@ -169,7 +170,9 @@ final class LinkHealth {
     long unackedMillis = acknowledged.waited(stream.built(), stream.quacked(), nowMillis);
     long unreportedMillis = unreportedMillis(stream, nowMillis);
     return new NodeView.StreamWait(
-        stream.stream(), Math.max(unackedMillis, unreportedMillis), OptionalLong.empty());
+        stream.stream(),
+        age(stream.stream(), Math.max(unackedMillis, unreportedMillis)),
+        OptionalLong.empty());
   }
 
   /**
@@ -178,9 +181,12 @@ final class LinkHealth {
    */
   NodeView.StreamWait wait(DestinationStatus stream, long nowMillis) {
     return new NodeView.StreamWait(
-        stream.stream(),
-        waited(stream, nowMillis),
-        deliveries.observe(stream.acceptedCount(), nowMillis));
+        stream.stream(), age(stream.stream(), waited(stream, nowMillis)), ages.quietMillis());
+  }
+
+  /** Extends a wait that a timer has measured by its part before this node started. */
+  long age(StreamId stream, long timedMillis) {
+    return ages.waited(stream, timedMillis, chainStatus::reported);
   }
 
   /** Returns the start of a remedy if pending entries may hold up the stream ([AVM-3]). */
@@ -206,9 +212,12 @@ final class LinkHealth {
     return executed.waited(known, stream.delivered(), nowMillis);
   }
 
-  private static Health waiting(StreamId stream, long waitedMillis, String reason, String remedy) {
+  private Health waiting(StreamId stream, long waitedMillis, String reason, String remedy) {
     String waited =
-        Duration.ofSeconds(waitedMillis / 1000).toString().substring(2).toLowerCase(Locale.ROOT);
+        Duration.ofSeconds(age(stream, waitedMillis) / 1000)
+            .toString()
+            .substring(2)
+            .toLowerCase(Locale.ROOT);
     return HealthCode.STREAM_WAITING
         .of(stream)
         .failing("a message has waited for " + waited + ": " + reason, remedy);

@@ -7,6 +7,7 @@ import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.node.status.NodeView;
 import dev.mallard.node.status.Overdue;
 import dev.mallard.picsou.internal.replica.BridgeReplica;
+import dev.mallard.picsou.internal.replica.destination.DestinationStatus;
 import dev.mallard.picsou.internal.replica.destination.DestinationStream;
 import dev.mallard.picsou.internal.replica.source.SourceStatus;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ final class LinkMonitor {
   private final BridgeReplica replica;
   private final RemoteStatusQuery remote;
   private final ChainStatus chainStatus;
+  private final StreamAges ages;
   private final LinkHealth health;
   private final PruningHealth pruning;
   private final RemoteExecution execution;
@@ -39,6 +41,7 @@ final class LinkMonitor {
       RemoteStatusQuery remote,
       ChainStatus chainStatus,
       PruningHealth pruning,
+      StreamAges ages,
       int waitSecondsMax,
       boolean isBetweenLedgers) {
     this.replica = replica;
@@ -46,7 +49,8 @@ final class LinkMonitor {
     this.remote = remote;
     this.execution =
         new RemoteExecution(replica.source().stream(), remote::request, remote::executedTo);
-    this.health = new LinkHealth(chainStatus, execution::executed, waitSecondsMax);
+    this.ages = ages;
+    this.health = new LinkHealth(chainStatus, execution::executed, ages, waitSecondsMax);
     this.pruning = pruning;
     this.overdue = new OverdueWatch(chainStatus, execution);
     this.isBetweenLedgers = isBetweenLedgers;
@@ -69,6 +73,11 @@ final class LinkMonitor {
     }
   }
 
+  /** Records the number of entries that the Inbox has accepted at the newest block. */
+  void onAccepted(long count) {
+    ages.onInbox(count);
+  }
+
   /** Records the number of entries that the Outbox has at the newest block. */
   void onSent(long count) {
     overdue.onSent(count);
@@ -84,6 +93,14 @@ final class LinkMonitor {
       execution.onPoll(() -> replica.source().status().count(), reported, nowMillis);
     }
     remote.retryDue();
+    if (ages.isPollDue()) {
+      SourceStatus source = replica.source().status();
+      DestinationStatus destination = replica.destination().status();
+      ages.poll(
+          source.count(),
+          chainStatus.reported(source.stream()),
+          destination.held() > destination.delivered());
+    }
   }
 
   List<Health> healthChecks(NodeClock clock) {
@@ -130,11 +147,15 @@ final class LinkMonitor {
                         new ChainStatus.Fault(Overdue.Cause.RPC, check.detail(), check.remedy())));
     Optional<Health> wrongClock =
         chainStatus.clockHealth(replica.source().stream().destination(), clock);
-    return overdue.find(
-        replica.source().status(),
-        replica.destination().status(),
-        new OverdueWatch.Findings(reading, wrongClock, sending),
-        now);
+    return overdue
+        .find(
+            replica.source().status(),
+            replica.destination().status(),
+            new OverdueWatch.Findings(reading, wrongClock, sending),
+            now)
+        .stream()
+        .map(late -> late.withWait(health.age(late.stream(), late.waitedMillis())))
+        .toList();
   }
 
   List<NodeView.StreamWait> waits(long nowMillis) {

@@ -7,7 +7,9 @@ import dev.mallard.chain.OutboxCursor;
 import dev.mallard.node.status.IndexStatus;
 import dev.mallard.node.status.IndexStatus.StreamIndex;
 import dev.mallard.node.store.index.MessageIndex;
+import dev.mallard.node.store.index.MessageStage;
 import dev.mallard.node.store.index.coverage.Ranges;
+import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -94,6 +96,21 @@ public final class LinkIndex {
     long atCursor = cursor.map(stored -> stored.block().number()).orElse(0L);
     long from = read == 0 || atCursor == 0 ? Math.max(read, atCursor) : Math.min(read, atCursor);
     return from == 0 ? 0 : Math.max(from, link.rewoundAt());
+  }
+
+  /** Returns when a message reached a stage, in Unix milliseconds, if the index knows. Blocks. */
+  public OptionalLong timeOf(StreamId stream, long index, MessageStage stage)
+      throws StoreException {
+    // Unlike a look-up, a read of the finalized facts sends no request to the other chain's nodes.
+    if (stage == MessageStage.SENT || stage == MessageStage.EXECUTED) {
+      return link.index().facts(stream, index).stream()
+          .filter(fact -> fact.outcome().isPresent() == (stage == MessageStage.EXECUTED))
+          .mapToLong(fact -> fact.seconds() * 1_000)
+          .findFirst();
+    }
+    return link.index().find(stream, index).map(found -> found.status().times().get(stage)).stream()
+        .mapToLong(Long::longValue)
+        .findFirst();
   }
 
   /** Returns the status of the outgoing and the incoming stream. Never blocks. */

@@ -116,7 +116,7 @@ final class StreamMetrics {
     if (wait.quietMillis().isPresent()) {
       stream.gauge(
           "mallard_destination_quiet_seconds",
-          "Time since this node last saw the Inbox accept a message.",
+          "Time since the Inbox last accepted a message.",
           wait.quietMillis().getAsLong() / 1e3);
     }
   }

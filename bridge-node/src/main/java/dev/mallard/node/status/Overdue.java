@@ -46,6 +46,10 @@ public record Overdue(
     }
   }
 
+  public Overdue withWait(long millis) {
+    return new Overdue(stream, millis, cause, chain, detail, remedy);
+  }
+
   /** Describes the cause without addresses or quoted errors, so that any client may read it. */
   public String summary() {
     return cause.text.replace("%s", chainLabel(chain));

@@ -17,7 +17,10 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import java.math.BigInteger;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +34,20 @@ class LinkHealthTest {
 
   private final ChainStatus chainStatus = ChainStatusTest.status(60, true);
   private long executedRemotely;
-  private final LinkHealth health = new LinkHealth(chainStatus, () -> executedRemotely, 60);
+  private final Clock clock = new Clock();
+
+  /** The index's times, by stage and index. The node starts at time 0. */
+  private final Map<String, Long> stored = new HashMap<>();
+
+  private final StreamAges ages =
+      new StreamAges(
+          Blocks.STREAM,
+          (_, index, stage) ->
+              Stream.ofNullable(stored.get(stage + " " + index))
+                  .mapToLong(Long::longValue)
+                  .findAny(),
+          clock);
+  private final LinkHealth health = new LinkHealth(chainStatus, () -> executedRemotely, ages, 60);
 
   static SourceStatus source(long count, long built, long certified, long quacked) {
     return new SourceStatus(
@@ -258,10 +274,58 @@ class LinkHealthTest {
 
   @Test
   void quietTimeIsMeasuredFromTheLastExecution() {
-    assertTrue(health.wait(executed(5), 10 * SECOND).quietMillis().isEmpty(), "none was seen");
-    assertTrue(health.destination(executed(6), 20 * SECOND).ok());
-    assertEquals(80 * SECOND, health.wait(executed(6), 100 * SECOND).quietMillis().orElseThrow());
-    assertEquals(0, health.wait(executed(7), 101 * SECOND).quietMillis().orElseThrow());
+    assertTrue(health.wait(executed(0), 0).quietMillis().isEmpty(), "the Inbox is unread");
+    ages.onInbox(5);
+    assertTrue(health.wait(executed(5), 0).quietMillis().isEmpty(), "none was seen");
+    clock.millis = 20 * SECOND;
+    ages.onInbox(6);
+    clock.millis = 100 * SECOND;
+    ages.onInbox(6);
+    assertEquals(80 * SECOND, health.wait(executed(6), 0).quietMillis().orElseThrow());
+    ages.onInbox(7);
+    assertEquals(0, health.wait(executed(7), 0).quietMillis().orElseThrow());
+  }
+
+  @Test
+  void agesFromBeforeARestartAreReportedButFailNoCheck() {
+    stored.put("SENT 5", -3_600 * SECOND);
+    stored.put("SENT 6", 3 * SECOND);
+    stored.put("HELD 9", -600 * SECOND);
+    stored.put("EXECUTED 8", -7_200 * SECOND);
+    SourceStatus sending = source(7, 3, 3, 3);
+    DestinationStatus arriving =
+        new DestinationStatus(Blocks.STREAM.reverse(), 4, 4, 3, 3, 8, 0, 0, 0, "", AWAITED, "");
+    chainStatus.onReported(Blocks.STREAM, 4);
+    ages.onInbox(8);
+    ages.poll(7, 4, /* hasIncoming= */ true);
+    assertTrue(health.source(sending, 0).ok() && health.destination(arriving, 0).ok());
+
+    clock.millis = 10 * SECOND;
+    assertEquals(3_610 * SECOND, health.wait(sending, clock.millis).oldestMillis());
+    assertEquals(610 * SECOND, health.wait(arriving, clock.millis).oldestMillis());
+    assertEquals(7_210 * SECOND, health.wait(arriving, clock.millis).quietMillis().orElseThrow());
+    assertTrue(health.source(sending, clock.millis).ok());
+    clock.millis = 61 * SECOND;
+    assertUnhealthy(health.source(sending, clock.millis), "waited for 1h1m1s", "ask an operator");
+
+    chainStatus.onReported(Blocks.STREAM, 5);
+    assertEquals(61 * SECOND, health.wait(sending, clock.millis).oldestMillis());
+    ages.poll(7, 5, /* hasIncoming= */ false);
+    assertEquals(61 * SECOND, health.wait(sending, clock.millis).oldestMillis());
+  }
+
+  private static final class Clock implements NodeClock {
+    long millis;
+
+    @Override
+    public long nowMillis() {
+      return millis;
+    }
+
+    @Override
+    public long wallMillis() {
+      return millis;
+    }
   }
 
   private static DestinationStatus executed(long messages) {
@@ -276,7 +340,7 @@ class LinkHealthTest {
             () -> true,
             List::of,
             RestoreDiagnosis.NONE);
-    LinkHealth link = new LinkHealth(ledger, () -> 0, 60);
+    LinkHealth link = new LinkHealth(ledger, () -> 0, ages, 60);
     DestinationStatus full = destination(2, 2, 1, "the copy is full");
     ledger.onUnavailable("connection refused", 0);
     for (NodeStatus.Health check :

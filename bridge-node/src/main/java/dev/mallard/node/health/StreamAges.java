@@ -1,0 +1,119 @@
+package dev.mallard.node.health;
+
+import dev.mallard.node.store.index.MessageStage;
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.stake.StreamId;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ToLongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Dates what happened in a pair of streams before this node started, which its timers cannot know.
+ * The ages are only for display: a health check that used them would fail while a restarted node
+ * catches up. The follower's thread updates it, and any thread may read it.
+ */
+final class StreamAges {
+  private static final Logger LOG = LoggerFactory.getLogger(StreamAges.class);
+  private static final long READ_INTERVAL_MILLIS = 5_000;
+
+  private final StreamId outgoing;
+  private final Times times;
+  private final NodeClock clock;
+  private final long startedMillis;
+  private final InactivityTimer deliveries = new InactivityTimer();
+  private final Map<MessageStage, Dated> dated = new ConcurrentHashMap<>();
+  private long readAtMillis;
+
+  /** The number of entries that the Inbox has accepted, or -1 until it was read. */
+  private volatile long accepted = -1;
+
+  /** The stored times of the messages' stages. */
+  interface Times {
+    /** Returns Unix milliseconds, or empty unless the message has reached the stage. Blocks. */
+    OptionalLong of(StreamId stream, long index, MessageStage stage) throws StoreException;
+  }
+
+  private record Dated(long index, long wallMillis) {}
+
+  StreamAges(StreamId outgoing, Times times, NodeClock clock) {
+    this.outgoing = outgoing;
+    this.times = times;
+    this.clock = clock;
+    this.startedMillis = clock.wallMillis();
+    this.readAtMillis = clock.nowMillis();
+  }
+
+  /** Records the Inbox's count. The first one is not a delivery, however high it is. */
+  void onInbox(long count) {
+    deliveries.observe(count, clock.nowMillis());
+    accepted = count;
+  }
+
+  boolean isPollDue() {
+    return clock.nowMillis() >= readAtMillis;
+  }
+
+  /**
+   * Looks up the oldest pending messages and the last delivery.
+   *
+   * @param sent the number of outgoing entries
+   * @param reported how many of them have their receipt
+   * @param hasIncoming whether the node holds a bundle that the Inbox has not accepted
+   */
+  void poll(long sent, long reported, boolean hasIncoming) {
+
+    readAtMillis = clock.nowMillis() + READ_INTERVAL_MILLIS;
+    try {
+      if (sent > reported) {
+        read(outgoing, reported + 1, MessageStage.SENT);
+      }
+      if (hasIncoming && accepted >= 0) {
+        read(outgoing.reverse(), accepted + 1, MessageStage.HELD);
+      }
+      if (accepted > 0 && deliveries.quietMillis(clock.nowMillis()).isEmpty()) {
+        read(outgoing.reverse(), accepted, MessageStage.EXECUTED);
+      }
+    } catch (StoreException unreadable) {
+      // The store's own health check reports a lasting failure.
+      LOG.debug("stream {}: the ages of its messages cannot be read", outgoing, unreadable);
+    }
+  }
+
+  /** Once a message is newer than the start, all later ones are, so nothing more is read. */
+  private void read(StreamId stream, long index, MessageStage stage) throws StoreException {
+    Dated known = dated.get(stage);
+    if (known == null || (known.index() != index && known.wallMillis() < startedMillis)) {
+      times.of(stream, index, stage).ifPresent(time -> dated.put(stage, new Dated(index, time)));
+    }
+  }
+
+  /**
+   * Returns how long a stream's oldest pending message has waited.
+   *
+   * @param timedMillis the wait that a timer has measured, or 0 if no message is pending
+   * @param reported tells how many entries of an outgoing stream have their receipt
+   */
+  long waited(StreamId stream, long timedMillis, ToLongFunction<StreamId> reported) {
+    OptionalLong stored =
+        stream.equals(outgoing)
+            ? age(MessageStage.SENT, reported.applyAsLong(outgoing) + 1)
+            : age(MessageStage.HELD, accepted + 1);
+    return timedMillis == 0 ? 0 : Math.max(timedMillis, stored.orElse(0));
+  }
+
+  /** Returns the time since the Inbox last accepted an entry, if that is known. */
+  OptionalLong quietMillis() {
+    OptionalLong timed = deliveries.quietMillis(clock.nowMillis());
+    return timed.isPresent() ? timed : age(MessageStage.EXECUTED, accepted);
+  }
+
+  private OptionalLong age(MessageStage stage, long index) {
+    Dated known = dated.get(stage);
+    return known != null && known.index() == index && known.wallMillis() < startedMillis
+        ? OptionalLong.of(Math.max(0, clock.wallMillis() - known.wallMillis()))
+        : OptionalLong.empty();
+  }
+}
