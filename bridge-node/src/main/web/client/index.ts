@@ -14,8 +14,9 @@ import {
   readOptionalAddress,
   readTransfer,
 } from './input.js';
+import { fallbackFor } from './lookup.js';
 import { endsOf, isToGateway, namesAsSender, SentMessage, sleep } from './message.js';
-import { NodeApi, noNode } from './node.js';
+import { NodeApi, noNode, type Query } from './node.js';
 import { withStatus } from './status.js';
 import { findToken, roundDown, smallestAmount } from './tokens.js';
 import { checkAmount, checkWarnings, fitToDestination } from './transfer-checks.js';
@@ -77,6 +78,8 @@ export interface SendOptions {
   onStep?: (step: SendStep) => void;
   /** Receives each warning that does not block, such as `overdue`, before the wallet signs. Throw to send nothing. */
   onWarning?: (warning: QuoteWarning) => void | Promise<void>;
+  /** Sends on a route that neither the node nor a fallback serves, so that this client cannot follow the message. */
+  untracked?: boolean;
 }
 
 export interface TransferOptions extends SendOptions {
@@ -155,14 +158,22 @@ export class Mallard {
     const call = request.call && { callGas, dataBytes: (callData.length - 2) / 2 };
     const sender = readOptionalAccount('account', account)?.address;
     const query = { from, to, token, amount, account: sender, recipient, ...call };
-    return this.#node.get('/v1/quote', query, signal);
+    return this.#quote(query, signal);
   }
 
   async quoteMessage(request: MessageRequest, account?: Address | string): Promise<Quote> {
     const { from, to, recipient, payload, gas, flags } = readMessage(request);
     const query = { from, to, recipient, gas, flags, payloadBytes: (payload.length - 2) / 2 };
     const sender = account === undefined || account === null ? undefined : readParty('account', account);
-    return this.#node.get('/v1/quote', { ...query, account: sender });
+    return this.#quote({ ...query, account: sender });
+  }
+
+  /** Drops the warning that the node cannot track a route if a fallback node can. */
+  async #quote(query: Query, signal?: AbortSignal): Promise<Quote> {
+    const quote = await this.#node.get<Quote>('/v1/quote', query, signal);
+    const others = quote.warnings?.filter(({ code }) => code !== 'route-untracked');
+    if (others?.length === quote.warnings?.length) return quote;
+    return (await fallbackFor(this.#node, `${query.from}-${query.to}`, signal)) ? { ...quote, warnings: others } : quote;
   }
 
   /**
@@ -186,11 +197,11 @@ export class Mallard {
 
   /** Sends tokens, after approving exactly their amount if need be. Resolves when the transaction is in a block. */
   async transfer(request: TransferRequest, options: TransferOptions = {}): Promise<SentMessage> {
-    checkFields('second argument', options, ['onStep', 'onWarning', 'toContract']);
+    checkFields('second argument', options, ['onStep', 'onWarning', 'toContract', 'untracked']);
     const transfer = fitToDestination(this.deployment, readTransfer(request));
     const sender = await this.#open(transfer.from);
     const { wallet, chain, account } = sender;
-    const quote = checkWarnings(await this.quote(request, account), !!options.toContract);
+    const quote = checkWarnings(await this.quote(request, account), options);
     checkAmount(quote, transfer.amount);
     const { allowance, value = 0, warnings } = quote;
     for (const warning of warnings) await options.onWarning?.(warning);
@@ -203,11 +214,14 @@ export class Mallard {
 
   /** Sends a message to a contract. Resolves when the transaction is in a block. */
   async send(request: MessageRequest, options: SendOptions = {}): Promise<SentMessage> {
-    checkFields('second argument', options, ['onStep', 'onWarning']);
+    checkFields('second argument', options, ['onStep', 'onWarning', 'untracked']);
     const message = readMessage(request);
     const sender = await this.#open(message.from);
     const { wallet, chain, account } = sender;
-    const { value = 0, warnings } = checkWarnings(await this.quoteMessage(request, account));
+    const { value = 0, warnings } = checkWarnings(await this.quoteMessage(request, account), {
+      toContract: true,
+      untracked: options.untracked,
+    });
     for (const warning of warnings) await options.onWarning?.(warning);
     await wallet.comeHere();
     const call = messageCall(this.deployment, chain, account, message, BigInt(value));

@@ -6,22 +6,43 @@ import type { Message } from './types.js';
 /** A fallback node that hangs must not hold up the others. */
 const FALLBACK_MILLIS_MAX = 10_000;
 
+const NO_SUCH_STREAM = 'urn:mallard:problem:no-such-stream';
+/** No stream has this bundle, so the page is empty. */
+const BUNDLE_MAX = 10n ** 18n - 1n;
+
 type Reply = Message | MallardError;
 
 /** Reads a message from a node, and from its fallback nodes until one has no gap. Returns the most useful response. */
 export async function lookUp(node: NodeApi, id: string, signal?: AbortSignal): Promise<Message> {
+  const fallbacks = [...node.fallbacks];
   let best = await ask(node, id, signal);
+  // A node that does not serve the stream is skipped, as if it were not listed.
+  while (best instanceof MallardError && best.problem === NO_SUCH_STREAM && fallbacks.length)
+    best = await ask(fallbacks.shift() as NodeApi, id, signal);
   if (best instanceof MallardError && !isPassing(best)) throw best;
-  for (const fallback of node.fallbacks) {
+  for (const fallback of fallbacks) {
     if (rank(best) === 0) break;
-    const timeout = AbortSignal.timeout(FALLBACK_MILLIS_MAX);
-    const reply = await ask(fallback, id, signal ? AbortSignal.any([signal, timeout]) : timeout);
+    const reply = await ask(fallback, id, limited(signal));
     // A fallback that is unreachable, or has never heard of the message, gives no reason to wait.
     const isUsable = !(reply instanceof MallardError) || reply.unknown;
     if (isUsable && !isBehind(reply, best) && rank(reply) < rank(best)) best = reply;
   }
   if (best instanceof MallardError) throw best;
   return best;
+}
+
+/** Returns the first fallback node that serves a stream. Older nodes refuse only its bundles, not its messages. */
+export async function fallbackFor(node: NodeApi, stream: string, signal?: AbortSignal): Promise<NodeApi | undefined> {
+  for (const fallback of node.fallbacks) {
+    const page = await fallback.get('/v1/bundles', { stream, from: BUNDLE_MAX }, limited(signal)).catch(() => undefined);
+    if (page) return fallback;
+  }
+  return undefined;
+}
+
+function limited(signal: AbortSignal | undefined): AbortSignal {
+  const timeout = AbortSignal.timeout(FALLBACK_MILLIS_MAX);
+  return signal ? AbortSignal.any([signal, timeout]) : timeout;
 }
 
 /** Whether a later request may succeed. */

@@ -1,7 +1,7 @@
 import type { Address, Hex } from 'viem';
 import { guardMethods, MallardError, unknownStatus } from './errors.js';
 import { isSame } from './input.js';
-import { isPassing, lookUp } from './lookup.js';
+import { fallbackFor, isPassing, lookUp } from './lookup.js';
 import type { NodeApi } from './node.js';
 import { isLasting, isStuck, withStatus } from './status.js';
 import type { Deployment, Message, Unknown } from './types.js';
@@ -127,8 +127,12 @@ export class SentMessage {
   /** Finds its new number. Of several messages of one transaction it is the first that is like what was seen. */
   async #findAgain(signal?: AbortSignal): Promise<Message> {
     const tx = this.#transaction;
-    const { messages } = await this.#node.get<{ messages: Message[] }>('/v1/messages', { tx, limit: 200 }, signal);
     const stream = this.#id.replace(/-\d+$/, '');
+    const search = (node: NodeApi) =>
+      node.get<{ messages: Message[]; unknown?: Unknown }>('/v1/messages', { tx, stream, limit: 200 }, signal);
+    const page = await search(this.#node);
+    const fallback = page.messages.length || !page.unknown ? undefined : await fallbackFor(this.#node, stream, signal);
+    const { messages } = fallback ? await search(fallback) : page;
     const found = messages.findLast((one) => one.stream === stream && this.#isAlike(one));
     if (!found) {
       throw new MallardError(

@@ -3,7 +3,7 @@ import { ALGORAND_ADDRESS_LENGTH, parseAlgorandAddress } from '../client/algoran
 import type { Chain, Deployment, NativeToken, Token } from '../client/index.js';
 import { parseAddress, trim } from '../client/input.js';
 import { assetOn } from '../client/tokens.js';
-import { addressOn, count, symbolOf } from './format.js';
+import { addressOn, count, nameOf, symbolOf } from './format.js';
 
 /** The transfer form's state, which the URL holds. */
 export interface Fields {
@@ -18,35 +18,39 @@ export interface Fields {
 
 /** What the address names, and for the rest what is most likely. What it names and nobody knows is not replaced. */
 export function readFields(deployment: Deployment, query: URLSearchParams): Fields {
-  const { chains, tokens } = deployment;
+  const { chains, tokens, nodeChain = 0 } = deployment;
   const wanted = trim(query.get('token') ?? '').toLowerCase();
   const isNamed = (key: string, { id }: Chain) => !query.get(key) || Number(query.get(key)) === id;
   const ways = chains
     .filter((one) => isNamed('from', one))
     .flatMap((one) =>
       chains.filter((other) => other !== one && isNamed('to', other)).map((other) => [one.id, other.id]),
-    );
+    )
+    // The node tracks only the routes of its own chain, so those come first.
+    .sort((one, other) => Number(other.includes(nodeChain)) - Number(one.includes(nodeChain)));
   // An incomplete list may lack a token's wrapped address. The next best token must not take its place.
   const isIncomplete = deployment.isComplete === false;
   const mayCross = (token: Token, from: number, to: number) =>
     isIncomplete && (!wanted || token.home.chain === from) ? token.home.chain === from : crosses(token, from, to);
+  const isWanted = (one: Token, from: number) =>
+    [symbolOf(deployment, one), one.symbol, addressOn(one, from), assetOn(one, from)?.id].some(
+      (name) => name?.toLowerCase() === wanted,
+    );
   const tokenOn = ([from = 0, to = 0]: number[]) =>
     // Two chains may both call their native token ETH: the source's own comes first.
     [...tokens.filter(({ home }) => home.chain === from), ...tokens].find(
-      (one) =>
-        mayCross(one, from, to) &&
-        (!wanted ||
-          [symbolOf(deployment, one), one.symbol, addressOn(one, from), assetOn(one, from)?.id].some(
-            (name) => name?.toLowerCase() === wanted,
-          )),
+      (one) => mayCross(one, from, to) && (!wanted || isWanted(one, from)),
     );
   const way = isIncomplete && !wanted ? ways[0] : (ways.find(tokenOn) ?? ways[0]);
   const [from = 0, to = 0] = way ?? chains.map(({ id }) => id);
   const best = way && tokenOn(way);
   const token = best && crosses(best, from, to) ? best : undefined;
-  const missing = isIncomplete
-    ? 'The requested token is currently unavailable.'
-    : 'The requested token is not supported on this route.';
+  const onward = tokens.find((one) => ![from, to].includes(one.home.chain) && addressOn(one, from) && isWanted(one, from));
+  const missing = onward
+    ? `The requested token must first return to ${nameOf(deployment, onward.home.chain)}, its origin chain.`
+    : isIncomplete
+      ? 'The requested token is currently unavailable.'
+      : 'The requested token is not supported on this route.';
   return {
     from,
     to,

@@ -184,7 +184,7 @@ function Form({ deployment }: { deployment: Deployment }) {
   const warnings = withOverdue(deployment, quoted, late);
   const ownOptIn = payee === accountThere && warnings.find(({ code }) => code === 'recipient-not-opted-in');
   const assetThere = token && assetOn(token, to)?.id;
-  const isStopped = !!units && warnings.some(({ isFatal }) => isFatal);
+  const isStopped = warnings.some(({ code, isFatal }) => code === 'route-untracked' || (!!units && isFatal));
   const fieldError = isChecked && problem;
   return (
     <form class="transfer" onSubmit={(event) => void submit(event)} noValidate>
@@ -328,7 +328,7 @@ function Form({ deployment }: { deployment: Deployment }) {
       {warnings
         .filter((warning) => warning !== ownOptIn)
         .map(({ code, text, remedy, isFatal }) => (
-          <Notice key={code} mood={isFatal ? 'bad' : 'waits'} title={withChainNames(deployment, text)}>
+          <Notice key={text} mood={isFatal || code === 'route-untracked' ? 'bad' : 'waits'} title={withChainNames(deployment, text)}>
             {withChainNames(deployment, remedy)}
           </Notice>
         ))}
@@ -390,6 +390,7 @@ function tellTime(quote: Quote | undefined, warnings: QuoteWarning[]): string {
   if (warnings.some(({ code }) => code === 'overdue')) return 'unknown: earlier messages are overdue';
   if (warnings.some(({ code }) => code === 'no-quorum')) return 'unknown: too few validators are reachable';
   if (warnings.some(({ code }) => code === 'paused')) return 'unknown: the bridge is paused';
+  if (warnings.some(({ code }) => code === 'route-untracked')) return 'unknown: this node does not serve the route';
   if (!quote) return '…';
   const { seconds, limitSeconds } = quote;
   if (limitSeconds && limitSeconds >= 60) {

@@ -261,6 +261,8 @@ export async function startFakeNode({ port = 0, history } = {}) {
           tokens,
           abi,
         });
+      case '/v1/bundles':
+        return settings.isUntracked ? fail(response, 404, 'This node does not serve that stream.') : json({ bundles: [] });
       case '/v1/escrow':
         return json(escrowOf(chains));
       case '/v1/governance':

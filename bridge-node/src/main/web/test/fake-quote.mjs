@@ -37,6 +37,7 @@ export function quoteOf(query, { chains, tokens, settings, balanceOf }) {
       'Nothing gets lost. If you are in a hurry, try later.',
       false,
     );
+  if (settings.isUntracked) warn('route-untracked', 'This node cannot track that route.', 'Use another node.', false);
   if (settings.isOverdue)
     warn('overdue', 'A message is overdue after 75 seconds: it waits for chain 31338.', 'Yours would wait.', false);
   return {

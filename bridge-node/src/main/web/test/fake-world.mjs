@@ -17,6 +17,7 @@ export async function startFakeWorld() {
     limit: () => ({ ...north, amount: '1200' }),
     stopNode: () => node.close(),
     startNode: async () => (node = await startFakeNode({ port: new URL(url).port })),
+    setUntracked: (is) => (node.settings.isUntracked = is),
     loseHalf: () => (node.settings.isHalfAway = true),
     bringBack: () => (node.settings.isHalfAway = false),
     announce: (notices) => (node.settings.notices = notices),

@@ -483,3 +483,15 @@ test('everybody can use each view', async () => {
     }
   }
 });
+
+test('the form does not send on a route that the node cannot track', FAKE_ONLY, async (t) => {
+  world.setUntracked(true);
+  t.after(() => world.setUntracked(false));
+  const page = await open();
+  await connectWallet(page);
+  await fill(page, world.ways[0]);
+  await page.getByText('This node cannot track that route.').waitFor();
+  await page.getByText('unknown: this node does not serve the route').waitFor();
+  assert.ok(await page.locator('button.main').isDisabled());
+  await page.context().close();
+});

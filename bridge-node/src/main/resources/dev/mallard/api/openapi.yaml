@@ -513,7 +513,7 @@ components:
         remedy: { type: string, description: How to fix the problem. }
         unknown:
           $ref: "#/components/schemas/Unknown"
-          description: For status 404, present if the message exists or may exist.
+          description: For status 404, present if the message exists or may exist. With the type `no-such-stream`, this node does not serve its stream.
         errors:
           type: array
           description: For status 400, all invalid parameters.
@@ -553,6 +553,7 @@ components:
             outbox: { type: array, items: { type: object } }
             inbox: { type: array, items: { type: object } }
             bridge: { type: array, items: { type: object } }
+        nodeChain: { type: integer, description: "The node's own chain. It tracks only messages from and to that chain. Nodes up to 0.4.0 do not send this field." }
         isComplete: { type: boolean, description: "False if tokens may be missing, for example while a chain is unreachable or its logs are still being read. A node finds at most 256 tokens per chain in the logs, and that limit does not make it false. Nodes before 0.3.0 omit it." }
     Escrow:
       type: object
@@ -779,6 +780,7 @@ components:
             - recipient-not-opted-in
             - recipient-frozen
             - recipient-below-minimum
+            - route-untracked
         text: { type: string, description: A human-readable sentence. }
         remedy: { type: string, description: How to fix the problem. }
         isFatal: { type: boolean, description: "Whether the transaction must not be sent: it would fail or, with `stream-halted`, may never arrive." }
@@ -847,7 +849,7 @@ components:
             * `not-read`: the node is still reading it, from its chain or from other nodes.
             * `pruned`: neither the node's RPC endpoints nor its peers have it.
             * `not-kept`: it is older than the history that this node keeps.
-            * `remote`: the other chain's nodes do not report it.
+            * `remote`: the other chain's nodes do not report it, or this node does not serve the stream at all.
           enum: [not-read, pruned, not-kept, remote]
         detail: { type: string, description: The explanation for a user. }
     Wait:
@@ -1320,10 +1322,10 @@ components:
           type: integer
           description: "Source side: bundles certified and not quacked. Destination side: bundles held and not executed."
         waitsOn: { type: string, description: What the next bundle is waiting for; empty if it is not waiting. }
-        oldestSeconds: { type: integer, description: How long the stream's oldest pending message has waited for its next stage; 0 if none is pending. }
+        oldestSeconds: { type: integer, description: "How long the stream's oldest pending message has waited for its next stage, or in all if it predates the node's start; 0 if none is pending." }
         quietSeconds:
           type: integer
-          description: "Destination side: the seconds since this node last saw the Inbox accept a message."
+          description: "Destination side: the seconds since the Inbox last accepted a message, if this node knows."
         halted: { type: string, description: Why the stream is halted; empty while it runs. A source's halt after a suspected reorg can end without a restart. }
         haltCode: { type: string, description: "Present while the stream is halted: `reorg` or `error`. More codes may be added. Nodes up to 0.3.0 omit it." }
         sourceSide:

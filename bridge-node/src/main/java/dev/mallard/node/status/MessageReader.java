@@ -49,6 +49,9 @@ public record MessageReader(NodeView view, boolean isPublic) {
   public Answer find(MessageId id) throws StoreException {
     IndexStatus index = view.indexStatus();
     Optional<MessageRecord> found = view.messages().find(id.stream(), id.index());
+    if (found.isEmpty() && !view.serves(id.stream())) {
+      return new Answer(Optional.empty(), Optional.of(Unknown.NOT_SERVED));
+    }
     return new Answer(
         found.map(message -> report(message, index)),
         index
@@ -69,7 +72,9 @@ public record MessageReader(NodeView view, boolean isPublic) {
             // Messages that are too old to be kept would follow the last page.
             .filter(reason -> reason != Reason.NOT_KEPT || page.next().isEmpty())
             .min(Comparator.naturalOrder())
-            .map(Unknown::of);
+            .map(Unknown::of)
+            .or(() ->
+                query.stream().filter(stream -> !view.serves(stream)).map(_ -> Unknown.NOT_SERVED));
     return new Page(
         page.messages().stream().map(message -> report(message, index)).toList(),
         page.next(),

@@ -88,6 +88,14 @@ public interface NodeView {
     return stream.source().equals(status().identity().rsm());
   }
 
+  /** Returns whether a stream joins this node's chain with a remote chain that it serves. */
+  default boolean serves(StreamId stream) {
+    IndexStatus index = indexStatus();
+    return (isSource(stream) || isSource(stream.reverse()))
+        && (index.streams().isEmpty()
+            || index.of(stream).or(() -> index.of(stream.reverse())).isPresent());
+  }
+
   /** Returns what this node's side of a stream is waiting for. */
   Wait waitsOn(StreamId stream);
 
@@ -126,8 +134,8 @@ public interface NodeView {
    * @param oldestMillis a lower bound on how long the oldest message has waited: for its quack or
    *     receipt in an outgoing stream, or for its execution in an incoming one; 0 if none is
    *     waiting
-   * @param quietMillis the time since this node saw the local Inbox accept an entry; empty for an
-   *     outgoing stream, or if it has seen none
+   * @param quietMillis the time since the local Inbox accepted an entry; empty for an outgoing
+   *     stream, or if the node knows of none
    */
   record StreamWait(StreamId stream, long oldestMillis, OptionalLong quietMillis) {}
 

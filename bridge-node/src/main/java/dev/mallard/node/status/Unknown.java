@@ -16,6 +16,10 @@ public record Unknown(String reason, String detail) {
   public static final Unknown REMOTE_SILENT =
       new Unknown("remote", "the other chain's nodes do not report the message's status");
 
+  /** It shares its reason with silent remote nodes, so that released clients stop waiting too. */
+  public static final Unknown NOT_SERVED =
+      new Unknown("remote", "this node does not serve that route, and sees none of its messages");
+
   /** Returns a gap with its own explanation. */
   public static Unknown of(IndexStatus.Reason reason, String detail) {
     return new Unknown(reason.label(), detail);

@@ -48,6 +48,8 @@ public final class FakeGuide implements BridgeGuide {
           Optional.of(URI.create("https://scan.example")));
 
   private final List<QuoteRequest> quoteRequests = new ArrayList<>();
+  private final List<RsmId> chains =
+      new CopyOnWriteArrayList<>(List.of(FakeNodeView.LOCAL, FakeNodeView.REMOTE));
   private int deployments;
   private boolean isUnreachable;
   private final List<Quote.Warning> warnings =
@@ -97,7 +99,12 @@ public final class FakeGuide implements BridgeGuide {
 
   @Override
   public List<RsmId> chains() {
-    return List.of(FakeNodeView.LOCAL, FakeNodeView.REMOTE);
+    return List.copyOf(chains);
+  }
+
+  /** Adds a chain. Call it before the server starts. */
+  void addChain(RsmId id) {
+    chains.add(id);
   }
 
   @Override

@@ -11,6 +11,7 @@ import dev.mallard.chain.Outcome;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.node.api.http.ApiLimits;
 import dev.mallard.node.store.index.MessageStage;
+import dev.mallard.stake.RsmId;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -48,6 +49,24 @@ final class QuoteRoutesTest {
   @AfterEach
   void stop() throws IOException {
     rest.close();
+  }
+
+  @Test
+  void aQuoteSaysWhetherTheNodeCanTrackTheRoute() throws Exception {
+    FakeGuide three = new FakeGuide();
+    three.addChain(new RsmId(3));
+    try (RestFixture hub =
+        new RestFixture(
+            ApiLimits.defaults(), new NodeConfig.Api("127.0.0.1", 0, Optional.empty()), three)) {
+      String warnings = hub.json(NATIVE_QUOTE).getJsonArray("warnings").encode();
+      assertFalse(warnings.contains("route-untracked"), warnings);
+      JsonObject foreign = hub.json(NATIVE_QUOTE.replace("from=1", "from=3"));
+      JsonObject last = foreign.getJsonArray("warnings").getJsonObject(1);
+      assertEquals("route-untracked", last.getString("code"));
+      assertEquals("Use a node of chain 3 or chain 2.", last.getString("remedy"));
+      assertFalse(last.getBoolean("isFatal"));
+      assertEquals(1, hub.json("/v1/deployment").getLong("nodeChain"));
+    }
   }
 
   @Test

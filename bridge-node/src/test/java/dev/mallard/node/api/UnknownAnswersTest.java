@@ -68,6 +68,23 @@ final class UnknownAnswersTest {
   }
 
   @Test
+  void aStreamThatTheNodeDoesNotServeIsNeverAwaited() throws Exception {
+    setGaps(IN, List.of(), List.of());
+    // The first does not touch the node's chain, and the second has no [[remote]] table.
+    for (String stream : List.of("2-3", "1-3")) {
+      for (String tail : List.of("", "?while=unknown", "/details")) {
+        assertEquals("404 remote", answer("messages/" + stream + "-1" + tail));
+      }
+      assertEquals("remote", answer("messages?stream=" + stream));
+      assertEquals("404 remote", answer("events?stream=" + stream));
+    }
+    assertEquals(
+        "urn:mallard:problem:no-such-stream",
+        new JsonObject(rest.get("/v1/messages/2-3-1").body()).getString("type"));
+    assertEquals("404", answer("messages/1-2-6"));
+  }
+
+  @Test
   void aWrongBasePathIsNotTakenForAMissingMessage() {
     NodeApi node = new NodeApi("http://127.0.0.1:" + rest.port() + "/v1");
     String error = assertThrows(IOException.class, () -> node.whyMissing("2-1-3")).getMessage();

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Reads a message's status from a node, and from fallback nodes if that node has a gap or is
- * unreachable. Every returned message has a status, even from a node up to release 0.3.0.
- * Thread-safe.
+ * Reads a message's status from a node, and from fallback nodes if that node has a gap, is
+ * unreachable or does not serve the route. Every returned message has a status, even from a node up
+ * to release 0.3.0. Thread-safe.
  */
 public final class MessageFollower {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -87,11 +87,16 @@ public final class MessageFollower {
   }
 
   private NodeReply lookUp(String id) throws ApiException, InterruptedException {
-    NodeReply best = NodeReply.read(nodes.get(0), id);
+    int main = 0;
+    NodeReply best = NodeReply.read(nodes.get(main), id);
+    // A node that does not serve the stream is skipped, as if it were not listed.
+    while (best.isNotServed() && main + 1 < nodes.size()) {
+      best = NodeReply.read(nodes.get(++main), id);
+    }
     if (best.isRefused()) {
       throw best.error().orElseThrow();
     }
-    for (int i = 1; i < nodes.size() && best.rank() != NodeReply.Rank.COMPLETE; i++) {
+    for (int i = main + 1; i < nodes.size() && best.rank() != NodeReply.Rank.COMPLETE; i++) {
       NodeReply reply = NodeReply.read(nodes.get(i), id);
       // A fallback that is unreachable, or has never heard of the message, gives no reason to wait.
       boolean isUsable = reply.message().isPresent() || reply.unknown().isPresent();

@@ -13,7 +13,11 @@ import tools.jackson.core.JacksonException;
 
 /** One node's response about a message: either the message or an error. */
 record NodeReply(
-    Optional<Message> message, Optional<ApiException> error, Optional<Unknown> unknown) {
+    Optional<Message> message,
+    Optional<ApiException> error,
+    Optional<Unknown> unknown,
+    boolean isNotServed) {
+  private static final String NO_SUCH_STREAM = "urn:mallard:problem:no-such-stream";
   private static final int NOT_FOUND = 404;
   private static final int TOO_MANY_REQUESTS = 429;
   private static final int SERVER_ERROR = 500;
@@ -36,20 +40,29 @@ record NodeReply(
       }
       LegacyStatus.addTo(message);
       return new NodeReply(
-          Optional.of(message), Optional.empty(), Optional.ofNullable(message.getUnknown()));
+          Optional.of(message),
+          Optional.empty(),
+          Optional.ofNullable(message.getUnknown()),
+          /* isNotServed= */ false);
     } catch (ApiException error) {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      return new NodeReply(Optional.empty(), Optional.of(error), unknownIn(node, error));
+      Optional<Problem> problem = problemIn(node, error);
+      return new NodeReply(
+          Optional.empty(),
+          Optional.of(error),
+          problem.map(Problem::getUnknown),
+          problem
+              .filter(found -> NO_SUCH_STREAM.equals(String.valueOf(found.getType())))
+              .isPresent());
     }
   }
 
-  private static Optional<Unknown> unknownIn(ApiClient node, ApiException error) {
+  private static Optional<Problem> problemIn(ApiClient node, ApiException error) {
     try {
       return Optional.ofNullable(error.getResponseBody())
-          .map(body -> node.getObjectMapper().readValue(body, Problem.class))
-          .map(Problem::getUnknown);
+          .map(body -> node.getObjectMapper().readValue(body, Problem.class));
     } catch (JacksonException notFromANode) {
       return Optional.empty();
     }

@@ -59,7 +59,12 @@ public final class MessageCommand extends BaseCommand {
       @JsonUnwrapped GatewayOutcome.Fields gateway,
       @JsonUnwrapped Settlement settlement) {}
 
-  record Missing(Optional<Unknown> unknown) {}
+  record Missing(Optional<Unknown> unknown) {
+    /** A missing message has that reason only if the node does not serve its stream. */
+    private boolean isServed() {
+      return unknown.filter(gap -> gap.reason().equals(Unknown.NOT_SERVED.reason())).isEmpty();
+    }
+  }
 
   @Override
   public Integer call() throws IOException {
@@ -78,8 +83,11 @@ public final class MessageCommand extends BaseCommand {
       return ExitCode.OK;
     }
     List<Missing> responses = whyMissing(id, apis.values());
+    // A node that does not serve the stream counts only if no other node does.
+    List<Missing> serving = responses.stream().filter(Missing::isServed).toList();
     Optional<Unknown> gap =
-        responses.stream().flatMap(response -> response.unknown().stream()).findFirst();
+        (serving.isEmpty() ? responses : serving)
+            .stream().flatMap(response -> response.unknown().stream()).findFirst();
     if (showFromChains(id)) {
       return ExitCode.OK;
     }

@@ -75,7 +75,9 @@ public final class EventRoutes {
         () -> reader.find(id.get()),
         answer -> {
           MessageSnapshot found = snapshot(answer);
-          if (state.isPresent() && LongPoll.shouldWait(found.json(), state.get())) {
+          if (state.isPresent()
+              && view.serves(id.get().stream())
+              && LongPoll.shouldWait(found.json(), state.get())) {
             poller.add(
                 new LongPoll(exchange.writer(), id.get(), state.get(), found, respond, limits));
           } else {
@@ -110,7 +112,12 @@ public final class EventRoutes {
             "account",
             view.traits().remedy(Parameters.ACCOUNT_REMEDY),
             text -> Eip55.read(text).or(() -> view.traits().parseAddress(text)));
-    if (exchange.checkParameters()) {
+    if (!exchange.checkParameters()) {
+      return;
+    }
+    if (stream.isPresent() && !view.serves(stream.get())) {
+      exchange.sendProblem(Problem.STREAM_NOT_SERVED);
+    } else {
       poller.add(
           EventStream.of(
               exchange.writer(),

@@ -86,6 +86,18 @@ public record Problem(
           "This node does not know that message: it has not been sent, or has not reached this node yet.",
           "Check the id; retry after a few blocks, or query a node of the other chain.");
 
+  public static final Problem STREAM_NOT_SERVED =
+      new Problem(
+          URN + "no-such-stream",
+          "No such stream",
+          404,
+          "This node does not serve that route, and sees none of its messages.",
+          "Query a node of its source or destination, or the chains with `mallard message`.",
+          List.of(),
+          List.of(),
+          Optional.of(Unknown.NOT_SERVED),
+          OptionalInt.empty());
+
   public static final Problem NO_DETAILS_YET =
       of(
           404,
@@ -216,6 +228,9 @@ public record Problem(
 
   /** Returns the 404 error response for a message, with the reason if it exists or may exist. */
   public static Problem noSuchMessage(Optional<Unknown> unknown) {
+    if (unknown.equals(Optional.of(Unknown.NOT_SERVED))) {
+      return STREAM_NOT_SERVED;
+    }
     return unknown
         .map(gap ->
             new Problem(

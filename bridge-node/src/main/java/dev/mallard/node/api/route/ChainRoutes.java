@@ -75,7 +75,8 @@ public final class ChainRoutes {
       List<BridgeDirectory.Chain> chains,
       List<BridgeDirectory.Token> tokens,
       Map<String, JsonNode> abi,
-      boolean isComplete) {}
+      boolean isComplete,
+      RsmId nodeChain) {}
 
   private record Arrival(
       RsmId chain, BridgeAddress token, Optional<String> tokenText, Optional<BigInteger> amount) {}
@@ -113,7 +114,12 @@ public final class ChainRoutes {
     Map<String, JsonNode> abi = new TreeMap<>();
     directory.abis().forEach((name, text) -> abi.put(name, JsonMapper.shared().readTree(text)));
     return new DocumentCache.Document(
-        new Deployment(directory.chains(), directory.tokens(), abi, directory.isComplete()),
+        new Deployment(
+            directory.chains(),
+            directory.tokens(),
+            abi,
+            directory.isComplete(),
+            view.status().identity().rsm()),
         directory.isComplete());
   }
 
@@ -181,6 +187,9 @@ public final class ChainRoutes {
       warnings.add(HALTED);
     } else if (!view.unhealthy().isEmpty()) {
       warnings.add(NODE_UNHEALTHY);
+    }
+    if (!view.serves(stream)) {
+      warnings.add(Quote.Warning.untracked(stream));
     }
     boolean isHeldUp = isHalted || overdue.isPresent() || noQuorum.isPresent();
     Optional<Quote.Transfer> transfer = quote.transfer();

@@ -144,6 +144,24 @@ public record Quote(
     /** The warning code for a recipient whose full address is missing. */
     public static final String RECIPIENT_INCOMPLETE = "recipient-incomplete";
 
+    /**
+     * Returns a warning that this node will not see the message, because it does not serve the
+     * stream.
+     */
+    public static Warning untracked(StreamId stream) {
+      String source = chainLabel(stream.source());
+      String destination = chainLabel(stream.destination());
+      return new Warning(
+          "route-untracked",
+          "This node cannot track messages from "
+              + source
+              + " to "
+              + destination
+              + ", or tell whether that route is halted.",
+          "Use a node of " + source + " or " + destination + ".",
+          false);
+    }
+
     /** Returns a warning that this node reaches too few validators of a chain. */
     public static Warning noQuorum(RsmId chain) {
       return new Warning(
