@@ -1,4 +1,5 @@
 package dev.mallard.config;
+import org.jspecify.annotations.Nullable;
 
 import dev.mallard.chain.spi.ConnectorProvider;
 import java.util.Collection;
@@ -54,5 +55,15 @@ public final class FixedSettings {
         .filter(key -> !Objects.equals(values.get(key), other.values.get(key)))
         .sorted()
         .toList();
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof FixedSettings settings && values.equals(settings.values);
+  }
+
+  @Override
+  public int hashCode() {
+    return values.hashCode();
   }
 }
