@@ -60,6 +60,21 @@ final class DocExamples {
       }
       """;
 
+  private static final String GREETER =
+      """
+      import { compile, openChains } from './chains.mjs';
+
+      const [here, there] = await openChains();
+      const compiled = compile('Greeter');
+      const ours = await here.deploy(compiled, here.outbox);
+      const theirs = await there.deploy(compiled, there.outbox);
+      await (await ours.setPeer(there.id, theirs)).wait();
+      await (await theirs.setPeer(here.id, ours)).wait();
+      await (await ours.greet(there.id, { value: 10n ** 17n })).wait();
+      console.log('greeted:', (await there.hear(theirs, 'Greeted', here.id)).text);
+      for (const chain of [here, there]) chain.close();
+      """;
+
   private final Path folder;
   private final List<String> chains;
   private final String node;
@@ -101,9 +116,20 @@ final class DocExamples {
     String output =
         run(java, "-XX:TieredStopAtLevel=1", "-cp", classPath, follow.toString(), node, refused);
     assertTrue(output.contains("failed"), output);
+    runGreeter();
     exerciseJavaClient(refused);
     runOpenZeppelinsContracts();
     runTutorial(checkout);
+  }
+
+  /** Links two copies of the contract in the package's README, and sends a greeting. */
+  private void runGreeter() throws IOException {
+    String readme = Files.readString(folder.resolve("node_modules/mallard-contracts/README.md"));
+    Files.writeString(
+        folder.resolve("Greeter.sol"), readme.replaceAll("(?s).*?```solidity\n(.*?)```.*", "$1"));
+    Files.writeString(folder.resolve("greeter.mjs"), GREETER);
+    TestCli.assertContains(
+        run("node", "greeter.mjs", chains.get(0), chains.get(1)), "greeted: hello");
   }
 
   private void runTutorial(Path checkout) throws IOException {
