@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.algorand.message.EventSearch;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.chain.OutboxEntry;
@@ -26,7 +27,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -151,6 +154,41 @@ class AlgorandWatchTest extends AlgorandAuditTestBase {
       pollLater(stepped);
       assertFalse(stepped.alerts().containsKey("forgery"));
     }
+  }
+
+  @Test
+  void aConnectionOfTwoFamiliesIsFoundOrNamed() throws IOException {
+    // The RPC serves another chain id, so this chain counts as unreachable.
+    ChainDescriptor evm = evmFile();
+    ChainDescriptor third =
+        new ChainFile(
+            new RsmId(7),
+            evm.rpc(),
+            evm.outbox(),
+            evm.inbox(),
+            evm.outbox(),
+            evm.outbox(),
+            1,
+            List.of());
+    try (SteppedWatcher all = pollOnce("all", proxied(), evm, third);
+        SteppedWatcher withoutEvm = pollOnce("without-evm", proxied(), third)) {
+      assertEquals(Set.of("4160-31337", "31337-4160"), all.streams(), all.alerts()::toString);
+      assertFalse(all.alerts().containsKey("unwatched"), all.alerts()::toString);
+      assertTrue(
+          withoutEvm.alertKeys().contains("unwatched/4160/31337"), withoutEvm.alerts()::toString);
+    }
+  }
+
+  private SteppedWatcher pollOnce(String folder, ChainDescriptor... files) throws IOException {
+    List<WatchedEndpoints> sides =
+        Stream.of(files)
+            .map(file -> new WatchedEndpoints(List.of(file), Optional.empty()))
+            .toList();
+    Instant now = bridge.algorand.time();
+    SteppedWatcher stepped =
+        new SteppedWatcher(temp.resolve(folder), chains, sides, 1, Duration.ZERO, now);
+    stepped.poll(now);
+    return stepped;
   }
 
   @Test
