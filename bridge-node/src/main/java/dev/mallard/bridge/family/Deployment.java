@@ -6,9 +6,12 @@ import dev.mallard.bridge.family.model.connect.Administrator;
 import dev.mallard.bridge.family.model.guide.Governance;
 import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.bridge.family.model.pause.Pause;
+import dev.mallard.bridge.family.model.price.FeedAnswer;
+import dev.mallard.bridge.family.model.price.PriceCouncil;
 import dev.mallard.bridge.family.model.recover.RecoveryFacts;
 import dev.mallard.bridge.family.model.stream.StandingProof;
 import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -106,5 +109,19 @@ public interface Deployment extends AutoCloseable {
   default Optional<RecoveryFacts> recovery(
       Chains chains, ChainDescriptor source, List<StandingProof> proofs) throws IOException {
     return Optional.empty();
+  }
+
+  /**
+   * Reads the council's proposals for the price of messages to a chain, and whether a bridge key
+   * approves them. Returns empty unless a council administers the Outbox.
+   */
+  default Optional<PriceCouncil> priceCouncil(RsmId destination, BridgeAddress key)
+      throws IOException {
+    return Optional.empty();
+  }
+
+  /** Reads a Chainlink-style price feed on this chain. */
+  default FeedAnswer feed(BridgeAddress feed) throws IOException {
+    throw new IOException(label() + " has no price feeds: set remote.coin-value instead");
   }
 }

@@ -14,6 +14,8 @@ import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.MessageId;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,6 +44,16 @@ public interface InboxPort {
 
   /** Returns what a delivery costs on this chain now. */
   GasCosts gasCosts() throws IOException;
+
+  /** Returns what a unit of gas costs now, without the margin of {@link #gasCosts}. */
+  default BigInteger gasPrice() throws IOException {
+    return gasCosts().weiPerGasMin();
+  }
+
+  /** Returns the typical {@link #gasPrice} of a period, or empty if its blocks are not known. */
+  default Optional<BigInteger> medianGasPrice(Duration period) throws IOException {
+    return Optional.of(gasPrice());
+  }
 
   /** Returns whether the Inbox's own cap explains why a set expires before its genuine end. */
   boolean isCapped(RsmId source, TrustedSet held, long genuineEnd) throws IOException;

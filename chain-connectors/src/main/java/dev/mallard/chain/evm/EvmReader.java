@@ -9,12 +9,14 @@ import dev.mallard.chain.evm.internal.rpc.LogFilter;
 import dev.mallard.chain.evm.internal.rpc.RetryingWeb3jService;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
+import dev.mallard.chain.evm.internal.rpc.RpcObject;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.chain.evm.internal.rpc.RpcRetry;
 import dev.mallard.chain.evm.internal.rpc.TransactionReader;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import org.web3j.protocol.Web3j;
@@ -64,6 +66,19 @@ public final class EvmReader {
   /** Returns the header of a block, which must exist. */
   public BlockHead header(long number) throws IOException {
     return read(RpcCall.block(number), response -> BlockReader.head(response, number));
+  }
+
+  /** Returns the base fee of a block, which must exist, or zero if the chain has none. */
+  public BigInteger baseFee(long number) throws IOException {
+    return read(
+        RpcCall.block(number),
+        response -> {
+          BlockHead _ = BlockReader.head(response, number);
+          RpcObject block = response.object("block " + number);
+          return block.has("baseFeePerGas")
+              ? block.field("baseFeePerGas").asQuantity()
+              : BigInteger.ZERO;
+        });
   }
 
   /** Returns the header with a tag such as {@code finalized}, or empty if there is none. */

@@ -128,7 +128,7 @@ final class PriceCommandTest {
     raiseGas(b, 12);
     String options = "--coin-value 1 --from " + a.id;
     assertContains(TestCli.run(command(options)), "DOES NOT COVER deliveries if one native token");
-    assertContains(TestCli.runFailing(set(options, a.key)), "no step is possible now");
+    assertContains(TestCli.run(set(options, a.key)), "no step is possible now");
     int steps = JsonReport.of(0, command(options)).at("/directions/0/schedule/steps").size();
     assertTrue(steps > 1);
     for (int step = 0; step < steps; step++) {
@@ -137,6 +137,42 @@ final class PriceCommandTest {
     }
     assertContains(
         TestCli.run(set(options, a.key)), "the price covers deliveries", "Nothing to change");
+  }
+
+  @Test
+  void theTargetIsWhatGasCostsWithoutAMargin() throws Exception {
+    raiseGas(b, 9);
+    JsonNode report = JsonReport.of(0, command("--coin-value 1 --from " + a.id));
+    assertEquals(Numeric.decodeQuantity(b.rpc.ask("eth_gasPrice")), wantedWei(report));
+  }
+
+  @Test
+  void aSpikeDoesNotSetTheTarget() throws Exception {
+    b.advanceTime(Duration.ofHours(7));
+    b.rpc.order("anvil_mine", 30);
+    raiseGas(b, 500);
+    BigInteger wanted = wantedWei(JsonReport.of(0, command("--coin-value 1 --from " + a.id)));
+    assertTrue(wanted.compareTo(initialPrice.weiPerGas()) <= 0, wanted::toString);
+  }
+
+  @Test
+  void aDerivedPriceNeverMovesTheRange() throws Exception {
+    raisePriceToTopOfRange();
+    a.advanceTime(Duration.ofDays(31));
+    String options = "--coin-value 0.001 --from " + a.id;
+    assertContains(TestCli.runFailing(set(options, a.key)), "stays within its range");
+    assertEquals(times(10), price(a));
+  }
+
+  @Test
+  void aDerivedPriceStaysUnderANotice() throws Exception {
+    b.send(b.outbox(), b.outbox().announceReplacement(a.id));
+    assertContains(TestCli.run(set("--coin-value 0.1 --from " + a.id, a.key)), "stays as it is");
+    assertEquals(initialPrice, price(a));
+  }
+
+  private static BigInteger wantedWei(JsonNode report) {
+    return new BigInteger(report.at("/directions/0/schedule/wanted/weiPerGas").asString());
   }
 
   @Test

@@ -15,6 +15,7 @@ import dev.mallard.bridge.family.model.price.Price;
 import dev.mallard.bridge.flow.connect.Comparison;
 import dev.mallard.bridge.flow.connect.MessagePrice;
 import dev.mallard.bridge.flow.price.PriceChange;
+import dev.mallard.bridge.flow.price.PriceTarget;
 import dev.mallard.bridge.flow.price.StreamPrice;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -45,7 +46,10 @@ import picocli.CommandLine.Option;
           + " repeat it according to the printed schedule.",
       "An administrator with a key sets the price. On a council each validator runs this with its"
           + " bridge key: the first proposes, and the others approve.",
-      "With --set it exits with 1 if the account cannot contribute to the target price now."
+      "With only --coin-value, --set is safe to run from a timer: it stays within the range, skips a"
+          + " fall of up to a tenth, changes nothing under a notice of replacement, and exits with 0"
+          + " while it waits. It exits with 1 once the range keeps the price too low.",
+      "Otherwise --set exits with 1 if the account cannot contribute to the target price now."
     })
 public final class PriceCommand extends BaseCommand {
   @Mixin private ChainPairParameters files = new ChainPairParameters();
@@ -71,7 +75,7 @@ public final class PriceCommand extends BaseCommand {
       paramLabel = "N",
       description =
           "The target price, in wei of the chain of --from, or else of the first chain (default"
-              + " with --coin-value: the higher of the two chains' current gas prices, or more if"
+              + " with --coin-value: the higher of the two chains' gas prices over 6 hours, or more if"
               + " the recent deliveries need it). On Algorand a wei is 10^-18 ALGO.")
   private @Nullable BigInteger weiPerGas;
 
@@ -97,6 +101,11 @@ public final class PriceCommand extends BaseCommand {
   @Mixin private JsonOption json = new JsonOption();
   @Mixin private TransactionOptions options = new TransactionOptions();
 
+  /** Why a derived price is not set in full. */
+  private final List<String> holds = new ArrayList<>();
+
+  private boolean isHeldTooLow;
+
   @Override
   public Integer call() throws IOException {
     checkOptions();
@@ -119,10 +128,11 @@ public final class PriceCommand extends BaseCommand {
       directions = read(first, second);
       PriceText.lines(directions, isSet).forEach(text::println);
     }
+    holds.forEach(text::println);
     int exitCode =
         updater.execute(directions.stream().flatMap(one -> one.change().stream()).toList());
     json.print(PriceJson.of(directions, updater.calls()));
-    return exitCode;
+    return exitCode == ExitCode.OK && isHeldTooLow ? ExitCode.FAILED : exitCode;
   }
 
   private void checkOptions() {
@@ -163,6 +173,8 @@ public final class PriceCommand extends BaseCommand {
   }
 
   private List<PriceJson.Findings> read(Deployment first, Deployment second) throws IOException {
+    holds.clear();
+    isHeldTooLow = false;
     List<PriceJson.Findings> directions = new ArrayList<>();
     for (Deployment source : List.of(first, second)) {
       if (from != null && source.id().value() != from) {
@@ -175,11 +187,32 @@ public final class PriceCommand extends BaseCommand {
               .map(value -> isFirst ? value : BigDecimal.ONE.divide(value, MathContext.DECIMAL128));
       Optional<PriceChange> change =
           hasTargetPrice()
-              ? Optional.of(PriceChange.plan(stream, targetPrice(stream, rate, isFirst)))
+              ? Optional.of(plan(stream, targetPrice(stream, rate, isFirst)))
               : Optional.empty();
       directions.add(new PriceJson.Findings(stream, rate, change));
     }
     return directions;
+  }
+
+  private PriceChange plan(StreamPrice stream, Price target) throws IOException {
+    if (!isSet || !isDerived()) {
+      return PriceChange.plan(stream, target);
+    }
+    String name = "The price on " + stream.source().label();
+    if (PriceTarget.isUnderNotice(stream.source(), stream.destination().id())
+        || PriceTarget.isUnderNotice(stream.destination(), stream.source().id())) {
+      holds.add(name + " stays as it is while a replacement of a validator set is announced.");
+      return PriceTarget.plan(stream, stream.price());
+    }
+    PriceChange change = PriceTarget.plan(stream, target);
+    if (change.schedule().wanted().weiPerGas().compareTo(target.weiPerGas()) < 0) {
+      isHeldTooLow |= change.schedule().steps().isEmpty();
+      holds.add(
+          (name + " stays within its range, although gas prices ask for " + target.text())
+              + (". To move the range, give --from " + stream.source().id())
+              + (" --wei-per-gas " + target.weiPerGas() + "."));
+    }
+    return change;
   }
 
   private Price targetPrice(StreamPrice stream, Optional<BigDecimal> rate, boolean isFirst)
@@ -199,10 +232,9 @@ public final class PriceCommand extends BaseCommand {
               ? new MessagePrice(new BigDecimal(weiPerGas), coinValue).onSecond()
               : weiPerGas;
     } else if (rate.isPresent()) {
-      BigInteger destinationWei = stream.destination().inbox().gasCosts().weiPerGas();
+      BigInteger destinationWei = PriceTarget.gasPrice(stream.destination());
       wei =
-          MessagePrice.covering(
-                  stream.source().inbox().gasCosts().weiPerGas(), destinationWei, rate.get())
+          MessagePrice.covering(PriceTarget.gasPrice(stream.source()), destinationWei, rate.get())
               .onFirst()
               .max(stream.breakEvenWei(gas, rate.get(), destinationWei));
     }

@@ -109,7 +109,7 @@ final class PriceUpdater {
       boolean isDone =
           changes.stream().allMatch(one -> one.stream().price().equals(one.schedule().wanted()));
       out.println(isDone ? "Nothing to change." : "Nothing was sent: no step is possible now.");
-      return isDone ? ExitCode.OK : ExitCode.FAILED;
+      return isDone || isDerived ? ExitCode.OK : ExitCode.FAILED;
     }
     for (DueStep one : due) {
       refuseCompetingProposal(one);

@@ -6,6 +6,7 @@ import static dev.mallard.bridge.evm.client.ContractViews.isSame;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.config.input.Eip55;
+import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -349,6 +350,12 @@ public record CouncilCall(
   public record Invocation(CouncilCall call, List<String> arguments, String table) {
     public Invocation {
       arguments = List.copyOf(arguments);
+    }
+
+    /** Returns whether the call sets the price of messages to the chain. */
+    public boolean setsPriceTo(RsmId destination) {
+      return call.name().equals("Outbox.setPrice")
+          && arguments.getFirst().equals(destination.toString());
     }
 
     /** Returns the epoch of the validator set that the call carries, or 0 if it carries none. */

@@ -87,10 +87,7 @@ public final class CouncilClient {
       boolean isMade) {
     /** Returns whether the proposal sets the price of messages to the chain. */
     public boolean setsPriceTo(RsmId destination) {
-      return invocation
-          .filter(known -> known.call().name().equals("Outbox.setPrice"))
-          .filter(known -> known.arguments().getFirst().equals(destination.toString()))
-          .isPresent();
+      return invocation.filter(known -> known.setsPriceTo(destination)).isPresent();
     }
 
     /** Returns the call's text, followed by its amounts in tokens. */

@@ -15,6 +15,7 @@ import dev.mallard.bridge.evm.client.WritableChain;
 import dev.mallard.bridge.evm.deploy.ChainPreflight;
 import dev.mallard.bridge.evm.deploy.DeploymentCheck;
 import dev.mallard.bridge.evm.node.PolledChain;
+import dev.mallard.bridge.evm.price.PriceFeed;
 import dev.mallard.bridge.evm.runbook.FactsReader;
 import dev.mallard.bridge.evm.transfer.EvmTransferTerms;
 import dev.mallard.bridge.evm.transfer.TokenList;
@@ -33,6 +34,8 @@ import dev.mallard.bridge.family.model.connect.Administrator;
 import dev.mallard.bridge.family.model.guide.Governance;
 import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.bridge.family.model.pause.Pause;
+import dev.mallard.bridge.family.model.price.FeedAnswer;
+import dev.mallard.bridge.family.model.price.PriceCouncil;
 import dev.mallard.bridge.family.model.recover.RecoveryFacts;
 import dev.mallard.bridge.family.model.stream.StandingProof;
 import dev.mallard.chain.spi.Notation;
@@ -227,5 +230,16 @@ public final class EvmDeployment implements OpenedChain {
     return source instanceof ChainFile file
         ? Optional.of(new FactsReader(chains, in(chains, file), this, proofs).read())
         : Optional.empty();
+  }
+
+  @Override
+  public Optional<PriceCouncil> priceCouncil(RsmId destination, BridgeAddress key)
+      throws IOException {
+    return EvmPriceCouncil.read(chain, destination, key);
+  }
+
+  @Override
+  public FeedAnswer feed(BridgeAddress feed) throws IOException {
+    return PriceFeed.read(chain.chain(), feed);
   }
 }

@@ -13,6 +13,7 @@ import dev.mallard.bridge.evm.message.CancelledMessage;
 import dev.mallard.bridge.evm.message.MessageLogs;
 import dev.mallard.bridge.evm.message.MessageReceipts;
 import dev.mallard.bridge.evm.node.PolledChain;
+import dev.mallard.bridge.evm.price.GasHistory;
 import dev.mallard.bridge.evm.price.OutboxTerms;
 import dev.mallard.bridge.evm.price.RecentDeliveries;
 import dev.mallard.bridge.evm.recovery.Divergence;
@@ -51,7 +52,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import org.web3j.protocol.core.methods.response.EthGasPrice;
 
 /** Reads the logs and past blocks of an EVM chain. */
 record EvmHistory(DeployedChain chain, PolledChain polled) implements History {
@@ -149,14 +149,10 @@ record EvmHistory(DeployedChain chain, PolledChain polled) implements History {
     PinnedChain pinned = PinnedChain.newest(chain.file(), chain.chain(), chain.version());
     RecentDeliveries recent = new RecentDeliveries(source, deliveriesMax, blocks);
     recent.update(pinned);
-    EthGasPrice price = chain.chain().web3j().ethGasPrice().send();
-    if (price.hasError() || price.getResult() == null) {
-      throw new IOException(chain.file().label() + " did not return its gas price");
-    }
     return new DeliveryCosts(
         recent.withMessages(),
         recent.withoutMessages(),
-        price.getGasPrice(),
+        GasHistory.present(chain),
         OutboxTerms.share(pinned.version()));
   }
 

@@ -7,6 +7,7 @@ import dev.mallard.bridge.evm.client.ContractState;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.TrustReader;
 import dev.mallard.bridge.evm.deploy.ChainCapacity;
+import dev.mallard.bridge.evm.price.GasHistory;
 import dev.mallard.bridge.evm.transfer.MessageQuote;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.InboxPort;
@@ -27,6 +28,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -82,6 +84,16 @@ record EvmInbox(DeployedChain chain) implements InboxPort {
   @Override
   public GasCosts gasCosts() throws IOException {
     return new GasCosts(chain.chain().feePerGasWithMinimum(), BigInteger.ZERO, SIGNER_GAS);
+  }
+
+  @Override
+  public BigInteger gasPrice() throws IOException {
+    return GasHistory.present(chain);
+  }
+
+  @Override
+  public Optional<BigInteger> medianGasPrice(Duration period) throws IOException {
+    return GasHistory.median(chain, period);
   }
 
   @Override

@@ -27,11 +27,12 @@ public final class PriceHistory {
 
   private final PinnedChain source;
   private final BigInteger destination;
-  private final Map<Long, Instant> times = new HashMap<>();
+  private final BlockTimes times;
   private final Map<Instant, List<Price>> prices = new HashMap<>();
 
   public PriceHistory(PinnedChain source, BigInteger destination) {
     this.source = source;
+    this.times = new BlockTimes(source);
     this.destination = destination;
   }
 
@@ -60,8 +61,8 @@ public final class PriceHistory {
 
   private List<Price> search(Instant time) {
     try {
-      long first = lastBlockBefore(time) + 1;
-      long last = lastBlockBefore(time.plusSeconds(1));
+      long first = times.lastBlockBefore(time) + 1;
+      long last = times.lastBlockBefore(time.plusSeconds(1));
       return source
           .events(source.outbox(), Outbox.PRICESET_EVENT, destination)
           .since(first)
@@ -73,38 +74,6 @@ public final class PriceHistory {
       LOG.debug("chain {}: could not read the price set at {}", source.id(), time, unavailable);
       return List.of();
     }
-  }
-
-  /**
-   * Returns the last block whose timestamp is before the given time. The search runs backwards from
-   * the newest block, so a recent time needs no old blocks.
-   */
-  private long lastBlockBefore(Instant time) throws IOException {
-    long floor = source.file().deploymentBlock() - 1;
-    long notBefore = source.block() + 1;
-    long before = source.block();
-    for (long distance = 1; before > floor && !isBefore(before, time); distance *= 2) {
-      notBefore = before;
-      before = Math.max(floor, before - distance);
-    }
-    while (notBefore - before > 1) {
-      long middle = before + (notBefore - before) / 2;
-      if (isBefore(middle, time)) {
-        before = middle;
-      } else {
-        notBefore = middle;
-      }
-    }
-    return before;
-  }
-
-  private boolean isBefore(long block, Instant time) throws IOException {
-    Instant known = times.get(block);
-    if (known == null) {
-      known = source.timeOf(block);
-      times.put(block, known);
-    }
-    return known.isBefore(time);
   }
 
   /**

@@ -5,6 +5,7 @@ import dev.mallard.bridge.family.Deployment;
 import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,9 +35,14 @@ public final class WatchedChain implements AutoCloseable {
 
   /** Watches a configured chain, without sending a request. */
   public static WatchedChain of(NodeChain chain) {
+    return of(chain, chain.endpoints());
+  }
+
+  /** Watches a configured chain through the given endpoints. */
+  public static WatchedChain of(NodeChain chain, List<URI> endpoints) {
     return new WatchedChain(
         chain.id(),
-        chain.endpoints().stream()
+        endpoints.stream()
             .<ReadLimit.Read<Deployment>>map(url ->
                 () ->
                     chain

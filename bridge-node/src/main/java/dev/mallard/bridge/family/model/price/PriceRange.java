@@ -55,7 +55,8 @@ public record PriceRange(Price centre, PriceRules rules) {
         rules.roundDown(centre.divide(TIMES_MAX)), centre.multiply(TIMES_MAX).max(small));
   }
 
-  boolean contains(Price price) {
+  /** Returns whether a price can be set without a move of the range. */
+  public boolean contains(Price price) {
     return weiPerGas().contains(price.weiPerGas())
         && (rules.isMessageGasFixed() || messageWei().contains(price.messageWei()));
   }
@@ -77,7 +78,7 @@ public record PriceRange(Price centre, PriceRules rules) {
    * if no change is allowed. Neither {@code weiPerGas} nor {@code messageGas} moves away from its
    * wanted value.
    */
-  Price step(Price present, Price wanted) {
+  public Price step(Price present, Price wanted) {
     Interval perGas = weiPerGas().around(present.weiPerGas(), rules.small());
     if (rules.isMessageGasFixed()) {
       BigInteger lowest = rules.roundDown(perGas.min());

@@ -28,4 +28,11 @@ public record PriceTerms(
   public PriceTerms {
     notices = List.copyOf(notices);
   }
+
+  /** Returns the time from which the Outbox accepts the next change. */
+  public Instant nextChangeAt() {
+    return stage == PriceSchedule.Stage.STARTED
+        ? bounds.setAt().plus(PriceBounds.PRICE_INTERVAL)
+        : bounds.setAt();
+  }
 }
