@@ -96,6 +96,74 @@ groups:
           summary: "{{ $labels.instance }} has rebuilt its stalled {{ $labels.component }}."
           remedy: "Run `mallard doctor`. If no fault of the chain or the signer explains the stall, report it with the log."
 
+      - alert: MallardPayoutsUnpaid
+        expr: mallard_payouts_due_seconds > 3600
+        for: 10m
+        labels: { severity: ticket }
+        annotations:
+          summary: "A payout of stream {{ $labels.stream }} has been due for {{ $value | humanizeDuration }}."
+          remedy: "`mallard doctor` says why. Unless `mallard audit` finds a forgery, run `mallard release` with any funded key, and set or raise routine.release-budget."
+
+      - alert: MallardPayoutsAbandoned
+        expr: delta(mallard_payouts_abandoned[1d]) > 0
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} has abandoned a payout of stream {{ $labels.stream }} that kept failing."
+          remedy: "`mallard release --list` says why it fails. Its owner can name another account."
+
+      - alert: MallardPayoutsUnread
+        expr: mallard_payouts_current == 0
+        for: 1h
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} cannot poll the delayed payouts, and releases none."
+          remedy: "Run `mallard doctor`, and check the data folder's disk. The log gives the cause at level DEBUG."
+
+      - alert: MallardKeyRunningOut
+        expr: mallard_submitter_days_left < 14
+        for: 1h
+        labels: { severity: ticket }
+        annotations:
+          summary: "The account of {{ $labels.instance }} will be empty in {{ $value | humanize }} days."
+          remedy: "Send native tokens to the bridge key's account, from any account."
+
+      # It needs remote.coin-value or remote.price-feed for each chain that pays fees.
+      - alert: MallardSpendingExceedsEarnings
+        expr: >
+          sum by (instance) (mallard_fees_week_earned_coins * mallard_remote_coin_value)
+          < sum by (instance) (mallard_submitter_week_spent_coins)
+          and count by (instance) (mallard_fees_week_earned_coins * mallard_remote_coin_value)
+          == count by (instance) (mallard_fees_week_earned_coins)
+        for: 1d
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} has spent more than it earned in the last week."
+          remedy: "Check the prices with `mallard price --coin-value N`, which needs no key. With little traffic, heartbeats alone can cause this."
+
+      - alert: MallardDeliveriesAtALoss
+        expr: mallard_fees_loss == 1
+        for: 1d
+        labels: { severity: ticket }
+        annotations:
+          summary: "The deliveries of stream {{ $labels.stream }} cost more than they earn."
+          remedy: "Check the price with `mallard price --coin-value N`, and tell the source chain's administrator."
+
+      - alert: MallardFeesUnclaimed
+        expr: mallard_fees_unclaimed_coins > 100 * mallard_fees_claim_cost_coins
+        for: 1d
+        labels: { severity: ticket }
+        annotations:
+          summary: "Chain {{ $labels.rsm }} holds {{ $value | humanize }} native tokens of fees for {{ $labels.instance }}."
+          remedy: "Run `mallard validator fees --claim` with any funded key of that chain."
+
+      - alert: MallardPriceNotFollowing
+        expr: mallard_price_following_blocked == 1
+        for: 6h
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} cannot move the price of stream {{ $labels.stream }} towards the gas prices."
+          remedy: "`mallard doctor` says why."
+
       - alert: MallardResends
         expr: increase(mallard_source_resends_total[1h]) > 100 and on (instance) min by (instance) (mallard_peer_connected) == 1
         labels: { severity: ticket }

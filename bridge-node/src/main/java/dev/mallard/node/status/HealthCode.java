@@ -46,6 +46,8 @@ public enum HealthCode {
   GOVERNANCE("governance"),
   PRICE("price"),
   FEES("fees"),
+  PAYOUTS("payouts"),
+  PRICE_VOTE("price-vote"),
   CONNECTOR("connector"),
   SERVICE("service");
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.bridge.family.model.guide.Governance.Kind;
 import dev.mallard.fixture.InstalledPrograms;
 import dev.mallard.node.api.FakeNodeView;
+import dev.mallard.node.routine.Rounds;
 import dev.mallard.node.status.IndexStatus;
 import dev.mallard.picsou.internal.kv.StoreMetrics;
 import dev.mallard.picsou.internal.net.connection.PeerTraffic;
@@ -36,6 +37,8 @@ final class MonitoringTest {
   private static final Path GUIDE = Path.of("../docs/operate/MONITORING.md");
   private static final Pattern METRIC = Pattern.compile("mallard_[a-z_]+");
 
+  @TempDir private Path data;
+
   private static Set<String> metrics(String text) {
     return METRIC
         .matcher(text)
@@ -44,7 +47,7 @@ final class MonitoringTest {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private static Set<String> published() {
+  private Set<String> published() throws IOException {
     MetricSource store = new StoreSamples(new StoreMetrics());
     PeerTraffic traffic = new PeerTraffic(Map.of("ack", 1L), 0, 0, 0, 0);
     FakeNodeView view = new FakeNodeView();
@@ -55,6 +58,7 @@ final class MonitoringTest {
                 view,
                 List.of(
                     store,
+                    Rounds.allMetrics(data),
                     new RebuildsMetric(() -> Map.of("follower", 0L)),
                     new EmptyBlocksMetric(() -> true),
                     new TrafficMetrics(() -> traffic)),
@@ -99,6 +103,41 @@ final class MonitoringTest {
             + alertCase(Kind.MESSAGE_GAS, "MallardGovernancePending", "ticket", 3);
     Path file = Files.writeString(folder.resolve("cases.yml"), cases);
     assertPromtoolPasses("test", "rules", file.toString());
+  }
+
+  @Test
+  @Tag("system")
+  void whatIsComingFiresItsAlerts(@TempDir Path folder) throws IOException, InterruptedException {
+    Files.copy(ALERTS, folder.resolve("alerts.yml"));
+    String spent = "mallard_submitter_week_spent_coins=3 mallard_remote_coin_value=2 ";
+    String cases =
+        "rule_files: [alerts.yml]\ntests:\n"
+            + steadyCase("mallard_payouts_due_seconds=4000", "MallardPayoutsUnpaid")
+            + steadyCase("mallard_payouts_due_seconds=60", "")
+            + steadyCase("mallard_submitter_days_left=6", "MallardKeyRunningOut")
+            + steadyCase(
+                spent + "mallard_fees_week_earned_coins=1", "MallardSpendingExceedsEarnings")
+            + steadyCase(spent + "mallard_fees_week_earned_coins=2", "")
+            + steadyCase(
+                "mallard_fees_unclaimed_coins=101 mallard_fees_claim_cost_coins=1",
+                "MallardFeesUnclaimed");
+    assertPromtoolPasses(
+        "test", "rules", Files.writeString(folder.resolve("cases.yml"), cases).toString());
+  }
+
+  /** Returns a promtool test in which constant samples fire only the given alert, if any. */
+  private static String steadyCase(String samples, String alert) {
+    StringBuilder text = new StringBuilder("- interval: 5m\n  input_series:\n");
+    for (String sample : samples.split(" ", -1)) {
+      String[] parts = sample.split("=", -1);
+      text.append(
+          "  - {series: '" + parts[0] + "{instance=\"a\"}', values: '" + parts[1] + "+0x320'}\n");
+    }
+    return text
+        + "  promql_expr_test:\n  - expr: 'count by (alertname) (ALERTS{alertstate=\"firing\"})'\n"
+        + "    eval_time: 25h\n    exp_samples: ["
+        + (alert.isEmpty() ? "" : "{labels: '{alertname=\"" + alert + "\"}', value: 1}")
+        + "]\n";
   }
 
   /**

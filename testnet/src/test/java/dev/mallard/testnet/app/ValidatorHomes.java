@@ -29,7 +29,10 @@ import java.util.Optional;
 final class ValidatorHomes {
   private ValidatorHomes() {}
 
-  /** Configures a node as {@code mallard init} does, and bonds and funds its key. */
+  /**
+   * Configures a node as {@code mallard init} does, and bonds and funds its key. The node releases
+   * no payouts, so that tests can inspect them and release them by hand.
+   */
   static NodeConfig join(Path path, ChainDescriptor local, ChainDescriptor remote)
       throws IOException {
     NodeFolder folder = new NodeFolder(path, new SecureRandom());
@@ -40,7 +43,8 @@ final class ValidatorHomes {
     folder.writeChain(remote);
     folder.writeConfig(
         NodeFolder.configOf(
-            local, List.of(remote), Path.of("data"), endpoint, "127.0.0.1", ports.getLast()));
+                local, List.of(remote), Path.of("data"), endpoint, "127.0.0.1", ports.getLast())
+            .replaceFirst("(?m)^release-budget", "# release-budget"));
     BigInteger hundred = BigInteger.TEN.pow(Families.of(local).traits().currency().decimals() + 2);
     try (Deployment deployment = Families.of(local).open(local, Access.COMMAND)) {
       RegistryPlanner owner =

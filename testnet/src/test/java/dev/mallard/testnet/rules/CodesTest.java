@@ -22,6 +22,7 @@ final class CodesTest {
         stream-cannot-deliver stream-halted stream-restored forgery forgery-restored history
         events overdue governance price fees connector service stream-no-quorum
         remote-missing settings
+        payouts price-vote
         """,
         Stream.of(HealthCode.values()).map(HealthCode::id),
         "Health checks");

@@ -1,0 +1,337 @@
+package dev.mallard.node.routine;
+
+import dev.mallard.chain.ChainHeads;
+import dev.mallard.chain.DelayedPayout;
+import dev.mallard.chain.Printable;
+import dev.mallard.chain.RoutineWork;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.tuweni.bytes.Bytes;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tracks the local TokenBridge's delayed payouts and, with a budget, releases those that are due,
+ * one at a time. Only {@link #reports} may be called from other threads.
+ */
+final class Releases {
+  /**
+   * The failures after which a payout is abandoned. The waits between them double from a minute.
+   */
+  static final int FAILURES_MAX = 12;
+
+  /** A transaction that reverts has cost its fee, so it counts as this many failures. */
+  private static final int REVERT_FAILURES = 4;
+
+  private static final int MINOR_BUDGET_PERCENT = 50;
+
+  /** The most payouts that one poll simulates. */
+  private static final int ATTEMPTS_MAX = 4;
+
+  /** The gas bound of the empty transaction that makes an idle chain produce a block. */
+  private static final long EMPTY_GAS_MAX = 500_000;
+
+  private static final Duration MINUTE = Duration.ofMinutes(1);
+  private static final Duration POSTPONEMENT = Duration.ofSeconds(10);
+
+  /** The interval between listings while no entry is executed: a claim can also delay a payout. */
+  private static final Duration IDLE_LISTING = Duration.ofMinutes(10);
+
+  /** How long a released payout may stay listed before it is tried again, as after a reorg. */
+  private static final Duration FINALITY = Duration.ofMinutes(30);
+
+  private static final String FAILURES = "failures.";
+  private static final String FAILED_AT = "failed-at.";
+  private static final Logger LOG = LoggerFactory.getLogger(Releases.class);
+
+  private final RoutineWork work;
+  private final BridgeAddress key;
+  private final RoutineRecords records;
+  private final DailyBudget budget;
+  private final Verifier verifier;
+  private final ReleaseOrder order = new ReleaseOrder();
+  private final Map<BigInteger, Instant> releasedAt = new HashMap<>();
+  private final Map<BigInteger, Instant> dueSince = new HashMap<>();
+  private final Map<RsmId, Instant> pausedAt = new HashMap<>();
+  private final Map<RsmId, String> obstacles = new HashMap<>();
+  private RoutineWork.Payouts listed = new RoutineWork.Payouts(List.of(), Set.of(), false);
+  private List<Long> listedProgress = List.of();
+  private Instant listedAt = Instant.EPOCH;
+  private long listedBlock = -1;
+  private int listingsDue;
+  private Instant restsUntil = Instant.EPOCH;
+  private Instant minorRestsUntil = Instant.EPOCH;
+  private Instant blockAskedAt = Instant.EPOCH;
+  private @Nullable Pending pending;
+  private volatile Map<RsmId, Report> reports = Map.of();
+
+  /** Returns why no payout from a chain may be released now. */
+  interface Verifier {
+    Optional<String> objection(RsmId remote, ChainHeads heads) throws IOException;
+  }
+
+  /**
+   * The waiting payouts from one chain.
+   *
+   * @param due those that any account may release, except for the abandoned ones
+   * @param longest how long the oldest of those has been due
+   * @param obstacle why this node's last attempt sent nothing, or an empty string
+   */
+  record Report(int waiting, int due, Duration longest, int abandoned, String obstacle) {
+    static final Report NONE = new Report(0, 0, Duration.ZERO, 0, "");
+
+    private Report plus(Report other) {
+      return new Report(
+          waiting + other.waiting,
+          due + other.due,
+          longest.compareTo(other.longest) > 0 ? longest : other.longest,
+          abandoned + other.abandoned,
+          obstacle);
+    }
+  }
+
+  private record Pending(DelayedPayout payout, RoutineWork.Sent transaction) {}
+
+  Releases(RoutineWork work, BridgeAddress key, DailyBudget budget, Verifier verifier) {
+    this.work = work;
+    this.key = key;
+    this.records = budget.records();
+    this.budget = budget;
+    this.verifier = verifier;
+  }
+
+  Map<RsmId, Report> reports() {
+    return reports;
+  }
+
+  /** Takes the next step, and returns whether another may be possible at the next block. */
+  boolean poll(Round round) throws IOException {
+    if (pending != null && !tryFinish(pending, round)) {
+      return true;
+    }
+    list(round);
+    if (listed.waiting().isEmpty()) {
+      reports = Map.of();
+      return !listed.isComplete();
+    }
+    releasedAt.values().removeIf(time -> round.isPast(time, FINALITY));
+    RoutineRecords.State state = records.read(round.now());
+    List<DelayedPayout> due = due(round, state);
+    try {
+      return (budget.isOn() && release(due, round, state)) || !listed.isComplete();
+    } finally {
+      report(round, state);
+    }
+  }
+
+  private boolean tryFinish(Pending sent, Round round) throws IOException {
+    RoutineWork.Progress progress = sent.transaction().check();
+    if (progress == RoutineWork.Progress.PENDING) {
+      return false;
+    }
+    pending = null;
+    if (progress == RoutineWork.Progress.SUCCEEDED) {
+      LOG.info("released payout {}", sent.payout().name());
+      releasedAt.put(sent.payout().key(), round.now());
+    } else if (progress == RoutineWork.Progress.REVERTED) {
+      onFailure(sent.payout(), REVERT_FAILURES, "its transaction has reverted", round);
+    } else {
+      restsUntil = round.now().plus(POSTPONEMENT);
+    }
+    return true;
+  }
+
+  /** Reads the payouts only if they may have changed, which keeps an idle node's calls few. */
+  private void list(Round round) throws IOException {
+    if (!round.progress().equals(listedProgress)) {
+      listedProgress = round.progress();
+      listingsDue = 2; // The round's heads may be older than its progress.
+    }
+    long block = round.heads().finalized().ref().number();
+    boolean isActive = !dueSince.isEmpty() || !listed.paused().isEmpty();
+    if (listed.isComplete()
+        && (listingsDue == 0 || block == listedBlock)
+        && !round.isPast(listedAt, isActive ? MINUTE : IDLE_LISTING)) {
+      return;
+    }
+    listed = work.payouts(round.heads());
+    listedAt = round.now();
+    listedBlock = block;
+    listed.paused().forEach(remote -> pausedAt.put(remote, round.now()));
+    listingsDue = Math.max(0, listingsDue - 1);
+    if (listed.waiting().isEmpty()) {
+      dueSince.clear();
+      releasedAt.clear();
+    }
+    if (listed.isComplete()) {
+      Set<String> names =
+          listed.waiting().stream().map(DelayedPayout::name).collect(Collectors.toSet());
+      records.update(
+          round.now(),
+          state -> List.of(FAILURES, FAILED_AT).forEach(prefix -> state.retain(prefix, names)));
+    }
+  }
+
+  private List<DelayedPayout> due(Round round, RoutineRecords.State state) {
+    List<DelayedPayout> due =
+        listed.waiting().stream()
+            .filter(payout -> !payout.readyAt().isAfter(round.now()))
+            .filter(payout -> !listed.paused().contains(payout.remote()))
+            .filter(payout -> !releasedAt.containsKey(payout.key()))
+            .filter(payout -> failures(payout, state) < FAILURES_MAX)
+            .toList();
+    Map<BigInteger, Instant> before = Map.copyOf(dueSince);
+    dueSince.clear();
+    for (DelayedPayout payout : due) {
+      boolean isKnown =
+          payout.readyAt().isAfter(pausedAt.getOrDefault(payout.remote(), Instant.EPOCH));
+      dueSince.put(
+          payout.key(),
+          before.getOrDefault(payout.key(), isKnown ? payout.readyAt() : round.now()));
+    }
+    obstacles.keySet().removeIf(id -> due.stream().noneMatch(payout -> payout.remote().equals(id)));
+    return due;
+  }
+
+  private static long failures(DelayedPayout payout, RoutineRecords.State state) {
+    return state.count(FAILURES + payout.name());
+  }
+
+  private static boolean hasWaited(DelayedPayout payout, RoutineRecords.State state, Round round) {
+    long failures = failures(payout, state);
+    return failures == 0
+        || round.isPast(
+            Instant.ofEpochSecond(state.count(FAILED_AT + payout.name())),
+            MINUTE.multipliedBy(1L << (failures - 1)));
+  }
+
+  private boolean release(List<DelayedPayout> due, Round round, RoutineRecords.State state)
+      throws IOException {
+    if (isResting(restsUntil, round)) {
+      return false;
+    }
+    List<DelayedPayout> ready =
+        due.stream()
+            .filter(payout -> round.turn().owns(payout.key(), round.now()))
+            .filter(payout -> payout.block() <= round.heads().finalized().ref().number())
+            .filter(payout -> hasWaited(payout, state, round))
+            .toList();
+    Map<RsmId, Boolean> verified = new HashMap<>();
+    int attempts = 0;
+    for (ReleaseOrder.Candidate next :
+        order.sort(ready, listed.waiting(), payout -> failures(payout, state) >= REVERT_FAILURES)) {
+      RsmId remote = next.payout().remote();
+      if (next.isMinor() && isResting(minorRestsUntil, round)) {
+        break;
+      }
+      if (!verified.containsKey(remote)) {
+        Optional<String> objection = verifier.objection(remote, round.heads());
+        obstacles.put(remote, objection.orElse(""));
+        verified.put(remote, objection.isEmpty());
+      }
+      if (verified.getOrDefault(remote, false)
+          && (!attempt(next, round) || ++attempts == ATTEMPTS_MAX)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** A rest ends early if the chain's time moves far back. */
+  private static boolean isResting(Instant until, Round round) {
+    return round.now().isBefore(until) && !round.isPast(until, IDLE_LISTING);
+  }
+
+  /** Tries to release a payout, and returns whether another may be tried at once. */
+  private boolean attempt(ReleaseOrder.Candidate next, Round round) throws IOException {
+    DelayedPayout payout = next.payout();
+    DailyBudget allowed = next.isMinor() ? budget.percent(MINOR_BUDGET_PERCENT) : budget;
+    if (payout.readyAt().getEpochSecond() > round.heads().latest().timestampSeconds()) {
+      askForBlock(allowed, round);
+      return true;
+    }
+    switch (work.release(payout, allowed)) {
+      case RoutineWork.Sent sent -> {
+        pending = new Pending(payout, sent);
+        order.onSent(payout);
+        return false;
+      }
+      case RoutineWork.Needless _ -> releasedAt.put(payout.key(), round.now());
+      case RoutineWork.Refused refused -> onFailure(payout, 1, refused.reason(), round);
+      case RoutineWork.Postponed postponed -> {
+        obstacles.put(payout.remote(), postponed.reason());
+        restsUntil = round.now().plus(POSTPONEMENT);
+        return false;
+      }
+      case RoutineWork.OverBudget _ -> {
+        obstacles.put(
+            payout.remote(),
+            next.isMinor()
+                ? "the rest of routine.release-budget is kept for larger payouts"
+                : "routine.release-budget does not cover another release");
+        minorRestsUntil = round.now().plus(MINUTE);
+        restsUntil = next.isMinor() ? restsUntil : minorRestsUntil;
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** A release is simulated at the newest block, which on an idle chain may predate its time. */
+  private void askForBlock(DailyBudget allowed, Round round) throws IOException {
+    if (round.isPast(blockAskedAt, MINUTE)) {
+      blockAskedAt = round.now();
+      RoutineWork.Attempt attempt = work.call(key, Bytes.EMPTY, EMPTY_GAS_MAX, allowed);
+      LOG.debug("asked the idle chain for a block: {}", attempt);
+    }
+  }
+
+  private void onFailure(DelayedPayout payout, int weight, String reason, Round round)
+      throws IOException {
+    String name = payout.name();
+    RoutineRecords.State after =
+        records.update(
+            round.now(),
+            state -> {
+              state.put(FAILURES + name, BigInteger.valueOf(failures(payout, state) + weight));
+              state.put(FAILED_AT + name, BigInteger.valueOf(round.now().getEpochSecond()));
+            });
+    String why = "payout " + name + " cannot be released: " + Printable.of(reason);
+    obstacles.put(payout.remote(), why);
+    if (failures(payout, after) >= FAILURES_MAX) {
+      LOG.warn("{}. This node no longer tries; `mallard release {}` does", why, name);
+    } else {
+      LOG.debug(why);
+    }
+  }
+
+  private void report(Round round, RoutineRecords.State state) {
+    Map<RsmId, Report> found = new HashMap<>();
+    for (DelayedPayout payout : listed.waiting()) {
+      if (!releasedAt.containsKey(payout.key())) {
+        Optional<Instant> since = Optional.ofNullable(dueSince.get(payout.key()));
+        found.merge(
+            payout.remote(),
+            new Report(
+                1,
+                since.isPresent() ? 1 : 0,
+                Duration.between(since.orElse(round.now()), round.now()),
+                failures(payout, state) >= FAILURES_MAX ? 1 : 0,
+                obstacles.getOrDefault(payout.remote(), "")),
+            Report::plus);
+      }
+    }
+    reports = Map.copyOf(found);
+  }
+}

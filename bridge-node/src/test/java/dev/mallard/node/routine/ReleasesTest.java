@@ -1,0 +1,238 @@
+package dev.mallard.node.routine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.mallard.bridge.evm.client.SentSearch.Sent;
+import dev.mallard.chain.ChainHeads;
+import dev.mallard.chain.DelayedPayout;
+import dev.mallard.chain.RoutineWork;
+import dev.mallard.chain.RoutineWork.Attempt;
+import dev.mallard.chain.RoutineWork.Budget;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.localnet.process.Progress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests which payouts nodes release and when, against a model of the TokenBridge. */
+final class ReleasesTest {
+  private static final RsmId REMOTE = new RsmId(2);
+  private static final RsmId THIRD = new RsmId(3);
+  private static final Turn ALONE = new Turn(0, 1);
+  private static final long CAPACITY = 1_000_000;
+
+  @TempDir private Path folder;
+  private final Bridge bridge = new Bridge();
+  private final Set<RsmId> forged = new HashSet<>();
+  private Instant now = Instant.parse("2030-01-01T00:00:00Z");
+
+  /** A release costs 1, and takes effect when its sender checks it. */
+  private static final class Bridge implements RoutineWork {
+    private final Map<Long, DelayedPayout> waiting = new TreeMap<>();
+    private final Set<RsmId> paused = new HashSet<>();
+    private final Set<Long> reverting = new HashSet<>();
+    private final Set<Long> refused = new HashSet<>();
+    private final List<Long> sent = new ArrayList<>();
+    private int simulations;
+    private int listings;
+    private int emptyCalls;
+
+    @Override
+    public Payouts payouts(ChainHeads heads) {
+      listings++;
+      return new Payouts(List.copyOf(waiting.values()), Set.copyOf(paused), true);
+    }
+
+    @Override
+    public Attempt release(DelayedPayout payout, Budget budget) {
+      long key = payout.key().longValue();
+      simulations++;
+      if (!waiting.containsKey(key)) {
+        return new Needless();
+      }
+      if (refused.contains(key)) {
+        return new Refused("the token blocks its owner");
+      }
+      if (!budget.tryReserve(BigInteger.ONE)) {
+        return new OverBudget();
+      }
+      sent.add(key);
+      return (Sent)
+          () ->
+              reverting.contains(key) || waiting.remove(key) == null
+                  ? Progress.REVERTED
+                  : Progress.SUCCEEDED;
+    }
+
+    @Override
+    public Attempt call(BridgeAddress to, Bytes data, long gasMax, Budget budget) {
+      emptyCalls++;
+      return (Sent) () -> Progress.SUCCEEDED;
+    }
+  }
+
+  private Releases node(String name, long budget) throws IOException {
+    RoutineRecords records = new RoutineRecords(Files.createDirectories(folder.resolve(name)));
+    return new Releases(
+        bridge,
+        BridgeAddress.ZERO,
+        new DailyBudget(records, "release", BigInteger.valueOf(budget), () -> now),
+        (remote, _) -> Optional.of("forged").filter(_ -> forged.contains(remote)));
+  }
+
+  private void delay(long key, RsmId remote, long amount, Duration wait) {
+    bridge.waiting.put(
+        key,
+        new DelayedPayout(
+            BigInteger.valueOf(key),
+            Long.toString(key),
+            remote,
+            remote.asAddress(),
+            BigInteger.valueOf(amount),
+            BigInteger.valueOf(CAPACITY),
+            now.plus(wait),
+            0));
+  }
+
+  private void run(Releases node, int polls, Duration interval) throws IOException {
+    for (int i = 0; i < polls; i++) {
+      now = now.plus(interval);
+      node.poll(Rounds.at(now, ALONE));
+    }
+  }
+
+  private void run(Releases node, int minutes) throws IOException {
+    run(node, minutes, Duration.ofMinutes(1));
+  }
+
+  private static Releases.Report report(Releases node) {
+    return Objects.requireNonNull(node.reports().get(REMOTE));
+  }
+
+  @Test
+  void aPayoutWaitsForItsTimeAndForTheEndOfAPause() throws IOException {
+    delay(1, REMOTE, CAPACITY, Duration.ofMinutes(30));
+    Releases node = node("a", 10);
+    run(node, 20);
+    bridge.paused.add(REMOTE);
+    run(node, 100, Duration.ofHours(1));
+    assertEquals(0, bridge.simulations);
+    assertEquals(new Releases.Report(1, 0, Duration.ZERO, 0, ""), report(node));
+    bridge.paused.clear();
+    run(node, 2);
+    assertEquals(List.of(1L), bridge.sent);
+    assertEquals(Map.of(), node.reports());
+  }
+
+  @Test
+  void withoutABudgetPayoutsAreOnlyReported() throws IOException {
+    delay(1, REMOTE, CAPACITY, Duration.ZERO);
+    Releases node = node("a", 0);
+    run(node, 1, Duration.ofDays(33));
+    assertEquals(0, bridge.simulations);
+    assertEquals(new Releases.Report(1, 1, Duration.ofDays(33), 0, ""), report(node));
+  }
+
+  @Test
+  void aForgeryStopsOnlyItsStream() throws IOException {
+    forged.add(REMOTE);
+    delay(1, REMOTE, CAPACITY, Duration.ZERO);
+    delay(2, THIRD, 1, Duration.ZERO);
+    Releases node = node("a", 10);
+    run(node, 5);
+    assertEquals(List.of(2L), bridge.sent);
+    assertEquals("forged", report(node).obstacle());
+  }
+
+  @Test
+  void dustLeavesHalfOfTheBudgetToLaterPayouts() throws IOException {
+    LongStream.rangeClosed(1, 100).forEach(key -> delay(key, REMOTE, key, Duration.ZERO));
+    delay(101, REMOTE, CAPACITY / 1_000, Duration.ofHours(1));
+    run(node("a", 6), 90);
+    assertEquals(List.of(100L, 99L, 98L, 101L), bridge.sent);
+  }
+
+  @Test
+  void tokensTakeTurns() throws IOException {
+    LongStream.rangeClosed(1, 3).forEach(key -> delay(key, REMOTE, key * CAPACITY, Duration.ZERO));
+    delay(4, THIRD, CAPACITY / 2, Duration.ZERO);
+    run(node("a", 10), 5);
+    assertEquals(List.of(3L, 4L, 2L, 1L), bridge.sent);
+  }
+
+  @Test
+  void aPayoutThatKeepsFailingIsAbandonedAlsoAcrossRestarts() throws IOException {
+    delay(1, REMOTE, CAPACITY, Duration.ZERO);
+    delay(2, REMOTE, CAPACITY, Duration.ZERO);
+    bridge.reverting.add(1L);
+    bridge.refused.add(2L);
+    for (int hour = 0; hour < 100; hour++) {
+      run(node("a", 100), 2, Duration.ofMinutes(30));
+    }
+    assertEquals(List.of(1L, 1L, 1L), bridge.sent);
+    assertEquals(3 + Releases.FAILURES_MAX, bridge.simulations);
+    Releases node = node("a", 100);
+    run(node, 1);
+    assertEquals(new Releases.Report(2, 0, Duration.ZERO, 2, ""), report(node));
+  }
+
+  @Test
+  void validatorsShareABacklogAndCoverForOneThatIsOffline() throws IOException {
+    LongStream.rangeClosed(1, 200).forEach(key -> delay(key, REMOTE, CAPACITY, Duration.ZERO));
+    List<Releases> nodes = List.of(node("a", 80), node("b", 80), node("c", 80));
+    for (int second = 0; second < 300; second++) {
+      now = now.plusSeconds(1);
+      for (int i = 0; i < nodes.size(); i++) {
+        nodes.get(i).poll(Rounds.at(now, new Turn(i, 4)));
+      }
+    }
+    assertEquals(Map.of(), bridge.waiting);
+    assertEquals(200, bridge.sent.size());
+  }
+
+  @Test
+  void aNodeOutsideTheValidatorSetSendsNothing() throws IOException {
+    delay(1, REMOTE, CAPACITY, Duration.ZERO);
+    node("a", 10).poll(Rounds.at(now, new Turn(-1, 1)));
+    assertEquals(0, bridge.simulations);
+  }
+
+  @Test
+  void anIdleChainIsAskedForABlockInsteadOfCountingAFailure() throws IOException {
+    delay(1, REMOTE, CAPACITY, Duration.ofSeconds(30));
+    Releases node = node("a", 10);
+    ChainHeads old = Rounds.at(now, ALONE).heads();
+    for (int second = 0; second < 60; second++) {
+      node.poll(new Round(old, now.plusSeconds(second), ALONE, List.of()));
+    }
+    assertEquals(List.of(1, 0), List.of(bridge.emptyCalls, bridge.simulations));
+    run(node, 1);
+    assertEquals(List.of(1L), bridge.sent);
+  }
+
+  @Test
+  void anIdleNodeListsPayoutsSixTimesAnHourAndAfterADelivery() throws IOException {
+    Releases node = node("a", 10);
+    run(node, 1_200, Duration.ofSeconds(3));
+    assertEquals(6, bridge.listings);
+    delay(1, REMOTE, CAPACITY, Duration.ZERO);
+    node.poll(new Round(Rounds.at(now, ALONE).heads(), now, ALONE, List.of(1L)));
+    assertEquals(List.of(1L), bridge.sent);
+  }
+}

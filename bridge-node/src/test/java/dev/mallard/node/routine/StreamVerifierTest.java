@@ -1,0 +1,66 @@
+package dev.mallard.node.routine;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.bridge.family.model.guide.Governance;
+import dev.mallard.node.api.FakeNodeView;
+import dev.mallard.node.status.GovernanceStatus;
+import dev.mallard.node.status.HealthCode;
+import dev.mallard.node.status.NodeStatus;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Tests the signs of a forgery that stop releases. */
+final class StreamVerifierTest {
+  private final NodeStatus healthy = new FakeNodeView().status();
+  private final StreamId incoming = healthy.destinations().getFirst().stream();
+
+  private boolean objects(List<NodeStatus.Health> health, Governance.Notice... notices) {
+    NodeStatus status =
+        new NodeStatus(
+            healthy.identity(),
+            "",
+            0,
+            healthy.chain(),
+            healthy.sources(),
+            healthy.destinations(),
+            health);
+    GovernanceStatus read =
+        new GovernanceStatus(
+            incoming.destination(), Optional.of(new Governance("2.2", List.of(notices))), 1, "");
+    return StreamVerifier.forgerySign(incoming, status, List.of(read)).isPresent();
+  }
+
+  private static Governance.Notice notice(Governance.Kind kind, RsmId remote) {
+    return new Governance.Notice(kind, Optional.of(remote), Optional.empty(), "notice");
+  }
+
+  @Test
+  void aForgeryOrHaltInEitherDirectionCounts() {
+    assertFalse(objects(List.of()));
+    StreamId other = new StreamId(new RsmId(99), incoming.destination());
+    for (HealthCode code : List.of(HealthCode.FORGERY, HealthCode.STREAM_HALTED)) {
+      assertTrue(objects(List.of(code.of(incoming).failing("", ""))));
+      assertTrue(objects(List.of(code.of(incoming.reverse()).failing("", ""))));
+      assertFalse(objects(List.of(code.of(other).failing("", ""))));
+    }
+  }
+
+  @Test
+  void aRecoveryOfThatConnectionCounts() {
+    assertTrue(objects(List.of(), notice(Governance.Kind.REWIND, incoming.source())));
+    assertTrue(objects(List.of(), notice(Governance.Kind.REPLACEMENT, incoming.source())));
+    assertFalse(objects(List.of(), notice(Governance.Kind.REPLACEMENT, new RsmId(99))));
+    assertFalse(objects(List.of(), notice(Governance.Kind.PRICE_RANGE, incoming.source())));
+  }
+
+  @Test
+  void unreadGovernanceCounts() {
+    List<GovernanceStatus> unread = List.of(GovernanceStatus.unread(incoming.destination()));
+    assertTrue(StreamVerifier.forgerySign(incoming, healthy, unread).isPresent());
+  }
+}
