@@ -2,15 +2,18 @@ package dev.mallard.node;
 
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.traits.BridgeTraits;
+import dev.mallard.chain.ChainConnector;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.node.routine.RoutineService;
 import dev.mallard.node.store.index.MessageIndex;
+import dev.mallard.stake.BridgeAddress;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The background readers of what a node only shows. They follow from the configuration, so a reload
- * replaces them together.
+ * The background readers of what a node only shows, and its routine work. They follow from the
+ * configuration, so a reload replaces them together.
  */
 record ChainWatches(
     Optional<ContractServices> contracts,
@@ -18,11 +21,17 @@ record ChainWatches(
     GovernanceWatch governance,
     FeeWatch fees,
     CoverageWatch coverage,
-    List<TransferWatch> transfers)
+    List<TransferWatch> transfers,
+    Optional<RoutineService> routine)
     implements AutoCloseable {
 
   /** Creates the watches without sending a request. Call it before their chains are indexed. */
-  static ChainWatches open(NodeConfig config, List<ChainDescriptor> files, MessageIndex index) {
+  static ChainWatches open(
+      NodeConfig config,
+      List<ChainDescriptor> files,
+      MessageIndex index,
+      ChainConnector chain,
+      BridgeAddress key) {
     ContractServices contracts = new ContractServices(config, files);
     return new ChainWatches(
         Optional.of(contracts),
@@ -30,7 +39,8 @@ record ChainWatches(
         new GovernanceWatch(contracts.governance()),
         new FeeWatch(contracts.fees()),
         new CoverageWatch(contracts.coverage(), InstantSource.system()),
-        TransferWatch.attach(contracts.transfers(), index, config.chain().id(), config.streams()));
+        TransferWatch.attach(contracts.transfers(), index, config.chain().id(), config.streams()),
+        Optional.of(new RoutineService(config, files, chain, key, InstantSource.system())));
   }
 
   void start(LiveView view) {
@@ -38,6 +48,7 @@ record ChainWatches(
     fees.start();
     transfers.forEach(TransferWatch::start);
     coverage.start(view::identity, view::finalizedBlock);
+    routine.ifPresent(service -> service.start(view));
   }
 
   @Override
@@ -46,6 +57,7 @@ record ChainWatches(
     fees.close();
     transfers.forEach(TransferWatch::close);
     coverage.close();
+    routine.ifPresent(RoutineService::close);
     contracts.ifPresent(ContractServices::close);
   }
 }

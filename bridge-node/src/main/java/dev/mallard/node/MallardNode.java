@@ -90,7 +90,7 @@ public final class MallardNode implements AutoCloseable, Reloadable {
     NodeConfig config = live.effective();
     this.chain = local.view();
     index.use(config.streams(), config.tokenBridges());
-    ChainWatches watches = ChainWatches.open(config, files, store.messages());
+    ChainWatches watches = ChainWatches.open(config, files, store.messages(), chain, key.address());
     if (chain.hasPrivatePayloads()) {
       store.startErasing();
     }
@@ -99,13 +99,14 @@ public final class MallardNode implements AutoCloseable, Reloadable {
     ValidatorList registry = local.validators(config);
     ChainStatus chainStatus = chainStatus(config, key, chain);
     this.vertx = PeerVertx.start();
+    NodeHealth health = new NodeHealth(chainStatus, provided, store, watches);
     this.view =
         new LiveView(
             config.chain().id(),
             key.address(),
             chain,
             chainStatus,
-            new NodeHealth(chainStatus, provided, store, watches),
+            health,
             store,
             NodeIndexer.unread(config),
             Release.version(),
@@ -127,7 +128,8 @@ public final class MallardNode implements AutoCloseable, Reloadable {
     Replaceable<BridgeGuide> guide =
         new Replaceable<>(ChainGuide.open(files), BridgeGuide::close, List.of());
     this.api =
-        new ApiServer(config.api(), view, metrics(provided)::scrape, guide.view(BridgeGuide.class));
+        new ApiServer(
+            config.api(), view, metrics(provided, health)::scrape, guide.view(BridgeGuide.class));
     this.reconfiguration =
         new Reconfiguration(
             new Reconfiguration.Parts(nodeKey, local, store, index, guide, view, api, upkeep),
@@ -160,11 +162,12 @@ public final class MallardNode implements AutoCloseable, Reloadable {
             : RestoreDiagnosis.NONE);
   }
 
-  private NodeMetrics metrics(ServicesView provided) {
+  private NodeMetrics metrics(ServicesView provided, NodeHealth health) {
     return new NodeMetrics(
         view,
         List.of(
             provided,
+            samples -> health.watches().routine().ifPresent(routine -> routine.writeTo(samples)),
             new EmptyBlocksMetric(chain::hasEmptyBlocks),
             new RebuildsMetric(watchdog::rebuilds),
             new TrafficMetrics(this::traffic),

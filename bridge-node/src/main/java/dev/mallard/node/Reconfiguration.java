@@ -159,7 +159,13 @@ final class Reconfiguration implements AutoCloseable {
     replaceRoutes.run();
     if (config.needsNewWatches(next)) {
       watches.close();
-      watches = ChainWatches.open(wanted, next.files(), parts.store().messages());
+      watches =
+          ChainWatches.open(
+              wanted,
+              next.files(),
+              parts.store().messages(),
+              parts.chain().view(),
+              parts.key().view().address());
       watches.start(parts.view());
     }
     publish(next);

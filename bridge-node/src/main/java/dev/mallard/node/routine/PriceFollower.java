@@ -78,11 +78,13 @@ final class PriceFollower {
   boolean poll(Round round) {
     try {
       if (pending.isPresent()) {
-        RoutineWork.Progress progress = pending.get().check();
+        RoutineWork.Sent sent = pending.get();
+        pending = Optional.empty(); // A failed check is not repeated: its connector may be closed.
+        RoutineWork.Progress progress = sent.check();
         if (progress == RoutineWork.Progress.PENDING) {
+          pending = Optional.of(sent);
           return true;
         }
-        pending = Optional.empty();
         interval = progress == RoutineWork.Progress.SUCCEEDED ? Duration.ZERO : INTERVAL;
       }
       if (!round.turn().isValidator()) {

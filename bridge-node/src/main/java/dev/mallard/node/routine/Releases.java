@@ -136,11 +136,12 @@ final class Releases {
   }
 
   private boolean tryFinish(Pending sent, Round round) throws IOException {
+    pending = null; // A failed check is not repeated: a reload may have closed its connector.
     RoutineWork.Progress progress = sent.transaction().check();
     if (progress == RoutineWork.Progress.PENDING) {
+      pending = sent;
       return false;
     }
-    pending = null;
     if (progress == RoutineWork.Progress.SUCCEEDED) {
       LOG.info("released payout {}", sent.payout().name());
       releasedAt.put(sent.payout().key(), round.now());

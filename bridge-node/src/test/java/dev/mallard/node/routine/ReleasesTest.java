@@ -1,9 +1,11 @@
 package dev.mallard.node.routine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.mallard.bridge.evm.client.SentSearch.Sent;
 import dev.mallard.chain.ChainHeads;
+import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.DelayedPayout;
 import dev.mallard.chain.RoutineWork;
 import dev.mallard.chain.RoutineWork.Attempt;
@@ -52,6 +54,7 @@ final class ReleasesTest {
     private int simulations;
     private int listings;
     private int emptyCalls;
+    private boolean isClosed;
 
     @Override
     public Payouts payouts(ChainHeads heads) {
@@ -73,6 +76,12 @@ final class ReleasesTest {
         return new OverBudget();
       }
       sent.add(key);
+      if (isClosed) {
+        return (Sent)
+            () -> {
+              throw new ChainUnavailableException("closed");
+            };
+      }
       return (Sent)
           () ->
               reverting.contains(key) || waiting.remove(key) == null
@@ -204,6 +213,18 @@ final class ReleasesTest {
     }
     assertEquals(Map.of(), bridge.waiting);
     assertEquals(200, bridge.sent.size());
+  }
+
+  @Test
+  void aTransactionOfAReplacedConnectorDoesNotStopTheWork() throws IOException {
+    delay(1, REMOTE, CAPACITY, Duration.ZERO);
+    Releases node = node("a", 10);
+    bridge.isClosed = true;
+    run(node, 1);
+    bridge.isClosed = false;
+    assertThrows(ChainUnavailableException.class, () -> run(node, 1));
+    run(node, 2);
+    assertEquals(Map.of(), bridge.waiting);
   }
 
   @Test

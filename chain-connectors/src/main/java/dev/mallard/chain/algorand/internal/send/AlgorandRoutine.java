@@ -153,6 +153,9 @@ public final class AlgorandRoutine implements RoutineWork {
   @Override
   public synchronized Attempt release(DelayedPayout payout, Budget budget)
       throws ChainUnavailableException {
+    if (application == 0) {
+      return new Postponed("this connector has not listed the payouts yet");
+    }
     BridgeAddress name = name(payout.key());
     Optional<TransferBox> box = state.pool().call(algod -> tokens(algod).payout(name));
     if (box.isEmpty()) {

@@ -183,7 +183,10 @@ public final class EvmRoutine implements RoutineWork {
   @Override
   public synchronized Attempt release(DelayedPayout payout, Budget budget)
       throws ChainUnavailableException {
-    BridgeAddress contract = bridge.orElseThrow();
+    if (bridge.isEmpty()) {
+      return new Postponed("this connector has not listed the payouts yet");
+    }
+    BridgeAddress contract = bridge.get();
     String data = BRIDGE.release(payout.key()).encodeFunctionCall();
     Attempt attempt = sender.send(contract, data, RELEASE_GAS_MAX, budget);
     RpcCall stored = RpcCall.view(contract, BRIDGE.delayed(payout.key()), "latest");

@@ -1,0 +1,47 @@
+package dev.mallard.testnet.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.config.ConfigFile;
+import dev.mallard.config.ConfigResult;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests that a node with a new configuration releases a due payout on a real algod. */
+@Tag("clients")
+final class AlgorandReleaseOnNodesTest {
+  @Test
+  void aPayoutIsReleasedOnceItsDelayHasPassed(@TempDir Path temp) throws Exception {
+    try (AlgorandTokenBridge bridge = new AlgorandTokenBridge(temp)) {
+      String key = " --yes --key " + bridge.evm.key;
+      long asset = bridge.wrappedAsset(bridge.erc20);
+      Address holder = bridge.algorand.admin.address();
+      TestCli.run(bridge.command("token opt-in " + asset + key));
+      TestCli.run(bridge.command("token limit DUCK --from 31461 --capacity 1 --per-day 24" + key));
+      Path file = temp.resolve("algorand/node.toml");
+      Files.writeString(file, Files.readString(file).replace("# release-budget", "release-budget"));
+      ConfigResult config = ConfigFile.read(file, Map.of(), Map.of());
+      bridge.configs.set(0, assertInstanceOf(ConfigResult.Valid.class, config).config());
+      bridge.startNodes();
+      TestCli.run(
+          bridge.command(
+              "transfer --from 31461 --token DUCK --amount 3 --recipient " + holder + key));
+      bridge.await(
+          () -> bridge.nodes.getFirst().statusText().orElse("").contains("delayed payouts: 1"));
+      assertEquals(1, bridge.algorand.chain.tokens().payouts().size());
+      bridge.algod.advanceTime(Duration.ofHours(4));
+      bridge.await(() -> bridge.algorand.chain.tokens().payouts().isEmpty());
+      assertEquals(
+          BigInteger.valueOf(300_000_000),
+          bridge.algod.client().holding(holder, asset).orElseThrow().amount());
+    }
+  }
+}
