@@ -102,10 +102,13 @@ export class SentMessage {
     }
   }
 
-  /** Waits until nothing more will happen. */
+  /** Waits until nothing more will happen, or a transfer's payout is finalized. Its receipt may follow much later. */
   async outcome(options: FollowOptions = {}): Promise<Message> {
     let last: Message | undefined;
-    for await (const message of this.stages(options)) last = message;
+    for await (const message of this.stages(options)) {
+      if (message.awaitsOnlyReceipt) return message;
+      last = message;
+    }
     return last ?? this.now();
   }
 

@@ -78,6 +78,7 @@ final class ConfigKey {
   static final String ROUTINE_PRICE_BUDGET = key("routine.price-budget");
   static final String ROUTINE_PRICE_FEED = key("routine.price-feed");
   static final String ROUTINE_FEED_AGE_SECONDS_MAX = key("routine.feed-age-seconds-max");
+  static final String DELIVERY_RECEIPT_WAIT_SECONDS = key("delivery.receipt-wait-seconds");
   static final String INDEX_HISTORY = key("index.history");
   static final String INDEX_READS_PER_SECOND = key("index.reads-per-second");
 

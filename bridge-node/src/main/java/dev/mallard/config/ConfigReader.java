@@ -6,6 +6,7 @@ import dev.mallard.chain.spi.ConnectorProvider;
 import dev.mallard.config.input.Urls;
 import dev.mallard.picsou.internal.c3b.base.C3bParameters;
 import dev.mallard.picsou.internal.certify.Protection;
+import dev.mallard.picsou.internal.deliver.ReceiptWait;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.net.URI;
@@ -233,10 +234,9 @@ final class ConfigReader {
         fields.integer(ConfigKey.DELIVERY_WAIT_SECONDS_MAX, 10, 1_000_000, WAIT_SECONDS_MAX),
         fields.integer(ConfigKey.DELIVERY_TRUST_HOURS_MIN, 1, 720, TRUST_HOURS_MIN),
         fields.integer(
-            ConfigKey.DELIVERY_STALL_SECONDS_MAX,
-            0,
-            86_400,
-            NodeConfig.Delivery.STALL_SECONDS_MAX));
+            ConfigKey.DELIVERY_STALL_SECONDS_MAX, 0, 86_400, NodeConfig.Delivery.STALL_SECONDS_MAX),
+        fields.integer(
+            ConfigKey.DELIVERY_RECEIPT_WAIT_SECONDS, 0, (int) ReceiptWait.LIMIT.toSeconds(), 0));
   }
 
   private void checkRelations() {

@@ -1,5 +1,4 @@
 package dev.mallard.config;
-import org.jspecify.annotations.Nullable;
 
 import dev.mallard.chain.spi.ConnectorProvider;
 import java.util.Collection;
@@ -11,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.tuweni.toml.TomlArray;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a configuration that only a restart can change. Their values may be secret, so

@@ -333,6 +333,7 @@ public record NodeConfig(
    *     set's trusting period is left
    * @param stallSecondsMax how long the follower, a submitter or the signer may go without progress
    *     before the watchdog reports and rebuilds it; 0 switches the watchdog off
+   * @param receiptWaitSeconds how long receipts of successes may wait for further entries
    */
   public record Delivery(
       int takeoverBlocks,
@@ -340,7 +341,8 @@ public record NodeConfig(
       int retentionBundles,
       int waitSecondsMax,
       int trustHoursMin,
-      int stallSecondsMax) {
+      int stallSecondsMax,
+      int receiptWaitSeconds) {
     /** The default of {@link #stallSecondsMax}, far above the timeout of any single request. */
     public static final int STALL_SECONDS_MAX = 300;
 
@@ -357,7 +359,8 @@ public record NodeConfig(
           retentionBundles,
           waitSecondsMax,
           trustHoursMin,
-          STALL_SECONDS_MAX);
+          STALL_SECONDS_MAX,
+          0);
     }
   }
 }

@@ -278,7 +278,10 @@ final class RunningNode implements AutoCloseable {
             new DeliveryLimits(
                 DELIVERY_ENTRIES_MAX,
                 DeliveryLimits.TURN_BUNDLES,
-                config.delivery().takeoverBlocks()),
+                config.delivery().takeoverBlocks(),
+                DeliveryLimits.SLOT_MILLIS,
+                DeliveryLimits.STALL_MILLIS,
+                1_000L * config.delivery().receiptWaitSeconds()),
             config.chain().inbox(),
             remote.inbox(),
             config.delivery().retentionBundles(),

@@ -945,6 +945,9 @@ components:
         isRetryable:
           type: boolean
           description: Present if the message failed and was sent as retryable (flag 16). Its details include the retry deadline. Algorand keeps no failed message.
+        awaitsOnlyReceipt:
+          type: boolean
+          description: Present and true while a transfer's payout is finalized, and only its receipt keeps it from being final. Since 0.5.0.
         isReportedByClaim:
           type: boolean
           description: |

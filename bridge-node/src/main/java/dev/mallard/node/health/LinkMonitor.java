@@ -1,6 +1,8 @@
 package dev.mallard.node.health;
 
 import dev.mallard.chain.BlockEntries;
+import dev.mallard.chain.OutboxCursor;
+import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.SendingProblem;
 import dev.mallard.node.link.RemoteStatusQuery;
 import dev.mallard.node.status.NodeStatus.Health;
@@ -30,6 +32,9 @@ final class LinkMonitor {
   private final OverdueWatch overdue;
   private final boolean isBetweenLedgers;
 
+  /** No later entry that was read gets a receipt. Confined to the follower's thread. */
+  private long newestWithReceipt;
+
   /**
    * Creates a monitor for a replica that has not started yet.
    *
@@ -54,6 +59,7 @@ final class LinkMonitor {
     this.pruning = pruning;
     this.overdue = new OverdueWatch(chainStatus, execution);
     this.isBetweenLedgers = isBetweenLedgers;
+    this.newestWithReceipt = replica.recovered().cursor().map(OutboxCursor::count).orElse(0L);
   }
 
   BridgeReplica replica() {
@@ -66,6 +72,10 @@ final class LinkMonitor {
 
   /** Called when the follower has read the given blocks of the Outbox. */
   void onRead(List<BlockEntries> blocks) {
+    blocks.stream()
+        .flatMap(block -> block.entries().stream())
+        .filter(entry -> entry.fee().signum() > 0 || entry.has(OutboxEntry.RECEIPT))
+        .forEach(entry -> newestWithReceipt = entry.index());
     if (!isBetweenLedgers) {
       chainStatus
           .heads()
@@ -88,6 +98,7 @@ final class LinkMonitor {
    * Called on the follower's thread after each poll.
    */
   void onPoll(long nowMillis) {
+    countWaitingReceipts();
     if (!isBetweenLedgers) {
       long reported = chainStatus.reported(replica.source().stream());
       execution.onPoll(() -> replica.source().status().count(), reported, nowMillis);
@@ -100,6 +111,17 @@ final class LinkMonitor {
           source.count(),
           chainStatus.reported(source.stream()),
           destination.held() > destination.delivered());
+    }
+  }
+
+  /** Counts a message as reported while its receipt waits here by choice, which is no stall. */
+  private void countWaitingReceipts() {
+    long held = replica.destination().receiptsHeldTo();
+    if (held > 0) {
+      SourceStatus source = replica.source().status();
+      chainStatus.onReported(
+          source.stream(),
+          held >= newestWithReceipt ? source.count() : Math.min(held, source.count()));
     }
   }
 

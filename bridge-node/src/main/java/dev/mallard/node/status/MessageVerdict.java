@@ -115,6 +115,15 @@ public record MessageVerdict(MessageFacts facts, MessageGaps gaps) {
         && !facts.has(Flag.RESPONSE_FAILED);
   }
 
+  /** Returns whether a transfer's payout is finalized, and only its receipt is outstanding. */
+  public boolean awaitsOnlyReceipt() {
+    return facts.has(Flag.TRANSFER)
+        && facts.has(MessageStage.EXECUTED)
+        && facts.awaitsReceipt()
+        && status() == MessageStatus.DELIVERED
+        && new MessageVerdict(facts.with(Flag.RECEIPT_ABANDONED, true), gaps).isFinal();
+  }
+
   /**
    * Returns whether the Inbox has processed the message with any outcome, its receipt has arrived
    * if one is expected, no tokens are delayed, and no response to a failure needs a retry.

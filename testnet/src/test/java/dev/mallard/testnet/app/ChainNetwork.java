@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.cli.node.NodeCommand;
 import dev.mallard.app.setup.NodeFolder;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.node.MallardNode;
@@ -15,7 +16,9 @@ import dev.mallard.node.status.NodeStatus;
 import dev.mallard.node.status.NodeView;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.testnet.localnet.chain.AnvilProcess;
+import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.upgrade.ReleasedProgram;
 import io.netty.channel.Channel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -114,6 +118,26 @@ final class ChainNetwork implements AutoCloseable {
     return id.group(1);
   }
 
+  /** Returns the gas that all transactions to a chain's Inbox with a log have used. */
+  long deliveryGas(long chain) throws IOException {
+    HttpEndpoint rpc = new HttpEndpoint(chains.get(chain).url(), TIMEOUT, 1 << 22);
+    Map<String, String> filter =
+        Map.of("fromBlock", "0x0", "address", ChainFile.read(file(chain)).inbox().toHex());
+    long gas = 0;
+    for (JsonNode hash :
+        Set.copyOf(call(rpc, "eth_getLogs", filter).findValues("transactionHash"))) {
+      gas += Long.decode(call(rpc, "eth_getTransactionReceipt", hash).path("gasUsed").asString());
+    }
+    return gas;
+  }
+
+  private static JsonNode call(HttpEndpoint rpc, String method, Object parameter)
+      throws IOException {
+    JsonMapper json = JsonMapper.shared();
+    var request = Map.of("jsonrpc", "2.0", "id", 1, "method", method, "params", List.of(parameter));
+    return json.readTree(rpc.post(json.writeValueAsBytes(request))).path("result");
+  }
+
   /** Sets up a validator whose node serves one remote chain. */
   Node join(long chain, long remote, String rpc) throws IOException {
     List<Integer> ports = FreePorts.pick(2);
@@ -153,6 +177,7 @@ final class ChainNetwork implements AutoCloseable {
     final List<Channel> peerSockets = new CopyOnWriteArrayList<>();
     private volatile MallardNode running;
     private Thread stopper;
+    private ChildProcess process;
 
     private Node(Path home, int apiPort) {
       this.home = home;
@@ -194,7 +219,23 @@ final class ChainNetwork implements AutoCloseable {
       stopper = hook.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
+    /** Starts release 0.4.0 as a process, without the keys that it does not know. */
+    void startReleased() throws Exception {
+      Files.writeString(
+          config(),
+          Files.readString(config()).replaceAll("(?m)^(\\[routine]|release-budget).*\n", ""));
+      process =
+          ChildProcess.start(
+              "released",
+              ReleasedProgram.NEWEST.command(command("run")),
+              home,
+              home.resolve("node.log"));
+    }
+
     void stop() {
+      if (process != null) {
+        process.close();
+      }
       if (stopper != null) {
         stopper.start();
         waitForProcess("the node to stop", TIMEOUT, () -> !stopper.isAlive());

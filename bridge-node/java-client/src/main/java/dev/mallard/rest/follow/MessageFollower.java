@@ -53,8 +53,9 @@ public final class MessageFollower {
   }
 
   /**
-   * Polls until the message is final, or its status is settled and only its receipt is unknown.
-   * Also waits while the message is not sent yet, or the main node is unreachable.
+   * Polls until the message is final, a transfer's payout is finalized, or the status is settled
+   * and only the receipt is unknown. Also waits while the message is not sent yet, or the main node
+   * is unreachable.
    *
    * @param onChange receives the message at once and after each change
    * @throws StatusUnknownException if no node knows the status or is still reading it
@@ -71,7 +72,7 @@ public final class MessageFollower {
         last = reply.message();
         pause = PAUSE_MILLIS_MIN;
         onChange.accept(last.get());
-        if (last.get().getIsFinal()) {
+        if (last.get().getIsFinal() || Boolean.TRUE.equals(last.get().getAwaitsOnlyReceipt())) {
           return last.get();
         }
       }

@@ -1,11 +1,15 @@
 package dev.mallard.bridge.flow.guide;
 
 import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.model.claim.LoggedEntry;
 import dev.mallard.bridge.family.model.guide.Quote;
 import dev.mallard.chain.MessageId;
+import dev.mallard.picsou.internal.deliver.ReceiptWait;
+import dev.mallard.picsou.internal.deliver.SuccessReceipt;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
@@ -37,6 +41,7 @@ public final class OverdueSearch {
   private final Deployment destination;
   private final LongSupplier nanoClock;
   private volatile @Nullable Sighting last;
+  private volatile @Nullable Pending pending;
   private volatile Result completed = new Result(Optional.empty(), 0);
   private volatile long endedNanos;
   private @Nullable Run newest;
@@ -47,6 +52,9 @@ public final class OverdueSearch {
       return age.plusNanos(nanos - atNanos);
     }
   }
+
+  /** The undelivered entries at one search, and the first of them that may not wait. */
+  private record Pending(long next, long last, long urgent) {}
 
   private record Result(Optional<Quote.Warning> warning, long atNanos) {}
 
@@ -74,8 +82,39 @@ public final class OverdueSearch {
             + destination.label()
             + "; see the status of both chains' nodes for the cause";
     long next = destination.inbox().stream(source.id()).accepted().last() + 1;
-    return age(new MessageId(stream, next))
-        .map(age -> Quote.Warning.overdue(stream, age.toSeconds(), cause));
+    Optional<Duration> age = age(new MessageId(stream, next));
+    if (age.isPresent()
+        && age.get().compareTo(ReceiptWait.LIMIT.plus(Quote.Warning.OVERDUE_AGE)) < 0) {
+      long urgent = afterReceipts(stream, next);
+      age = urgent == next ? age : source.history().overdue(new MessageId(stream, urgent));
+    }
+    return age.map(waited -> Quote.Warning.overdue(stream, waited.toSeconds(), cause));
+  }
+
+  /** Returns the first index from {@code next} on that is no receipt which nodes may let wait. */
+  private long afterReceipts(StreamId stream, long next) throws IOException {
+    long sent = source.outbox().stream(destination.id()).last();
+    Pending known = pending;
+    if (known == null
+        || known.next() != next
+        || (known.urgent() > known.last() && known.last() != sent)) {
+      List<LoggedEntry> entries;
+      try {
+        entries =
+            source
+                .history()
+                .entries(stream)
+                .range(next, Math.min(sent, next + ReceiptWait.MESSAGES_MAX - 1));
+      } catch (IOException pruned) {
+        return next;
+      }
+      long receipts =
+          entries.stream().map(LoggedEntry::entry).takeWhile(SuccessReceipt::isOne).count();
+      known =
+          new Pending(next, sent, receipts == ReceiptWait.MESSAGES_MAX ? next : next + receipts);
+      pending = known;
+    }
+    return known.urgent();
   }
 
   /** An overdue message stays so until it arrives, so its block is searched only once. */
@@ -139,7 +178,9 @@ public final class OverdueSearch {
     Sighting known = last;
     long now = nanoClock.getAsLong();
     boolean isRecent = now - completed.atNanos() < FALLBACK_TTL.toNanos();
-    return known != null && isRecent ? known.ageAt(now).toSeconds() : 0;
+    return known != null && isRecent && completed.warning().isPresent()
+        ? known.ageAt(now).toSeconds()
+        : 0;
   }
 
   /** Interrupts a running search. */

@@ -6,12 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.FakePorts;
+import dev.mallard.bridge.family.model.claim.EntryLog;
+import dev.mallard.bridge.family.model.claim.LoggedEntry;
 import dev.mallard.bridge.family.model.guide.Quote;
 import dev.mallard.bridge.family.model.stream.InboxStream;
 import dev.mallard.bridge.family.model.stream.StreamPosition;
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.Outcome;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -19,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Test;
 
 final class OverdueSearchTest {
@@ -27,6 +33,7 @@ final class OverdueSearchTest {
   private final AtomicInteger blockSearches = new AtomicInteger();
   private final CompletableFuture<Duration> age = new CompletableFuture<>();
   private volatile boolean isDown;
+  private volatile int flags;
   private final OverdueSearch search =
       new OverdueSearch(
           FakePorts.of(Deployment.class, () -> {}, new Source()),
@@ -79,6 +86,16 @@ final class OverdueSearchTest {
     assertEquals(Optional.empty(), search.await(search.start()));
   }
 
+  @Test
+  void aReceiptOfSuccessesIsOverdueOnlyAfterTheLongestWait() throws Exception {
+    flags = OutboxEntry.SYSTEM;
+    age.complete(Duration.ofMinutes(47));
+    assertEquals(Optional.empty(), result());
+    assertEquals(0, search.ageSeconds());
+    nanos.addAndGet(Duration.ofMinutes(15).toNanos());
+    assertTrue(result().isPresent());
+  }
+
   private Optional<Quote.Warning> result() throws Exception {
     OverdueSearch.Run run = search.start();
     run.task().get();
@@ -95,7 +112,19 @@ final class OverdueSearchTest {
       return new StreamPosition(BigInteger.ONE, Hash32.ZERO);
     }
 
+    public EntryLog entries(StreamId stream) {
+      Bytes receipt =
+          Bytes.concatenate(
+              Bytes.of(1), Bytes.wrap(new byte[24]), Bytes.of(Outcome.EXECUTED.code()));
+      OutboxEntry entry =
+          new OutboxEntry(1, Bytes.EMPTY, Bytes.EMPTY, 0, flags, 0, BigInteger.ZERO, receipt);
+      return (_, match) -> Optional.of(new LoggedEntry(stream, entry, Hash32.ZERO)).filter(match);
+    }
+
     public Optional<Duration> overdue(MessageId id) {
+      if (id.index() > 1) {
+        return Optional.empty();
+      }
       blockSearches.incrementAndGet();
       return Optional.of(age.join());
     }

@@ -12,9 +12,15 @@ package dev.mallard.picsou.internal.deliver;
  *     one block
  * @param stallMillis how long bundles may wait for delivery, with no progress of the Inbox, before
  *     the stream counts as stalled
+ * @param receiptWaitMillis the longest {@link ReceiptWait}; 0 for none
  */
 public record DeliveryLimits(
-    int entriesMax, int turnBundles, int takeoverBlocks, long slotMillis, long stallMillis) {
+    int entriesMax,
+    int turnBundles,
+    int takeoverBlocks,
+    long slotMillis,
+    long stallMillis,
+    long receiptWaitMillis) {
   /**
    * The default idle time that delivery timeouts count as one block, on a chain that produces no
    * empty blocks. It exceeds the 2 s target block time of Avalanche, which is such a chain.
@@ -68,6 +74,12 @@ public record DeliveryLimits(
     }
   }
 
+  /** Creates limits with which no receipt waits. */
+  public DeliveryLimits(
+      int entriesMax, int turnBundles, int takeoverBlocks, long slotMillis, long stallMillis) {
+    this(entriesMax, turnBundles, takeoverBlocks, slotMillis, stallMillis, 0);
+  }
+
   /** Creates limits with the default slot and stall times. */
   public DeliveryLimits(int entriesMax, int turnBundles, int takeoverBlocks) {
     this(entriesMax, turnBundles, takeoverBlocks, SLOT_MILLIS, STALL_MILLIS);
@@ -85,6 +97,11 @@ public record DeliveryLimits(
   /** Returns these limits with at most the given number of entries in one transaction. */
   public DeliveryLimits withEntriesAtMost(int entries) {
     return new DeliveryLimits(
-        Math.min(entriesMax, entries), turnBundles, takeoverBlocks, slotMillis, stallMillis);
+        Math.min(entriesMax, entries),
+        turnBundles,
+        takeoverBlocks,
+        slotMillis,
+        stallMillis,
+        receiptWaitMillis);
   }
 }

@@ -1,6 +1,7 @@
 package dev.mallard.picsou.internal.replica.destination;
 
 import dev.mallard.chain.InboxState;
+import dev.mallard.picsou.internal.deliver.SuccessReceipt;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.ReplicaId;
 import java.util.Optional;
@@ -25,6 +26,19 @@ interface Deliveries {
 
   /** Reports that an account's transaction has delivered the bundles up to {@code sequence}. */
   default void onDelivered(long sequence, BridgeAddress by) {}
+
+  /** Reports a verified bundle whose delivery may wait. */
+  default void onReceipts(long sequence, SuccessReceipt receipt) {}
+
+  /** Returns whether all undelivered bundles are receipts that this replica lets wait. */
+  default boolean areReceiptsWaiting() {
+    return false;
+  }
+
+  /** Implements {@code DestinationStream.receiptsHeldTo}. May be called on any thread. */
+  default long receiptsHeldTo() {
+    return 0;
+  }
 
   /** Handles a change of the local or remote validator set. */
   default void onTablesChanged() {}

@@ -11,6 +11,8 @@ import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
 import dev.mallard.picsou.internal.deliver.DeliveryAssembly;
 import dev.mallard.picsou.internal.deliver.DeliveryLimits;
 import dev.mallard.picsou.internal.deliver.DeliveryPlan;
+import dev.mallard.picsou.internal.deliver.ReceiptWait;
+import dev.mallard.picsou.internal.deliver.SuccessReceipt;
 import dev.mallard.picsou.internal.journal.Journal;
 import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.picsou.internal.replica.port.StreamLoop;
@@ -61,6 +63,10 @@ final class DeliveryRunner implements Deliveries {
   /** The transactions that were sent and are not yet known to be mined, oldest first. */
   private final Deque<PendingDelivery> inFlight = new ArrayDeque<>();
 
+  private final ReceiptWait receipts;
+  private long held;
+  private long due;
+  private volatile long receiptsHeldTo;
   private boolean isChecking;
   private int bundlesMax = BUNDLES_MAX;
 
@@ -117,6 +123,7 @@ final class DeliveryRunner implements Deliveries {
     this.loop = loop;
     this.plan = plan;
     this.limits = limits;
+    this.receipts = new ReceiptWait(limits.receiptWaitMillis());
     this.renewal = renewal;
     this.submitter = submitter;
     this.journal = journal;
@@ -127,8 +134,21 @@ final class DeliveryRunner implements Deliveries {
 
   @Override
   public void onHeld(long sequence) {
-    plan.onHeld(sequence);
+    held = sequence;
+    updateDue();
     submitIfDue();
+  }
+
+  @Override
+  public void onReceipts(long sequence, SuccessReceipt receipt) {
+    receipts.onReceipts(sequence, receipt);
+  }
+
+  /** The plan sees only the bundles that are due, so a wait makes no submitter late. */
+  private void updateDue() {
+    due = receipts.due(held, executed, loop.nowMillis());
+    receiptsHeldTo = receipts.reportedIndex();
+    plan.onHeld(due);
   }
 
   @Override
@@ -163,6 +183,10 @@ final class DeliveryRunner implements Deliveries {
 
   @Override
   public void onTick(long nowMillis) {
+    if (held > due) {
+      updateDue();
+      submitIfDue();
+    }
     if (turn().isPresent()) {
       submitter.onWaiting();
     }
@@ -483,6 +507,16 @@ final class DeliveryRunner implements Deliveries {
   }
 
   // --- Status ---
+
+  @Override
+  public boolean areReceiptsWaiting() {
+    return held > executed && due <= executed;
+  }
+
+  @Override
+  public long receiptsHeldTo() {
+    return receiptsHeldTo;
+  }
 
   @Override
   public long executed() {

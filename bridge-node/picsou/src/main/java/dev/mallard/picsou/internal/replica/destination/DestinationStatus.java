@@ -16,7 +16,8 @@ import dev.mallard.stake.StreamId;
  * @param submittedFailed how many of those deliveries were mined and reverted
  * @param unable why no RPC has accepted this node's last several transactions; empty otherwise
  * @param delivered the last bundle for which this node has nothing left to receive or submit. It
- *     exceeds {@code executed} only while the Inbox has pending entries ([AVM-3])
+ *     exceeds {@code executed} only while the Inbox has pending entries ([AVM-3]), or receipts wait
+ *     by choice
  * @param acceptedCount the number of entries that the Inbox has accepted, including pending ones
  */
 public record DestinationStatus(

@@ -14,6 +14,7 @@ import dev.mallard.picsou.internal.certify.AttestationDigest;
 import dev.mallard.picsou.internal.certify.BundleVerdict;
 import dev.mallard.picsou.internal.certify.CertificateVerifier;
 import dev.mallard.picsou.internal.certify.SignedAttestation;
+import dev.mallard.picsou.internal.deliver.SuccessReceipt;
 import dev.mallard.picsou.internal.journal.Journal;
 import dev.mallard.picsou.internal.journal.RecoveredDestination;
 import dev.mallard.picsou.internal.journal.StoreWrite;
@@ -434,6 +435,8 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
           }
           EpochEnd.of(bundle.header(), entries)
               .ifPresent(next -> onEpoch(next, epochs.onStream(next)));
+          SuccessReceipt.in(entries)
+              .ifPresent(receipt -> delivery.onReceipts(bundle.sequence(), receipt));
           step(new Input.BundleVerified(verify.from(), bundle));
         });
       }
@@ -528,13 +531,23 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
         delivery.persistentError(),
         waitsOn(announced),
         haltCause.map(cause -> String.valueOf(cause.getMessage())).orElse(""),
-        pendingAfter.isPresent() ? Math.min(delivery.executed(), core.held()) : delivery.executed(),
+        delivered(),
         delivery.executedCount());
   }
 
   /** Describes what the oldest unexecuted bundle is waiting for. */
+  private long delivered() {
+    long last = delivery.areReceiptsWaiting() ? core.held() : delivery.executed();
+    return pendingAfter.isPresent() ? Math.min(last, core.held()) : last;
+  }
+
+  /** Returns the last outgoing message whose receipt this replica has let wait, or 0. */
+  public long receiptsHeldTo() {
+    return delivery.receiptsHeldTo();
+  }
+
   private Wait waitsOn(long announced) {
-    if (core.held() > delivery.executed()) {
+    if (core.held() > delivered()) {
       return delivery
           .turn()
           .map(turn ->
