@@ -45,9 +45,12 @@ public interface InboxPort {
   /** Returns what a delivery costs on this chain now. */
   GasCosts gasCosts() throws IOException;
 
-  /** Returns what a unit of gas costs now, without the margin of {@link #gasCosts}. */
+  /**
+   * Returns the present gas price for a message price to follow. On a chain with a fee market, it
+   * lacks the headroom for a rising base fee that {@link #gasCosts} includes.
+   */
   default BigInteger gasPrice() throws IOException {
-    return gasCosts().weiPerGasMin();
+    return gasCosts().weiPerGas();
   }
 
   /** Returns the typical {@link #gasPrice} of a period, or empty if its blocks are not known. */

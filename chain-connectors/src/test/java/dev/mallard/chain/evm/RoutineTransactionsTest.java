@@ -147,6 +147,16 @@ final class RoutineTransactionsTest {
   }
 
   @Test
+  void nothingIsSentThatADeliveryCouldNotOutbid() throws Exception {
+    BigInteger half = TestBridge.FEES.feePerGasMax().shiftRight(1);
+    anvil.rpc("anvil_setBalance", TestBridge.KEY.getAddress(), "0xffffffffffffffffffffff");
+    anvil.rpc("anvil_setNextBlockBaseFeePerGas", Numeric.encodeQuantity(half));
+    anvil.mine(1);
+    assertInstanceOf(RoutineWork.Postponed.class, call(new Allowance(PLENTY)));
+    assertEquals(0, deliver());
+  }
+
+  @Test
   void aCallAboveItsGasBoundIsNotSent() throws Exception {
     anvil.rpc("anvil_setCode", TestBridge.OTHER_ADDRESS.toHex(), "0x5b600056"); // An endless loop.
     assertInstanceOf(RoutineWork.Refused.class, call(new Allowance(PLENTY)));
