@@ -5,6 +5,9 @@ import { confineTo } from './confine.mjs';
 /** Ethers polls every 4 s by default, which would dominate the latency. */
 export const POLL_MILLIS = 100;
 
+/** Fixed values save the estimates. The tip is the one that Mallard's nodes pay, and above that of the transfers. */
+export const transactionOverrides = { type: 2, gasLimit: 200_000, maxFeePerGas: 100e9, maxPriorityFeePerGas: 1e9 };
+
 /**
  * @type {{installation: string, ownerKey: string, relayerKey: string, recipient: string,
  *   chains: {id: number, url: string}[]}}
@@ -32,6 +35,12 @@ export const HyperlaneCore = await classOf(71598, 'HyperlaneCore');
 export const HyperlaneRelayer = await classOf(35649, 'HyperlaneRelayer');
 export const Wallet = await classOf(75594, 'Wallet');
 const BatchProvider = await classOf(97543, 'JsonRpcBatchProvider');
+
+/** The validators of the multisig module, in the order of their addresses. Their keys are the numbers 1 to 4. */
+export const validators = [1, 2, 3, 4]
+  .map((key) => new Wallet(`0x${String(key).padStart(64, '0')}`))
+  .sort((left, right) => (BigInt(left.address) < BigInt(right.address) ? -1 : 1));
+export const THRESHOLD = 3;
 
 /** @param {string} contract */
 export const factoryOf = (contract) => classOf(50750, `${contract}__factory`);

@@ -2,13 +2,10 @@
 // Usage: node relay.mjs SETUP REGISTRY_FILE READY_FILE (serial | latest SOURCE_INDEX | finalized SOURCE_INDEX)
 import { readFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { HyperlaneCore, HyperlaneRelayer, MultiProvider, POLL_MILLIS, Wallet, chains, setup } from './library.mjs';
+import { HyperlaneCore, HyperlaneRelayer, MultiProvider, POLL_MILLIS, Wallet, chains, setup, transactionOverrides } from './library.mjs';
 
 /** More deliveries than fit into a block. */
 const IN_FLIGHT_MAX = 500;
-
-/** Fixed values save the estimates. The tip is the one that Mallard's nodes pay, and above that of the transfers. */
-const transactionOverrides = { type: 2, gasLimit: 200_000, maxFeePerGas: 100e9, maxPriorityFeePerGas: 1e9 };
 
 const [registryFile, readyFile, mode, sourceIndex] = process.argv.slice(3);
 const registry = JSON.parse(readFileSync(registryFile, 'utf8'));

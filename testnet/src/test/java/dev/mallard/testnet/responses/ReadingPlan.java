@@ -16,7 +16,7 @@ import java.util.Map;
  */
 record ReadingPlan(Story story, Map<String, List<String>> reading, Map<String, String> exempt) {
   private static final String OFFLINE =
-      "help|completion|fingerprint|key (new|import)|index rebuild|recover dismiss";
+      "help|completion|fingerprint|key (new|import)|index rebuild|recover dismiss|reload|remote (add|remove)";
 
   static final ReadingPlan EVM =
       new ReadingPlan(

@@ -29,6 +29,7 @@ enum Figure {
   SINGLE_MAX("single transfer: longest latency, ms"),
   SINGLE_SOURCE_GAS("single transfer: source gas"),
   SINGLE_DESTINATION_GAS("single transfer: destination gas"),
+  SINGLE_GAS("single transfer: total gas"),
   ARRIVED("transfers sent and paid out");
 
   private final String title;

@@ -44,7 +44,8 @@ final class HyperlaneBridge implements LoadedBridge {
   record Chain(long id, String url) {}
 
   /** One chain's entry in the file that deploy.mjs writes. */
-  record Deployed(String mailbox, String router, String incomingToken, String transferData) {}
+  record Deployed(
+      String mailbox, String router, String incomingToken, String transferData, BigInteger fee) {}
 
   private HyperlaneBridge(LocalNetwork network, HyperlanePrograms programs) {
     this.network = network;
@@ -57,19 +58,30 @@ final class HyperlaneBridge implements LoadedBridge {
       LocalNetwork network, HyperlanePrograms programs, PeerContender contender)
       throws IOException {
     HyperlaneBridge bridge = new HyperlaneBridge(network, programs);
-    bridge.deploy();
+    boolean isMultisig = contender == PeerContender.HYPERLANE_MULTISIG;
+    bridge.deploy(isMultisig);
+    if (isMultisig) {
+      bridge.relayers.addAll(
+          Parallel.map(
+              List.of("0", "1"), side -> bridge.startRelayer("multisig.mjs", List.of(side))));
+      return bridge;
+    }
     String tag = contender == PeerContender.HYPERLANE_FINALIZED ? "finalized" : "latest";
     // Node uses one core, so each direction gets a process.
     List<List<String>> modes =
         contender == PeerContender.HYPERLANE_SERIAL
             ? List.of(List.of("serial"))
             : List.of(List.of(tag, "0"), List.of(tag, "1"));
-    bridge.relayers.addAll(Parallel.map(modes, bridge::startRelayer));
+    bridge.relayers.addAll(Parallel.map(modes, mode -> bridge.startRelayer("relay.mjs", mode)));
     return bridge;
   }
 
-  private void deploy() throws IOException {
-    ChildProcess process = network.launch("hyperlane-deploy", command("deploy.mjs"));
+  private void deploy(boolean isMultisig) throws IOException {
+    List<String> command = command("deploy.mjs");
+    if (isMultisig) {
+      command.add("multisig");
+    }
+    ChildProcess process = network.launch("hyperlane-deploy", command);
     network.await("Hyperlane's deployment", () -> !process.isAlive());
     if (!Files.exists(registryFile)) {
       throw NetworkState.Running.of(process).startFailure("failed");
@@ -78,10 +90,10 @@ final class HyperlaneBridge implements LoadedBridge {
         List.of(JsonMapper.shared().readValue(Files.readString(registryFile), Deployed[].class)));
   }
 
-  private NetworkState.Running startRelayer(List<String> mode) throws IOException {
+  private NetworkState.Running startRelayer(String script, List<String> mode) throws IOException {
     String name = "relayer-" + String.join("-", mode);
     Path ready = registryFile.resolveSibling(name + ".ready");
-    List<String> command = command("relay.mjs");
+    List<String> command = command(script);
     command.add(ready.toString());
     command.addAll(mode);
     ChildProcess process = network.launch(name, command);
@@ -114,7 +126,7 @@ final class HyperlaneBridge implements LoadedBridge {
   public TransactionTemplate transfer(Route route) {
     Deployed source = registry.get(route.from());
     return new TransactionTemplate(
-        source.router(), BigInteger.ONE, source.transferData(), TRANSFER_GAS);
+        source.router(), source.fee().add(BigInteger.ONE), source.transferData(), TRANSFER_GAS);
   }
 
   @Override

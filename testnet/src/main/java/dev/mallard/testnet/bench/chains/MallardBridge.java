@@ -12,13 +12,18 @@ import java.math.BigInteger;
 import java.util.List;
 
 /** The token bridge and the nodes of a local network. */
-record MallardBridge(LocalNetwork network, TokenBridgeClient bridge) implements LoadedBridge {
+record MallardBridge(LocalNetwork network, TokenBridgeClient bridge, boolean paysExactly)
+    implements LoadedBridge {
   @Override
   public TransactionTemplate transfer(Route route) throws IOException {
     TransactionTemplate quoted =
         bridge.transaction(
             new DemoTransferRequest(
                 route, DemoTransferRequest.NATIVE, BigInteger.ONE, bridge.user(), 0, "0x"));
+    if (paysExactly) {
+      return new TransactionTemplate(
+          quoted.to(), bridge.fee(route).add(BigInteger.ONE), quoted.data(), quoted.gas());
+    }
     // The Outbox's price may rise during the load, and it refunds the excess.
     return new TransactionTemplate(
         quoted.to(), quoted.value().max(ChainUser.FEE_MAX), quoted.data(), quoted.gas());

@@ -33,12 +33,15 @@ import java.util.function.Consumer;
  */
 public record PeerBench(
     List<PeerContender> contenders, int rounds, String stakes, int transfers, int singles) {
+  /** Larger bursts could raise the Outbox's price, so their sender must overpay. */
+  private static final int EXACT_TRANSFERS_MAX = 5_000;
+
   private static final List<String> DIFFERENCES =
       List.of(
           "Hyperlane "
               + HyperlanePrograms.VERSION
               + " runs its TypeScript relayer, not the Rust relayer that it uses in production.",
-          "Verification differs: Hyperlane's contracts here trust one relayer account (TrustedRelayerIsm), with no validators.",
+          "Except in hyperlane-multisig, Hyperlane's contracts trust one relayer account (TrustedRelayerIsm), with no validators.",
           "Mallard's contracts verify a stake-weighted quorum of signatures, and its CPU time is that of all validators.",
           "Concurrent deliveries use this benchmark's loop around Hyperlane's relayMessage.",
           "Latency is from submission to payout. A block takes 1 s, and is finalized two blocks later.");
@@ -100,7 +103,11 @@ public record PeerBench(
         try (LocalNetwork network =
                 NetworkStarter.start(plan, JavaCommand.INSTALLED, _ -> {}, onCreated);
             var client = new TokenBridgeClient(network.state(), /* knowsPast= */ false)) {
-          figures = measure(contender, network, new MallardBridge(network, client));
+          figures =
+              measure(
+                  contender,
+                  network,
+                  new MallardBridge(network, client, transfers <= EXACT_TRANSFERS_MAX));
         }
       } else {
         try (LocalNetwork network = NetworkStarter.startChains(plan, onCreated)) {
@@ -118,8 +125,7 @@ public record PeerBench(
   private Map<Figure, Double> measure(
       PeerContender contender, LocalNetwork network, LoadedBridge bridge) throws IOException {
     try (LoadDriver driver = new LoadDriver(network, bridge)) {
-      return new PeerRound(bridge, driver)
-          .measure(contender.burst(transfers), contender.measuresBurst(), singles);
+      return new PeerRound(bridge, driver).measure(contender, transfers, singles);
     }
   }
 }

@@ -7,7 +7,8 @@ public enum PeerContender {
   MALLARD("relays finalized blocks"),
   HYPERLANE("concurrent deliveries; relays the newest block"),
   HYPERLANE_FINALIZED("concurrent deliveries; relays finalized blocks; single transfers only"),
-  HYPERLANE_SERIAL("the relayer's own loop, one delivery at a time; relays the newest block");
+  HYPERLANE_SERIAL("the relayer's own loop, one delivery at a time; relays the newest block"),
+  HYPERLANE_MULTISIG("3 of 4 validators sign, and the sender pays a gas paymaster; gas only");
 
   /** The relayer's own loop needs up to a block for each transfer. */
   private static final int SHORT_BURST = 20;
@@ -24,7 +25,12 @@ public enum PeerContender {
   }
 
   boolean measuresBurst() {
-    return this != HYPERLANE_FINALIZED;
+    return this != HYPERLANE_FINALIZED && measuresLatency();
+  }
+
+  /** The multisig's deliveries are this benchmark's own, so their speed says nothing. */
+  boolean measuresLatency() {
+    return this != HYPERLANE_MULTISIG;
   }
 
   String title(int wanted) {

@@ -32,15 +32,19 @@ final class PeerRound {
    *
    * @throws IOException if the payouts differ from the transfers
    */
-  Map<Figure, Double> measure(int transfers, boolean measuresBurst, int singles)
-      throws IOException {
+  Map<Figure, Double> measure(PeerContender contender, int wanted, int singles) throws IOException {
+    int transfers = contender.burst(wanted);
     List<LoadedChain> sinceStart = driver.prepare(transfers);
     double _ = burst(sinceStart, transfers);
-    if (measuresBurst) {
+    if (contender.measuresBurst()) {
       measureBurst(transfers);
     }
     if (singles > 0) {
       measureSingles(singles);
+    }
+    if (!contender.measuresLatency()) {
+      figures.remove(Figure.SINGLE_MEAN);
+      figures.remove(Figure.SINGLE_MAX);
     }
     Parallel.forEach(sinceStart, LoadedChain::poll);
     for (Route route : LoadDriver.ROUTES) {
@@ -96,6 +100,7 @@ final class PeerRound {
     figures.put(Figure.SINGLE_MAX, millis.getMax());
     figures.put(Figure.SINGLE_SOURCE_GAS, (double) gas.source() / singles);
     figures.put(Figure.SINGLE_DESTINATION_GAS, (double) gas.destination() / singles);
+    figures.put(Figure.SINGLE_GAS, (double) (gas.source() + gas.destination()) / singles);
   }
 
   private List<Long> newestBlocks() throws IOException {

@@ -50,7 +50,7 @@ public final class TransferLoad implements AutoCloseable {
   public TransferLoad(LocalNetwork network) throws IOException {
     this.network = network;
     this.bridge = new TokenBridgeClient(network.state(), /* knowsPast= */ false);
-    this.mallard = new MallardBridge(network, bridge);
+    this.mallard = new MallardBridge(network, bridge, /* paysExactly= */ false);
     this.driver = new LoadDriver(network, mallard);
     this.users = driver.users();
   }

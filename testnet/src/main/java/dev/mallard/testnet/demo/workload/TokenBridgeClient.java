@@ -110,6 +110,12 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
     return last;
   }
 
+  /** Returns the exact fee of a transfer without a call. */
+  public BigInteger fee(Route route) throws IOException {
+    BigInteger to = BigInteger.valueOf(state.sides().get(route.to()).chainId());
+    return callView(users.get(route.from()).bridge().quote(to, BigInteger.ZERO, BigInteger.ZERO));
+  }
+
   /** Quotes a transfer's fee, and returns the transaction that sends it. */
   public TransactionTemplate transaction(DemoTransferRequest request) throws IOException {
     ChainUser user = users.get(request.route().from());

@@ -37,7 +37,7 @@ final class PeerBenchTest {
   @Test
   void theMainContendersGetTheSameLoadAndASmallerOneIsStated() {
     assertEquals(
-        List.of(500, 500, 20, 20),
+        List.of(500, 500, 20, 20, 20),
         Stream.of(PeerContender.values()).map(each -> each.burst(500)).toList());
     assertTrue(PeerContender.HYPERLANE_SERIAL.title(500).contains("bursts of 20 each way"));
   }
@@ -56,13 +56,26 @@ final class PeerBenchTest {
   void bothBridgesPayOutEveryTransfer() throws IOException {
     PackageReport report = small.run(_ -> {}, _ -> {}, _ -> {});
     assertEquals(List.of(), report.failures());
-    assertEquals(9, report.rows().size());
+    assertEquals(10, report.rows().size());
     for (PackageReport.Row row : report.rows()) {
       for (PackageReport.Column column : row.columns()) {
         double value = column.rounds().getFirst();
         assertTrue(row.figure().equals("arrived") ? value == 21 : value > 0, row.toString());
       }
     }
+  }
+
+  @Test
+  @Tag("clients")
+  @Timeout(value = 15, unit = TimeUnit.MINUTES)
+  void hyperlanesMultisigAcceptsTheBenchmarksSignatures() throws IOException {
+    PackageReport report =
+        new PeerBench(List.of(PeerContender.HYPERLANE_MULTISIG), 1, "1/1", 2, 1)
+            .run(_ -> {}, _ -> {}, _ -> {});
+    assertEquals(List.of(), report.failures());
+    assertEquals(
+        List.of("single_source_gas", "single_destination_gas", "single_gas", "arrived"),
+        report.rows().stream().map(PackageReport.Row::figure).toList());
   }
 
   private static TransactionReceipt receipt(String from, String gas, String status) {
