@@ -30,6 +30,7 @@ final class NetworkWatch {
   private static final Duration INTERVAL = Duration.ofMinutes(1);
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
   private static final String OWNER = "connections";
+  private static final String FAILURES_OWNER = "connection-failures";
 
   private final WatchContext context;
   private final Chains chains;
@@ -102,6 +103,7 @@ final class NetworkWatch {
 
     this.connections = context.store().connections();
     watched.forEach(chain -> members.add(new Member(chain)));
+    resolveAlertsOfRemovedChains();
     for (int i = 0; i < members.size(); i++) {
       for (Member second : members.subList(i + 1, members.size())) {
         if (members.size() == 2 || connections.contains(inboxes(members.get(i), second))) {
@@ -110,6 +112,16 @@ final class NetworkWatch {
       }
     }
     state = new State(List.copyOf(streams), knowsAllConnections(), Optional.empty());
+  }
+
+  /** A chain can be left out again while it has no watched connection. */
+  private void resolveAlertsOfRemovedChains() {
+    for (Alert alert : context.alerts().active()) {
+      if (members.stream().noneMatch(one -> one.number().toString().equals(alert.chain()))) {
+        context.report(OWNER + "-" + alert.chain(), List.of());
+        context.report(FAILURES_OWNER + "-" + alert.chain(), List.of());
+      }
+    }
   }
 
   /** Thread-safe. */
@@ -200,17 +212,18 @@ final class NetworkWatch {
 
   /** Without a quorum, a chain's earlier findings stand. */
   private void report(Member member) {
-    String owner = OWNER + "-" + member.chain.id();
-    member.links.ifPresent(links -> context.report(owner, findings(member, links)));
+    String failures = FAILURES_OWNER + "-" + member.chain.id();
+    member.links.ifPresent(
+        links -> context.report(OWNER + "-" + member.chain.id(), findings(member, links)));
     // If all of the chain's connections are watched, their streams report the outage.
     boolean isBlind =
         member.links.isEmpty()
             && member.unpaired().findAny().isPresent()
             && context.hasPassed(context.settings().grace(), member.lastRead);
     if (isBlind) {
-      context.report(owner + "-failures", List.of(unreadable(member)));
+      context.report(failures, List.of(unreadable(member)));
     } else if (member.links.isPresent() || member.unpaired().findAny().isEmpty()) {
-      context.report(owner + "-failures", List.of());
+      context.report(failures, List.of());
     }
   }
 

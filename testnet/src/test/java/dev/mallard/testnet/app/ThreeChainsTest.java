@@ -141,6 +141,9 @@ final class ThreeChainsTest {
         assertEquals(Set.of("no_quorum/31453/connections"), poll(watcher, "no_quorum"));
         assertFalse(watcher.isReady());
       }
+      try (SteppedWatcher watcher = open(folder, a.file(), b.file())) {
+        assertEquals(Set.of("unwatched/31452/31453"), poll(watcher, "no_quorum", "unwatched"));
+      }
       try (SteppedWatcher watcher = open(folder, a.file(), b.file(), c.file())) {
         assertEquals(Set.of(), poll(watcher, "no_quorum"));
       }
