@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.app.cli.node.NodeCommand;
 import dev.mallard.app.setup.NodeFolder;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.node.MallardNode;
@@ -53,6 +54,7 @@ final class ChainNetwork implements AutoCloseable {
   private final Path folder;
   private final String key;
   private final Map<Long, AnvilProcess> chains = new ConcurrentHashMap<>();
+  private final Map<Long, Long> baseFees = new ConcurrentHashMap<>();
   private final List<Node> nodes = new ArrayList<>();
   private final List<DialectProxy> proxies = new ArrayList<>();
   private final ScheduledExecutorService miner = Executors.newSingleThreadScheduledExecutor();
@@ -65,11 +67,40 @@ final class ChainNetwork implements AutoCloseable {
 
   private void mine() {
     try {
-      for (AnvilProcess chain : chains.values()) {
-        chain.rpc().order("anvil_mine", 1, 0);
+      for (long id : chains.keySet()) {
+        mine(id);
       }
     } catch (IOException stopped) {
       throw new UncheckedIOException(stopped);
+    }
+  }
+
+  private synchronized void mine(long id) throws IOException {
+    Long baseFee = baseFees.get(id);
+    if (baseFee != null) {
+      chains
+          .get(id)
+          .rpc()
+          .order("anvil_setNextBlockBaseFeePerGas", "0x" + Long.toHexString(baseFee));
+    }
+    chains.get(id).rpc().order("anvil_mine", 1, 0);
+  }
+
+  /** Sets the base fee of a chain's empty blocks. */
+  void holdBaseFee(long chain, long wei) {
+    baseFees.put(chain, wei);
+  }
+
+  void awaitBlocks(long chain, int blocks) throws IOException {
+    EvmNode rpc = chains.get(chain).rpc();
+    long end = Long.decode(rpc.ask("eth_blockNumber")) + blocks;
+    waitForProcess("further blocks", TIMEOUT, () -> Long.decode(rpc.ask("eth_blockNumber")) >= end);
+  }
+
+  synchronized void advanceTime(Duration time) throws IOException {
+    for (long id : chains.keySet()) {
+      chains.get(id).rpc().order("evm_increaseTime", time.toSeconds());
+      mine(id);
     }
   }
 
