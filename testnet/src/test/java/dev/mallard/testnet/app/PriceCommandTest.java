@@ -128,7 +128,8 @@ final class PriceCommandTest {
     raiseGas(b, 12);
     String options = "--coin-value 1 --from " + a.id;
     assertContains(TestCli.run(command(options)), "DOES NOT COVER deliveries if one native token");
-    assertContains(TestCli.run(set(options, a.key)), "no step is possible now");
+    assertContains(TestCli.runFailing(set(options, a.key)), "no step is possible now");
+    assertContains(TestCli.run(set(options + " --unattended", a.key)), "no step is possible now");
     int steps = JsonReport.of(0, command(options)).at("/directions/0/schedule/steps").size();
     assertTrue(steps > 1);
     for (int step = 0; step < steps; step++) {
@@ -156,18 +157,35 @@ final class PriceCommandTest {
   }
 
   @Test
-  void aDerivedPriceNeverMovesTheRange() throws Exception {
+  void onlyAnAttendedRunMovesTheRange() throws Exception {
     raisePriceToTopOfRange();
     a.advanceTime(Duration.ofDays(31));
     String options = "--coin-value 0.001 --from " + a.id;
-    assertContains(TestCli.runFailing(set(options, a.key)), "stays within its range");
+    assertContains(
+        TestCli.runFailing(set(options + " --unattended", a.key)), "stays within its range");
     assertEquals(times(10), price(a));
+    TestCli.run(set(options, a.key));
+    assertTrue(price(a).weiPerGas().compareTo(times(10).weiPerGas()) > 0);
   }
 
   @Test
-  void aDerivedPriceStaysUnderANotice() throws Exception {
+  void onlyAnUnattendedRunSkipsASmallFall() throws Exception {
+    raiseGas(b, 2);
+    String options = "--coin-value 1 --from " + a.id;
+    BigInteger target = wantedWei(JsonReport.of(0, command(options)));
+    BigInteger above = target.add(target.divide(BigInteger.valueOf(20)));
+    TestCli.run(set("--from " + a.id + " --wei-per-gas " + above, a.key));
+    TestCli.run(set(options + " --unattended", a.key));
+    assertEquals(above, price(a).weiPerGas());
+    TestCli.run(set(options, a.key));
+    assertEquals(target, price(a).weiPerGas());
+  }
+
+  @Test
+  void anUnattendedRunChangesNothingUnderANotice() throws Exception {
     b.send(b.outbox(), b.outbox().announceReplacement(a.id));
-    assertContains(TestCli.run(set("--coin-value 0.1 --from " + a.id, a.key)), "stays as it is");
+    String options = "--unattended --coin-value 0.1 --from " + a.id;
+    assertContains(TestCli.run(set(options, a.key)), "stays as it is");
     assertEquals(initialPrice, price(a));
   }
 
@@ -193,6 +211,8 @@ final class PriceCommandTest {
         List.of(
             "--set",
             "--coin-value 0",
+            "--coin-value 1 --unattended",
+            "--coin-value 1 --wei-per-gas 5 --set --unattended",
             "--wei-per-gas 5",
             "--from 7",
             "--blocks 0",

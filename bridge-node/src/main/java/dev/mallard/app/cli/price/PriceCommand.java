@@ -46,10 +46,10 @@ import picocli.CommandLine.Option;
           + " repeat it according to the printed schedule.",
       "An administrator with a key sets the price. On a council each validator runs this with its"
           + " bridge key: the first proposes, and the others approve.",
-      "With only --coin-value, --set is safe to run from a timer: it stays within the range, skips a"
+      "With --set it exits with 1 if the account cannot contribute to the target price now.",
+      "With --unattended, --set is safe to run from a timer: it stays within the range, skips a"
           + " fall of up to a tenth, changes nothing under a notice of replacement, and exits with 0"
-          + " while it waits. It exits with 1 once the range keeps the price too low.",
-      "Otherwise --set exits with 1 if the account cannot contribute to the target price now."
+          + " while it waits. It exits with 1 once the range keeps the price too low."
     })
 public final class PriceCommand extends BaseCommand {
   @Mixin private ChainPairParameters files = new ChainPairParameters();
@@ -97,11 +97,16 @@ public final class PriceCommand extends BaseCommand {
   @Option(names = "--set", description = "Set or propose the next step towards the target price.")
   private boolean isSet;
 
+  @Option(
+      names = "--unattended",
+      description = "With --set and --coin-value: apply the rules for a run from a timer.")
+  private boolean isUnattended;
+
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private JsonOption json = new JsonOption();
   @Mixin private TransactionOptions options = new TransactionOptions();
 
-  /** Why a derived price is not set in full. */
+  /** Why an unattended run does not set a price in full. */
   private final List<String> holds = new ArrayList<>();
 
   private boolean isHeldTooLow;
@@ -123,7 +128,8 @@ public final class PriceCommand extends BaseCommand {
       json.print(PriceJson.of(directions, List.of()));
       return ExitCode.OK;
     }
-    PriceUpdater updater = new PriceUpdater(options, options.openAccount(), isDerived());
+    PriceUpdater updater =
+        new PriceUpdater(options, options.openAccount(), isDerived(), isUnattended);
     if (updater.resume(directions.stream().map(PriceJson.Findings::stream).toList())) {
       directions = read(first, second);
       PriceText.lines(directions, isSet).forEach(text::println);
@@ -155,6 +161,9 @@ public final class PriceCommand extends BaseCommand {
     require(
         !isSet || hasTargetPrice(),
         "--set needs a price: give --coin-value to derive it, or --wei-per-gas, or --message-gas");
+    require(
+        !isUnattended || (isSet && isDerived()),
+        "--unattended needs --set and --coin-value, without --wei-per-gas");
     if (!isSet) {
       warnOfUnused("without --set", TransactionOptions.NAMES);
     }
@@ -195,7 +204,7 @@ public final class PriceCommand extends BaseCommand {
   }
 
   private PriceChange plan(StreamPrice stream, Price target) throws IOException {
-    if (!isSet || !isDerived()) {
+    if (!isUnattended) {
       return PriceChange.plan(stream, target);
     }
     String name = "The price on " + stream.source().label();
@@ -209,8 +218,7 @@ public final class PriceCommand extends BaseCommand {
       isHeldTooLow |= change.schedule().steps().isEmpty();
       holds.add(
           (name + " stays within its range, although gas prices ask for " + target.text())
-              + (". To move the range, give --from " + stream.source().id())
-              + (" --wei-per-gas " + target.weiPerGas() + "."));
+              + ". To move the range, run this without --unattended.");
     }
     return change;
   }

@@ -32,6 +32,7 @@ final class PriceUpdater {
   private final TransactionOptions options;
   private final AccountKey key;
   private final boolean isDerived;
+  private final boolean isUnattended;
   private final PrintWriter out;
   private final List<PriceJson.Call> calls = new ArrayList<>();
   private boolean hasEarlierStep;
@@ -55,11 +56,14 @@ final class PriceUpdater {
    * Creates an updater for one run of the command.
    *
    * @param isDerived whether the target prices are derived from the current gas prices
+   * @param isUnattended whether waiting for the next step counts as a success
    */
-  PriceUpdater(TransactionOptions options, AccountKey key, boolean isDerived) {
+  PriceUpdater(
+      TransactionOptions options, AccountKey key, boolean isDerived, boolean isUnattended) {
     this.options = options;
     this.key = key;
     this.isDerived = isDerived;
+    this.isUnattended = isUnattended;
     this.out = options.progressWriter();
   }
 
@@ -109,7 +113,7 @@ final class PriceUpdater {
       boolean isDone =
           changes.stream().allMatch(one -> one.stream().price().equals(one.schedule().wanted()));
       out.println(isDone ? "Nothing to change." : "Nothing was sent: no step is possible now.");
-      return isDone || isDerived ? ExitCode.OK : ExitCode.FAILED;
+      return isDone || isUnattended ? ExitCode.OK : ExitCode.FAILED;
     }
     for (DueStep one : due) {
       refuseCompetingProposal(one);
