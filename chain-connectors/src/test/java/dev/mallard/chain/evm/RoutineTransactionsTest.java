@@ -11,13 +11,21 @@ import dev.mallard.chain.RoutineWork.Progress;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.math.BigInteger;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.web3j.utils.Numeric;
 
 /** Tests that routine transactions keep to their budget, and yield to deliveries. */
@@ -60,7 +68,12 @@ final class RoutineTransactionsTest {
   }
 
   private RoutineWork.Attempt call(RoutineWork.Budget budget) throws Exception {
-    return chain
+    return call(chain, budget);
+  }
+
+  private static RoutineWork.Attempt call(ChainConnector through, RoutineWork.Budget budget)
+      throws Exception {
+    return through
         .routine()
         .orElseThrow()
         .call(TestBridge.OTHER_ADDRESS, Bytes.EMPTY, 50_000, budget);
@@ -144,6 +157,79 @@ final class RoutineTransactionsTest {
     assertInstanceOf(RoutineWork.Postponed.class, call(budget));
     assertEquals(BigInteger.ZERO, budget.spent);
     assertEquals(0, deliver());
+  }
+
+  @Test
+  void eachStreamKeepsItsShareOfTheBalance() throws Exception {
+    DeliverySubmitter _ = chain.submitter(new StreamId(new RsmId(7003), chain.rsm()));
+    BridgeAddress key = BridgeAddress.fromHex(TestBridge.KEY.getAddress());
+    BigInteger largest = chain.funds(key, 1).orElseThrow().delivery();
+    anvil.rpc("anvil_setBalance", key.toHex(), Numeric.encodeQuantity(largest.shiftLeft(1)));
+    assertInstanceOf(RoutineWork.Postponed.class, call(new Allowance(PLENTY)));
+  }
+
+  @Test
+  void aRejectedTransactionStaysChargedBecauseItCanStillBeMined() throws Exception {
+    try (MisbehavingRpc proxy = MisbehavingRpc.inFrontOf(anvil);
+        ChainConnector proxied = bridge.connectorWithDefaultLimits(proxy.url())) {
+      proxy.inject((method, _, response) -> {
+        if (method.equals("eth_sendRawTransaction")) {
+          response.putObject("error").put("message", "insufficient funds");
+        }
+      });
+      Allowance budget = new Allowance(PLENTY);
+      BigInteger before = balance();
+      assertInstanceOf(RoutineWork.Postponed.class, call(proxied, budget));
+      anvil.mine(1);
+      assertTrue(balance().compareTo(before) < 0);
+      assertTrue(budget.spent.compareTo(before.subtract(balance())) >= 0);
+    }
+  }
+
+  @Test
+  void attemptsWithOneNonceAreChargedOnce() throws Exception {
+    try (MisbehavingRpc proxy = MisbehavingRpc.inFrontOf(anvil);
+        ChainConnector proxied = bridge.connectorWithDefaultLimits(proxy.url())) {
+      proxy.refuse(_ -> true, "insufficient funds");
+      Allowance first = new Allowance(PLENTY);
+      Allowance second = new Allowance(PLENTY);
+      for (Allowance budget : List.of(first, second, first)) {
+        assertInstanceOf(RoutineWork.Postponed.class, call(proxied, budget));
+      }
+      assertEquals(second.spent, first.spent);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFalseCountHidesNoLaterPayout(boolean isFirstResponse) throws Exception {
+    BridgeAddress tokens = TestBridge.OTHER_ADDRESS;
+    AtomicLong count = new AtomicLong(isFirstResponse ? 1_000_000 : 1);
+    AtomicLong delayed = new AtomicLong(1);
+    try (MisbehavingRpc proxy = MisbehavingRpc.inFrontOf(anvil);
+        ChainConnector proxied =
+            TestBridge.connector(
+                bridge.options(List.of(proxy.url()), RpcLimits.DEFAULT, Optional.of(tokens)))) {
+      // Models a TokenBridge in which every field of an existing payout is 1.
+      proxy.inject((method, params, response) -> {
+        if (method.equals("eth_call") && params.at("/0/to").asString().equals(tokens.toHex())) {
+          String arguments = params.at("/0/data").asString().substring(10);
+          boolean isAbsent =
+              arguments.length() == 64 && Long.parseLong(arguments, 16) > delayed.get();
+          long word = arguments.isEmpty() ? count.get() : isAbsent ? 0 : 1;
+          response.put("result", "0x" + String.format(Locale.ROOT, "%064x", word).repeat(8));
+        }
+      });
+      RoutineWork work = proxied.routine().orElseThrow();
+      RoutineWork.Payouts _ = work.payouts(proxied.heads());
+      count.set(1_000_000);
+      RoutineWork.Payouts _ = work.payouts(proxied.heads());
+      delayed.set(3);
+      count.set(3);
+      RoutineWork.Payouts listed = work.payouts(proxied.heads());
+      assertEquals(3, listed.waiting().size());
+      assertTrue(listed.isComplete());
+    }
   }
 
   @Test

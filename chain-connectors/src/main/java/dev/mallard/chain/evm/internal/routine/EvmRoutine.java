@@ -77,7 +77,8 @@ public final class EvmRoutine implements RoutineWork {
       return new Payouts(List.of(), Set.of(), /* isComplete= */ true);
     }
     long count = view(BRIDGE.delayedCount(), at, abi -> abi.number(0));
-    if (readTo < 0 || (unreadTo == 0 && known.tryRestart())) {
+    // The count never falls in finalized blocks, so a lower one reveals a false response.
+    if (readTo < 0 || count < readTo || (unreadTo == 0 && known.tryRestart())) {
       readTo = count;
       unreadTo = count;
     }

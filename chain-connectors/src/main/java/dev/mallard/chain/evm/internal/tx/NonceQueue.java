@@ -146,6 +146,7 @@ public final class NonceQueue {
    */
   public synchronized void connect(StreamId stream) {
     budgets.connect(stream);
+    routine.connect(stream);
   }
 
   public SendingHealth health() {
@@ -350,7 +351,7 @@ public final class NonceQueue {
       throw new RoutineSender.Withheld("an earlier transaction of the account is pending");
     }
     GasPrice price = state.price();
-    BigInteger spare = BalanceCheck.left(before, state).subtract(largestDelivery(price));
+    BigInteger spare = routine.spare(BalanceCheck.left(before, state), largestDelivery(price));
     Consumer<SenderAccount.Signed> check =
         signed -> RoutineSlot.requireHarmless(call, signed.fees(), spare, sender, price);
     Fees fees = Offer.next(call, offers.get(nonce), sender, price).fees();

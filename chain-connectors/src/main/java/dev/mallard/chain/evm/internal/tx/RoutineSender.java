@@ -12,11 +12,10 @@ import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the transactions of routine work with the submitter's nonces, within a budget. Thread-safe.
@@ -28,10 +27,11 @@ public final class RoutineSender {
   private final RpcPool pool;
   private final BridgeAddress payer;
   private final NonceQueue queue;
-  private @Nullable Reservation last;
 
-  /** What a budget has reserved for a nonce. Only one transaction can use it. */
-  private record Reservation(Budget budget, long nonce, BigInteger cost) {}
+  /** What each budget has reserved for {@link #reservedNonce}. Only one transaction can use it. */
+  private final Map<Budget, BigInteger> reserved = new HashMap<>();
+
+  private long reservedNonce = -1;
 
   /** Ends an attempt before a transaction is offered. */
   static final class Withheld extends RuntimeException {
@@ -68,8 +68,6 @@ public final class RoutineSender {
     }
     long gas = Math.min(gasMax, GasLimitPolicy.withMargin(needed));
     DeliveryCall call = new DeliveryCall(to, Optional.empty(), 0, data, gas);
-    BigInteger before = last == null ? BigInteger.ZERO : last.cost();
-    @Nullable Reservation earlier = last;
     try {
       TransactionSender.Broadcast sent =
           queue.sendRoutine(
@@ -77,12 +75,7 @@ public final class RoutineSender {
       if (sent.isPooled()) {
         return new Tracker(sent.signed(), budget);
       }
-      Reservation made = Objects.requireNonNull(last);
-      if (sent.verdict().isRejection()) {
-        boolean isRaise = earlier != null && covers(earlier, budget, made.nonce());
-        budget.refund(isRaise ? made.cost().subtract(before) : made.cost());
-        last = earlier;
-      }
+      // The reservation stays, because an endpoint can forward a transaction that it has rejected.
       return new RoutineWork.Postponed(sent.refusal());
     } catch (Withheld withheld) {
       return withheld.result;
@@ -117,16 +110,16 @@ public final class RoutineSender {
     }
   }
 
-  private static boolean covers(Reservation reservation, Budget budget, long nonce) {
-    return reservation.nonce() == nonce && reservation.budget().equals(budget);
-  }
-
   private void reserve(Budget budget, long nonce, BigInteger cost) {
-    BigInteger held = last != null && covers(last, budget, nonce) ? last.cost() : BigInteger.ZERO;
+    if (nonce != reservedNonce) {
+      reserved.clear();
+      reservedNonce = nonce;
+    }
+    BigInteger held = reserved.getOrDefault(budget, BigInteger.ZERO);
     if (!budget.tryReserve(cost.subtract(held).max(BigInteger.ZERO))) {
       throw new Withheld(new RoutineWork.OverBudget());
     }
-    last = new Reservation(budget, nonce, cost.max(held));
+    reserved.put(budget, cost.max(held));
   }
 
   private final class Tracker implements RoutineWork.Sent {
@@ -157,9 +150,10 @@ public final class RoutineSender {
 
     private void settle(BigInteger costMax) {
       synchronized (RoutineSender.this) {
-        if (last != null && covers(last, budget, signed.nonce())) {
-          budget.refund(last.cost().subtract(costMax).max(BigInteger.ZERO));
-          last = null;
+        if (signed.nonce() == reservedNonce) {
+          BigInteger held = reserved.getOrDefault(budget, BigInteger.ZERO);
+          budget.refund(held.subtract(costMax).max(BigInteger.ZERO));
+          reserved.clear();
         }
       }
     }

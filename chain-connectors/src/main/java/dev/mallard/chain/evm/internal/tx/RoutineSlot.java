@@ -2,10 +2,13 @@ package dev.mallard.chain.evm.internal.tx;
 
 import dev.mallard.chain.evm.FeeOptions;
 import dev.mallard.chain.evm.internal.probe.GasPrice;
+import dev.mallard.stake.StreamId;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class RoutineSlot {
   private final FeeOptions options;
   private final InstantSource clock;
+  private final Set<StreamId> streams = new HashSet<>();
   private long nonce = -1;
   private long sentInBlock;
   private Instant sentAt = Instant.EPOCH;
@@ -31,6 +35,19 @@ final class RoutineSlot {
   RoutineSlot(FeeOptions options, InstantSource clock) {
     this.options = options;
     this.clock = clock;
+  }
+
+  void connect(StreamId stream) {
+    streams.add(stream);
+  }
+
+  /**
+   * Returns the part of a balance that deliveries do not need. {@link StreamBudgets} divides a low
+   * balance equally, so each stream's share must cover the largest delivery.
+   */
+  BigInteger spare(BigInteger balance, BigInteger largestDelivery) {
+    BigInteger shares = BigInteger.valueOf(Math.max(1, streams.size()));
+    return balance.subtract(largestDelivery.multiply(shares));
   }
 
   void onAccepted(long used, AccountState state) {
