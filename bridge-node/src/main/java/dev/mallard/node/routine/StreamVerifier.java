@@ -69,10 +69,11 @@ record StreamVerifier(ChainConnector chain, NodeView view) {
     Optional<Governance> local =
         governance.stream()
             .filter(polled -> polled.chain().equals(incoming.destination()))
+            .filter(GovernanceStatus::isCurrent)
             .flatMap(polled -> polled.governance().stream())
             .findFirst();
     if (local.isEmpty()) {
-      return Optional.of("this node has not read its chain's governance yet");
+      return Optional.of("this node has no current view of its chain's governance");
     }
     return local.get().notices().stream()
         .filter(notice -> RECOVERY.contains(notice.kind()))

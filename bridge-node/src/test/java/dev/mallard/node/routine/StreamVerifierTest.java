@@ -59,6 +59,13 @@ final class StreamVerifierTest {
   }
 
   @Test
+  void governanceThatCanNoLongerBeReadCounts() {
+    Optional<Governance> old = Optional.of(new Governance("2.2", List.of()));
+    GovernanceStatus stale = new GovernanceStatus(incoming.destination(), old, 1, "timeout");
+    assertTrue(StreamVerifier.forgerySign(incoming, healthy, List.of(stale)).isPresent());
+  }
+
+  @Test
   void unreadGovernanceCounts() {
     List<GovernanceStatus> unread = List.of(GovernanceStatus.unread(incoming.destination()));
     assertTrue(StreamVerifier.forgerySign(incoming, healthy, unread).isPresent());
