@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -38,6 +39,9 @@ final class RoutineRecords {
   private static final String END = "end\n";
   private static final Pattern LINE = Pattern.compile("([^ @]+(?:@[0-9]{1,16})?) (-?[0-9]{1,100})");
   private static final long HOUR_SECONDS = 3_600;
+
+  /** The amounts that a series keeps: one for each hour that a week touches. */
+  private static final long AMOUNTS_MAX = WEEK.toHours() + 1;
 
   private final Path file;
 
@@ -114,7 +118,10 @@ final class RoutineRecords {
       }
     }
 
-    /** Drops old amounts. One from the future counts as new, so that it expires in its period. */
+    /**
+     * Drops old amounts, but keeps each series' newest ones, which a false time must not erase. An
+     * amount from the future counts as new, so that it expires in its period.
+     */
     private void expire() {
       for (String name : List.copyOf(numbers.keySet())) {
         int at = name.indexOf('@');
@@ -123,9 +130,15 @@ final class RoutineRecords {
           numbers.remove(name);
         }
       }
-      numbers
-          .keySet()
-          .removeIf(name -> name.contains("@") && timeOf(name) <= now - WEEK.toSeconds());
+      Map<String, Integer> counts = new HashMap<>();
+      for (String name : List.copyOf(numbers.descendingKeySet())) {
+        int at = name.indexOf('@');
+        if (at >= 0
+            && counts.merge(name.substring(0, at), 1, Integer::sum) > AMOUNTS_MAX
+            && timeOf(name) <= now - WEEK.toSeconds()) {
+          numbers.remove(name);
+        }
+      }
     }
 
     private String text() {

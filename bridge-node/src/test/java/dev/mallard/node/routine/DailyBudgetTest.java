@@ -69,6 +69,24 @@ final class DailyBudgetTest {
     assertTrue(reserve(100));
   }
 
+  @Test
+  void aFalseTimeErasesNoSpending() throws IOException {
+    assertTrue(reserve(100));
+    RoutineRecords.State _ = new RoutineRecords(folder).read(now.plus(Duration.ofDays(999)));
+    assertFalse(reserve(1));
+  }
+
+  @Test
+  void theFileStopsGrowingAfterAWeek() throws IOException {
+    for (int hour = 0; hour < 200; hour++) {
+      now = now.plus(Duration.ofHours(1));
+      assertTrue(reserve(1));
+    }
+    assertTrue(Files.readAllLines(folder.resolve("routine.txt")).size() < 175);
+    RoutineRecords.State state = new RoutineRecords(folder).read(now);
+    assertEquals(BigInteger.valueOf(168), state.sum("release", RoutineRecords.WEEK));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"", "release@1 5\n", "release@x 5\nend\n"})
   void aDamagedFileCountsAsASpentDay(String text) throws IOException {
