@@ -13,32 +13,46 @@ import java.util.function.Predicate;
 final class ReleaseOrder {
   private static final BigInteger DUST_DIVISOR = BigInteger.valueOf(1_000);
 
-  /** When each token was last served, by the count of releases. */
+  private static final int MINOR_PERCENT = 50;
+
+  /** Without a rate limit, a token whose payouts are all dust cannot be recognized. */
+  private static final int UNLIMITED_PERCENT = 75;
+
+  /** The largest payout that has been seen of each token. Only administrators add tokens. */
+  private final Map<BridgeAddress, BigInteger> largest = new HashMap<>();
+
+  /** When each token was last served, by the count of attempts. */
   private final Map<BridgeAddress, Long> served = new HashMap<>();
 
-  private long releases;
+  private long attempts;
 
   /**
    * A payout that is ready for an attempt.
    *
    * @param isMinor whether it waits for the others, and may use only a part of the budget
    */
-  record Candidate(DelayedPayout payout, boolean isMinor) {}
+  record Candidate(DelayedPayout payout, boolean isMinor) {
+    /** Returns the part of the budget that may be spent once this payout is released. */
+    int budgetPercent() {
+      if (isMinor) {
+        return MINOR_PERCENT;
+      }
+      return payout.capacity().signum() > 0 ? 100 : UNLIMITED_PERCENT;
+    }
+  }
 
   /**
    * Returns payouts in the order of their release: minor ones last, tokens in turn, and each
    * token's largest first. A payout is minor if it has failed before, or is below 1/1000 of its
-   * rate limit's capacity or, without a limit, of its token's largest payout.
+   * rate limit's capacity or, without a limit, of its token's largest payout so far.
    *
    * @param all the waiting payouts, with which amounts are compared
    */
   List<Candidate> sort(
       List<DelayedPayout> ready, List<DelayedPayout> all, Predicate<DelayedPayout> hasFailed) {
-    Map<BridgeAddress, BigInteger> largest = new HashMap<>();
     all.forEach(payout -> largest.merge(payout.token(), payout.amount(), BigInteger::max));
-    served.keySet().retainAll(largest.keySet());
     return ready.stream()
-        .map(payout -> new Candidate(payout, hasFailed.test(payout) || isDust(payout, largest)))
+        .map(payout -> new Candidate(payout, hasFailed.test(payout) || isDust(payout)))
         .sorted(
             Comparator.comparing(Candidate::isMinor)
                 .thenComparing(one -> served.getOrDefault(one.payout().token(), 0L))
@@ -46,7 +60,7 @@ final class ReleaseOrder {
         .toList();
   }
 
-  private static boolean isDust(DelayedPayout payout, Map<BridgeAddress, BigInteger> largest) {
+  private boolean isDust(DelayedPayout payout) {
     BigInteger scale =
         payout.capacity().signum() > 0
             ? payout.capacity()
@@ -54,7 +68,8 @@ final class ReleaseOrder {
     return payout.amount().multiply(DUST_DIVISOR).compareTo(scale) < 0;
   }
 
-  void onSent(DelayedPayout payout) {
-    served.put(payout.token(), ++releases);
+  /** Ends the turn of a token, whether its release was sent or has failed. */
+  void onAttempt(DelayedPayout payout) {
+    served.put(payout.token(), ++attempts);
   }
 }

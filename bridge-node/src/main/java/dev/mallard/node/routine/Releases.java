@@ -34,8 +34,6 @@ final class Releases {
   /** A transaction that reverts has cost its fee, so it counts as this many failures. */
   private static final int REVERT_FAILURES = 4;
 
-  private static final int MINOR_BUDGET_PERCENT = 50;
-
   /** The most payouts that one poll simulates. */
   private static final int ATTEMPTS_MAX = 4;
 
@@ -65,13 +63,16 @@ final class Releases {
   private final Map<BigInteger, Instant> dueSince = new HashMap<>();
   private final Map<RsmId, Instant> pausedAt = new HashMap<>();
   private final Map<RsmId, String> obstacles = new HashMap<>();
+
+  /** For each part of the budget that is used up, in percent, the time of the next attempt. */
+  private final Map<Integer, Instant> partRestsUntil = new HashMap<>();
+
   private RoutineWork.Payouts listed = new RoutineWork.Payouts(List.of(), Set.of(), false);
   private List<Long> listedProgress = List.of();
   private Instant listedAt = Instant.EPOCH;
   private long listedBlock = -1;
   private int listingsDue;
   private Instant restsUntil = Instant.EPOCH;
-  private Instant minorRestsUntil = Instant.EPOCH;
   private Instant blockAskedAt = Instant.EPOCH;
   private @Nullable Pending pending;
   private volatile Map<RsmId, Report> reports = Map.of();
@@ -233,8 +234,8 @@ final class Releases {
     for (ReleaseOrder.Candidate next :
         order.sort(ready, listed.waiting(), payout -> failures(payout, state) >= REVERT_FAILURES)) {
       RsmId remote = next.payout().remote();
-      if (next.isMinor() && isResting(minorRestsUntil, round)) {
-        break;
+      if (isResting(partRestsUntil.getOrDefault(next.budgetPercent(), Instant.EPOCH), round)) {
+        continue;
       }
       if (!verified.containsKey(remote)) {
         Optional<String> objection = verifier.objection(remote, round.heads());
@@ -257,7 +258,7 @@ final class Releases {
   /** Tries to release a payout, and returns whether another may be tried at once. */
   private boolean attempt(ReleaseOrder.Candidate next, Round round) throws IOException {
     DelayedPayout payout = next.payout();
-    DailyBudget allowed = next.isMinor() ? budget.percent(MINOR_BUDGET_PERCENT) : budget;
+    DailyBudget allowed = budget.percent(next.budgetPercent());
     if (payout.readyAt().getEpochSecond() > round.heads().latest().timestampSeconds()) {
       askForBlock(allowed, round);
       return true;
@@ -265,24 +266,28 @@ final class Releases {
     switch (work.release(payout, allowed)) {
       case RoutineWork.Sent sent -> {
         pending = new Pending(payout, sent);
-        order.onSent(payout);
+        order.onAttempt(payout);
         return false;
       }
       case RoutineWork.Needless _ -> releasedAt.put(payout.key(), round.now());
-      case RoutineWork.Refused refused -> onFailure(payout, 1, refused.reason(), round);
+      case RoutineWork.Refused refused -> {
+        order.onAttempt(payout);
+        onFailure(payout, 1, refused.reason(), round);
+      }
       case RoutineWork.Postponed postponed -> {
         obstacles.put(payout.remote(), postponed.reason());
         restsUntil = round.now().plus(POSTPONEMENT);
         return false;
       }
       case RoutineWork.OverBudget _ -> {
+        boolean isPart = next.budgetPercent() < 100;
         obstacles.put(
             payout.remote(),
-            next.isMinor()
-                ? "the rest of routine.release-budget is kept for larger payouts"
+            isPart
+                ? "the rest of routine.release-budget is kept for other payouts"
                 : "routine.release-budget does not cover another release");
-        minorRestsUntil = round.now().plus(MINUTE);
-        restsUntil = next.isMinor() ? restsUntil : minorRestsUntil;
+        partRestsUntil.put(next.budgetPercent(), round.now().plus(MINUTE));
+        restsUntil = isPart ? restsUntil : round.now().plus(MINUTE);
         return false;
       }
     }

@@ -106,6 +106,10 @@ final class ReleasesTest {
   }
 
   private void delay(long key, RsmId remote, long amount, Duration wait) {
+    delay(key, remote, amount, wait, CAPACITY);
+  }
+
+  private void delay(long key, RsmId remote, long amount, Duration wait, long capacity) {
     bridge.waiting.put(
         key,
         new DelayedPayout(
@@ -114,7 +118,7 @@ final class ReleasesTest {
             remote,
             remote.asAddress(),
             BigInteger.valueOf(amount),
-            BigInteger.valueOf(CAPACITY),
+            BigInteger.valueOf(capacity),
             now.plus(wait),
             0));
   }
@@ -175,6 +179,36 @@ final class ReleasesTest {
     delay(101, REMOTE, CAPACITY / 1_000, Duration.ofHours(1));
     run(node("a", 6), 90);
     assertEquals(List.of(100L, 99L, 98L, 101L), bridge.sent);
+  }
+
+  @Test
+  void dustWithoutALimitStaysDustOnceTheLargePayoutIsReleased() throws IOException {
+    LongStream.rangeClosed(1, 100).forEach(key -> delay(key, REMOTE, key, Duration.ZERO, 0));
+    delay(101, REMOTE, CAPACITY, Duration.ZERO, 0);
+    Releases node = node("a", 8);
+    run(node, 30);
+    delay(102, REMOTE, CAPACITY, Duration.ZERO, 0);
+    run(node, 30);
+    assertEquals(List.of(101L, 100L, 99L, 98L, 102L), bridge.sent);
+  }
+
+  @Test
+  void aTokenWithoutALimitCannotUseTheWholeBudget() throws IOException {
+    LongStream.rangeClosed(1, 100).forEach(key -> delay(key, REMOTE, key, Duration.ZERO, 0));
+    delay(101, THIRD, CAPACITY, Duration.ofHours(1));
+    run(node("a", 4), 90);
+    assertEquals(List.of(100L, 99L, 98L, 101L), bridge.sent);
+  }
+
+  @Test
+  void aTokenWhosePayoutsFailUsesUpItsTurn() throws IOException {
+    for (long key = 1; key <= 100; key++) {
+      delay(key, REMOTE, 2 * CAPACITY, Duration.ZERO);
+      bridge.refused.add(key);
+    }
+    delay(101, THIRD, CAPACITY, Duration.ZERO);
+    run(node("a", 10), 2);
+    assertEquals(List.of(101L), bridge.sent);
   }
 
   @Test
