@@ -33,6 +33,9 @@ final class PriceFollower {
   /** A vote reads the whole validator set, which may have 700 members. */
   private static final long VOTE_GAS_MAX = 6_000_000;
 
+  /** How long a backed proposal may lack a quorum before the operator is told. */
+  private static final Duration QUORUM_WAIT = Duration.ofHours(1);
+
   private static final Duration RETRY = Duration.ofMinutes(1);
   private static final Logger LOG = LoggerFactory.getLogger(PriceFollower.class);
 
@@ -44,6 +47,7 @@ final class PriceFollower {
   private Duration interval = INTERVAL;
   private boolean awaitsTurn;
   private Optional<Instant> staleSince = Optional.empty();
+  private Optional<Instant> noQuorumSince = Optional.empty();
   private Optional<RoutineWork.Sent> pending = Optional.empty();
   private volatile Report report = new Report("not read yet", false);
 
@@ -111,7 +115,7 @@ final class PriceFollower {
     try {
       wei = reader.weiPerGas(round.now());
       staleSince = Optional.empty();
-    } catch (IOException stale) {
+    } catch (IOException | RuntimeException stale) {
       staleSince = staleSince.or(() -> Optional.of(round.now()));
       hold = String.valueOf(stale.getMessage());
     }
@@ -126,6 +130,14 @@ final class PriceFollower {
         target.isEmpty()
             ? new Report("no change: " + hold, true)
             : describe(terms, target.get(), action);
+    boolean lacksQuorum =
+        target.isPresent()
+            && ballot.council().open().stream()
+                .anyMatch(one -> one.isBacked() && one.readyAt().isEmpty());
+    noQuorumSince = noQuorumSince.or(() -> Optional.of(round.now())).filter(_ -> lacksQuorum);
+    if (noQuorumSince.filter(since -> round.isPast(since, QUORUM_WAIT)).isPresent()) {
+      report = new Report(report.text() + "; too little stake approves it", true);
+    }
     boolean isInGrace = staleSince.filter(since -> !round.isPast(since, GRACE)).isPresent();
     if (action.kind() == PriceVote.Kind.NONE || (isInGrace && !ballot.isUnderNotice())) {
       return;

@@ -68,7 +68,7 @@ final class PriceVote {
         open.stream()
             .filter(one -> step.isPresent() && (wantsChange || one.isBacked()))
             .filter(one -> isAcceptable(one, terms, step.orElseThrow()))
-            .min(Comparator.comparing(one -> one.readyAt().isEmpty()));
+            .min(Comparator.comparingInt(one -> rank(one, step.orElseThrow())));
     for (Proposal one : open) {
       if (one.isBacked() && range.contains(one.price()) && !best.equals(Optional.of(one))) {
         return Action.on(Kind.REVOKE, one);
@@ -86,6 +86,14 @@ final class PriceVote {
         best.get().readyAt().filter(time -> !time.isAfter(now)).isPresent()
             && !terms.nextChangeAt().isAfter(now);
     return Action.on(isReady ? Kind.EXECUTE : Kind.NONE, best.get());
+  }
+
+  /** Prefers a proposal with a quorum, and then one that validators with this step would join. */
+  private static int rank(Proposal proposal, Price step) {
+    if (proposal.readyAt().isPresent()) {
+      return 0;
+    }
+    return isClose(proposal.price(), step, TOLERANCE_PERCENT) ? 1 : 2;
   }
 
   private static boolean isAcceptable(Proposal proposal, PriceTerms terms, Price step) {

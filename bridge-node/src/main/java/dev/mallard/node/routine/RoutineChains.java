@@ -22,7 +22,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +34,9 @@ import org.slf4j.LoggerFactory;
 final class RoutineChains implements AutoCloseable {
   /** The age beyond which a chain's newest block says nothing about its present gas price. */
   private static final Duration BLOCK_AGE_MAX = Duration.ofHours(1);
+
+  /** Gas prices count as equal if they differ by at most one part in this many. */
+  private static final BigInteger SPREAD_DIVISOR = BigInteger.valueOf(4);
 
   private static final Duration COIN_VALUE_INTERVAL = Duration.ofHours(1);
   private static final Logger LOG = LoggerFactory.getLogger(RoutineChains.class);
@@ -152,6 +154,22 @@ final class RoutineChains implements AutoCloseable {
     return new Side(price.get(), PriceTarget.isUnderNotice(chain, other));
   }
 
+  /**
+   * Returns the median gas price of all endpoints, given the responses of more than half. The
+   * responses only bound it, and a minority can move either bound, so the bounds must be close.
+   */
+  static BigInteger median(List<BigInteger> responses, int endpoints) throws IOException {
+    List<BigInteger> sorted = responses.stream().sorted().toList();
+    BigInteger low = sorted.get(sorted.size() - 1 - endpoints / 2);
+    BigInteger high = sorted.get(endpoints / 2);
+    if (high.subtract(low).multiply(SPREAD_DIVISOR).compareTo(low) > 0) {
+      throw new IOException(
+          ("remote.price-rpc-urls report gas prices of both " + low + " and " + high)
+              + " wei, with no majority for either: repair an RPC, or add one");
+    }
+    return high;
+  }
+
   private final class Prices implements PriceFollower.Reader {
     private final RsmId remote;
     private final RoutineSettings.RemotePrice price;
@@ -199,6 +217,8 @@ final class RoutineChains implements AutoCloseable {
           sides.add(endpoint.read(chain -> side(chain, id, now)));
         } catch (IOException failed) {
           failure = failed;
+        } catch (RuntimeException malformed) {
+          failure = new IOException("an RPC returned malformed data", malformed);
         }
       }
       if (2 * sides.size() <= endpoints.size()) {
@@ -207,12 +227,10 @@ final class RoutineChains implements AutoCloseable {
       if (sides.stream().anyMatch(Side::isUnderNotice)) {
         return Optional.empty();
       }
-      sides.sort(Comparator.comparing(Side::gasPrice));
+      BigInteger gasPrice = median(sides.stream().map(Side::gasPrice).toList(), endpoints.size());
       Side own = local.read(chain -> side(chain, remote, now));
       BigDecimal rate = BigDecimal.ONE.divide(coinValue(price, now), MathContext.DECIMAL128);
-      return Optional.of(
-          MessagePrice.covering(own.gasPrice(), sides.get(sides.size() / 2).gasPrice(), rate)
-              .onFirst());
+      return Optional.of(MessagePrice.covering(own.gasPrice(), gasPrice, rate).onFirst());
     }
   }
 

@@ -28,13 +28,13 @@ import org.junit.jupiter.api.Test;
 final class PriceVoteTest {
   private static final long GAS = 600_000;
   private static final Instant SET_AT = Instant.parse("2030-01-01T00:00:00Z");
-  private static final Instant NOW = SET_AT.plus(Duration.ofDays(2));
+  static final Instant NOW = SET_AT.plus(Duration.ofDays(2));
 
-  private static Price price(long gwei) {
+  static Price price(long gwei) {
     return new Price(BigInteger.valueOf(gwei * 1_000_000_000), GAS);
   }
 
-  private static PriceTerms terms(long gwei) {
+  static PriceTerms terms(long gwei) {
     PriceBounds bounds =
         new PriceBounds(new PriceRange(price(100)), SET_AT, Optional.of(Instant.EPOCH));
     return new PriceTerms(
@@ -93,6 +93,14 @@ final class PriceVoteTest {
     expect(Kind.REVOKE, 2, next(150, backed(1, 145), backed(2, 150)));
     Proposal approved = new Proposal(2, price(150), Optional.of(NOW.plusSeconds(1)), true);
     expect(Kind.NONE, 2, next(150, other(1, 145), approved));
+  }
+
+  @Test
+  void itLeavesAProposalThatOthersCanNoLongerJoin() {
+    expect(Kind.PROPOSE, 0, next(150, other(1, 130)));
+    expect(Kind.REVOKE, 1, next(150, backed(1, 130), other(2, 150)));
+    Proposal approved = new Proposal(1, price(130), Optional.of(NOW.plusSeconds(1)), true);
+    expect(Kind.NONE, 1, next(150, approved, other(2, 150)));
   }
 
   @Test
