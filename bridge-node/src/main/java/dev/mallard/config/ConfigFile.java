@@ -91,6 +91,22 @@ public final class ConfigFile {
         config.get(), warnings, new FixedSettings(layers.settings(), families.values()));
   }
 
+  /** Returns a configuration's data folder, whatever errors its other settings have. */
+  public static Optional<Path> dataFolder(
+      Path file, Map<String, String> environment, Map<String, String> flags) {
+    List<Mistake> errors = new ArrayList<>();
+    ConfigLayers layers = new ConfigLayers(Set.of(ConfigKey.DATA_FOLDER), errors);
+    if (!text(file, errors).map(layers::addFile).orElse(false)) {
+      return Optional.empty();
+    }
+    layers.addEnvironment(environment);
+    layers.addFlags(flags);
+    Path base = Optional.ofNullable(file.toAbsolutePath().getParent()).orElseThrow();
+    return new TomlFields(
+            layers.settings(), _ -> ConfigKey.Echo.NEVER, "", base, errors, new ArrayList<>())
+        .path(ConfigKey.DATA_FOLDER, "the node's data folder");
+  }
+
   /** Returns all configuration keys, including those that the installed chain connectors define. */
   public static Set<String> keys() throws IOException {
     return ConfigKey.all(families().values()).keySet();

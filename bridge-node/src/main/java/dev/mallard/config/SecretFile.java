@@ -66,6 +66,15 @@ public final class SecretFile {
     }
   }
 
+  /** Takes all permissions for a file from the users outside its group, where files have them. */
+  public static void hideFromOthers(Path file) throws IOException {
+    PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
+    if (view != null) {
+      String mode = PosixFilePermissions.toString(view.readAttributes().permissions());
+      view.setPermissions(PosixFilePermissions.fromString(mode.substring(0, 6) + "---"));
+    }
+  }
+
   /** Gives a complete temporary file its final name. */
   @FunctionalInterface
   private interface Naming {

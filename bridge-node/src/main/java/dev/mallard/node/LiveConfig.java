@@ -4,12 +4,14 @@ import dev.mallard.bridge.family.ConfiguredChains;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.flow.node.ContractFacts;
+import dev.mallard.bridge.flow.node.NodeChain;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.node.index.IndexCorrection;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -29,7 +31,11 @@ record LiveConfig(
       NodeConfig written, List<ChainDescriptor> files, ContractFacts facts, IndexCorrection index)
       throws IOException {
     return new LiveConfig(
-        written, files, facts, facts.applyTo(written, files, index.earlier(written.streams())));
+        written,
+        files,
+        facts,
+        facts.applyTo(
+            written, files, index.earlier(written.streams(), /* onlyFromContracts= */ false)));
   }
 
   /** Reads the chain files of another configuration. */
@@ -58,8 +64,10 @@ record LiveConfig(
   /** A connector keeps a share of the balance and a cache for each stream that it has served. */
   boolean needsNewConnector(LiveConfig next) {
     boolean isAnyRemoved = !next.remotes().containsAll(remotes());
+    // Only new connections show whether other certificate authorities work.
+    boolean hasOtherCas = !effective.chain().rpcCa().equals(next.effective.chain().rpcCa());
     return !effective.chain().familyConfig().equals(next.effective.chain().familyConfig())
-        || (isAnyRemoved && Families.of(effective.chain()).isPresent());
+        || ((isAnyRemoved || hasOtherCas) && Families.of(effective.chain()).isPresent());
   }
 
   boolean needsNewWatches(LiveConfig next) {
@@ -67,6 +75,26 @@ record LiveConfig(
         || !effective.routine().equals(next.effective.routine())
         || !effective.chain().equals(next.effective.chain())
         || !effective.remotes().equals(next.effective.remotes());
+  }
+
+  /** Returns the chains whose files still name an RPC that another configuration has dropped. */
+  List<RsmId> filesWithRpcDroppedBy(LiveConfig next) {
+    return next.files.stream()
+        .filter(file ->
+            configuredRpcs(file.id()).contains(file.rpc())
+                && !next.configuredRpcs(file.id()).contains(file.rpc()))
+        .map(ChainDescriptor::id)
+        .toList();
+  }
+
+  private List<URI> configuredRpcs(RsmId chain) {
+    return chain.equals(written.chain().id())
+        ? NodeChain.local(written.chain(), List.of()).map(NodeChain::endpoints).orElse(List.of())
+        : written.remotes().stream()
+            .filter(remote -> remote.id().equals(chain))
+            .flatMap(remote -> remote.registry().stream())
+            .flatMap(registry -> registry.rpcUrls().stream())
+            .toList();
   }
 
   Set<RsmId> remotes() {

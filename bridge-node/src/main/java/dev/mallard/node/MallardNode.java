@@ -34,10 +34,13 @@ import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.picsou.internal.sign.SignatureScheme;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.picsou.internal.wire.Release;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,7 +79,9 @@ public final class MallardNode implements AutoCloseable, Reloadable {
     NodeConnector local;
     try {
       requireSameProtection(written);
-      live = LiveConfig.of(written, files, ContractFacts.NONE, index);
+      Map<RsmId, BridgeAddress> bridges =
+          index.earlier(written.streams(), /* onlyFromContracts= */ true);
+      live = LiveConfig.of(written, files, new ContractFacts(bridges, Map.of(), List.of()), index);
       local = new NodeConnector(live.effective(), environment, key, store);
       this.services =
           written
@@ -89,7 +94,7 @@ public final class MallardNode implements AutoCloseable, Reloadable {
     }
     NodeConfig config = live.effective();
     this.chain = local.view();
-    index.use(config.streams(), config.tokenBridges());
+    index.use(config.streams(), config.tokenBridges(), live.facts().bridges().keySet());
     ChainWatches watches = ChainWatches.open(config, files, store.messages(), chain, key.address());
     if (chain.hasPrivatePayloads()) {
       store.startErasing();

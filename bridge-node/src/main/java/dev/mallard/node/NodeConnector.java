@@ -1,8 +1,10 @@
 package dev.mallard.node;
 
+import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHistory;
 import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.Continuity;
 import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.LieReport;
 import dev.mallard.chain.RoutineWork;
@@ -66,6 +68,9 @@ final class NodeConnector {
     try {
       next.useStoredEntries(new JournalEntries(store));
       ChainMonitor.expectStored(next, store, config.outgoing());
+      if (view.continuity() instanceof Continuity.Replaced(BlockRef expected, _)) {
+        next.expectFinalized(expected);
+      }
       return next;
     } catch (IOException | RuntimeException failed) {
       next.close();

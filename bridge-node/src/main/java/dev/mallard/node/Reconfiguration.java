@@ -39,8 +39,8 @@ final class Reconfiguration implements AutoCloseable {
   private ChainWatches watches;
   private boolean isClosed;
 
-  /** Whether the next comparison reads all addresses again, because the RPC may be another. */
-  private boolean areFactsStale;
+  /** Whether the next comparison reads all addresses again, as after a start or a reload. */
+  private boolean areFactsStale = true;
 
   /** The parts of a node that a change concerns. They stay for the node's life. */
   record Parts(
@@ -93,6 +93,12 @@ final class Reconfiguration implements AutoCloseable {
         .familyConfig()
         .equals(next.effective().chain().familyConfig())) {
       lines.add("the node uses the new settings of its own chain");
+    }
+    for (RsmId chain : before.filesWithRpcDroppedBy(next)) {
+      lines.add(
+          "warning: quotes still use the removed RPC: also change rpc in the file of chain "
+              + chain
+              + ", and reload again");
     }
     for (RsmId remote : before.remotes()) {
       if (!next.remotes().contains(remote)) {
@@ -154,7 +160,7 @@ final class Reconfiguration implements AutoCloseable {
       parts.chain().replace(connector.get());
       Optional.ofNullable(parts.upkeep().running()).ifPresent(RunningNode::onConnectorReplaced);
     }
-    parts.index().use(wanted.streams(), wanted.tokenBridges());
+    parts.index().use(wanted.streams(), wanted.tokenBridges(), next.facts().bridges().keySet());
     guide.ifPresent(parts.guide()::replace);
     replaceRoutes.run();
     if (config.needsNewWatches(next)) {
@@ -188,7 +194,10 @@ final class Reconfiguration implements AutoCloseable {
     synchronized (this) {
       seen = config;
       own = watches.contracts().flatMap(ContractServices::own);
-      known = areFactsStale ? ContractFacts.NONE : seen.facts();
+      // A contradiction may stem from a wrong response, so it is never taken as settled.
+      boolean isDoubted =
+          areFactsStale || !seen.facts().contradictions(seen.written(), seen.files()).isEmpty();
+      known = isDoubted ? ContractFacts.NONE : seen.facts();
     }
     // The index is corrected even while the contracts cannot be read.
     boolean hasCorrected =
@@ -197,6 +206,10 @@ final class Reconfiguration implements AutoCloseable {
       return hasCorrected;
     }
     ContractFacts facts = own.get().read(chain -> known.update(chain, seen.written()));
+    if (!facts.equals(seen.facts())
+        && !facts.equals(own.get().read(chain -> known.update(chain, seen.written())))) {
+      throw new IOException("a second request returned other addresses");
+    }
     return onFacts(seen, facts) || hasCorrected;
   }
 
@@ -211,6 +224,12 @@ final class Reconfiguration implements AutoCloseable {
     }
     LiveConfig next = LiveConfig.of(seen.written(), seen.files(), facts, parts.index());
     if (next.effective().equals(seen.effective())) {
+      parts
+          .index()
+          .use(
+              seen.effective().streams(),
+              seen.effective().tokenBridges(),
+              facts.bridges().keySet());
       publish(next);
     } else {
       CountDownLatch _ = adopt(next, /* mustRead= */ false);

@@ -235,6 +235,7 @@ final class RunningNode implements AutoCloseable {
     host.router().remove(remote);
     links.remove(link);
     monitor.remove(link.replica());
+    chainStatus.forget(link.replica().source().stream());
     indexer.remove(remote);
     watchdog.forget(link.replica().destination().stream());
     Optional.ofNullable(ledgerWatches.remove(remote)).ifPresent(LedgerLinkWatch::checkWithdrawal);
@@ -251,6 +252,7 @@ final class RunningNode implements AutoCloseable {
 
   void onConnectorReplaced() {
     followerThread.onConnectorReplaced();
+    links.forEach(link -> link.replica().destination().onSubmitterReplaced());
   }
 
   /**

@@ -51,6 +51,12 @@ public final class ConfigOptions extends CommandSupport {
         : report(reading);
   }
 
+  /** Returns the data folder. If even that cannot be read, prints all errors and returns empty. */
+  public Optional<Path> dataFolder() {
+    return ConfigFile.dataFolder(file, System.getenv(), flags)
+        .or(() -> loadQuietly().map(NodeConfig::dataFolder));
+  }
+
   /** Validates a text that is about to replace the file, except for its chain files. */
   public ConfigResult readDraft(String text) {
     return ConfigFile.readDraft(file, text, System.getenv(), flags);

@@ -299,13 +299,16 @@ public final class NodeFolder {
 
   /**
    * Gives a chain's files the owner, group and permissions of another file, so that a node can read
-   * what root has added.
+   * what root has added. A private RPC URL stays hidden from other users.
    */
   public void shareWithOwnerOf(Path model, ChainDescriptor chain) throws IOException {
     Path copy = folder.resolve(nameOf(chain));
     for (Path file : List.of(copy, PrivateRpcFile.beside(copy).path())) {
       if (Files.exists(file)) {
         SecretFile.copyAccess(model, file);
+        if (!file.equals(copy)) {
+          SecretFile.hideFromOthers(file);
+        }
       }
     }
   }

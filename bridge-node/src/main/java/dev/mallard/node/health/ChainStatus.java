@@ -437,6 +437,13 @@ public final class ChainStatus {
         : fault;
   }
 
+  /** Forgets the faults of a stream that the node no longer serves. */
+  public void forget(StreamId outgoing) {
+    inconsistentReads.remove(outgoing);
+    eventLags.remove(outgoing);
+    trustedUntil.remove(outgoing.destination());
+  }
+
   /** Returns whether the chain has been read, and {@link #readFault} knows no fault. */
   public boolean isReadable(long nowMillis) {
     return heads != null && readFault(nowMillis).isEmpty();

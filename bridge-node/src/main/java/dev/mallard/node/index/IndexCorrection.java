@@ -22,7 +22,10 @@ import org.apache.tuweni.bytes.Bytes;
  * TokenBridge, its events were not read, so the backfill must read the blocks again. Thread-safe.
  */
 public final class IndexCorrection {
-  /** The progress record with the source's TokenBridge for which a stream is correct. */
+  /**
+   * The progress record with the source's TokenBridge for which a stream is correct. A further byte
+   * says that the contracts have named it.
+   */
   private static final String RECORD = "token-bridge";
 
   private final RsmId local;
@@ -37,6 +40,7 @@ public final class IndexCorrection {
   private final Set<StreamId> begun = new HashSet<>();
 
   private List<StreamId> streams = List.of();
+  private Set<RsmId> fromContracts = Set.of();
 
   public IndexCorrection(RsmId local, MessageIndex index, Journal journal) {
     this.local = local;
@@ -45,20 +49,32 @@ public final class IndexCorrection {
   }
 
   /** Returns the TokenBridges that an earlier run has used for these streams' sources. */
-  public Map<RsmId, BridgeAddress> earlier(List<StreamId> served) throws StoreException {
+  public Map<RsmId, BridgeAddress> earlier(List<StreamId> served, boolean onlyFromContracts)
+      throws StoreException {
     Map<RsmId, BridgeAddress> found = new HashMap<>();
     for (StreamId stream : served) {
-      stored(stream).ifPresent(bridge -> found.put(stream.source(), bridge));
+      index
+          .progress(stream, RECORD)
+          .filter(record -> !onlyFromContracts || record.size() > BridgeAddress.ADDRESS_BYTES)
+          .ifPresent(record -> found.put(stream.source(), addressIn(record)));
     }
     return found;
   }
 
-  private Optional<BridgeAddress> stored(StreamId stream) throws StoreException {
-    return index.progress(stream, RECORD).map(bytes -> BridgeAddress.of(bytes.toArray()));
+  private static BridgeAddress addressIn(Bytes record) {
+    return BridgeAddress.of(record.slice(0, BridgeAddress.ADDRESS_BYTES).toArray());
+  }
+
+  private Bytes recordOf(StreamId stream, BridgeAddress bridge) {
+    Bytes address = Bytes.wrap(bridge.toBytes());
+    return fromContracts.contains(stream.source())
+        ? Bytes.concatenate(address, Bytes.of(1))
+        : address;
   }
 
   /** Makes the index use these TokenBridges. Call it before a new stream is indexed. */
-  public synchronized void use(List<StreamId> served, Map<RsmId, BridgeAddress> known) {
+  public synchronized void use(
+      List<StreamId> served, Map<RsmId, BridgeAddress> known, Set<RsmId> named) {
     for (StreamId stream : streams) {
       BridgeAddress bridge = known.get(stream.source());
       if (bridge != null && !bridge.equals(bridges.get(stream.source()))) {
@@ -68,6 +84,7 @@ public final class IndexCorrection {
     }
     streams = List.copyOf(served);
     bridges.putAll(known);
+    fromContracts = Set.copyOf(named);
     known.forEach(index::setTokenBridge);
   }
 
@@ -80,13 +97,16 @@ public final class IndexCorrection {
     boolean hasWorked = false;
     for (StreamId stream : streams) {
       BridgeAddress bridge = bridges.get(stream.source());
-      Optional<BridgeAddress> stored = stored(stream);
+      Optional<Bytes> record = index.progress(stream, RECORD);
+      Optional<BridgeAddress> stored = record.map(IndexCorrection::addressIn);
       if (bridge != null && (outdated.contains(stream) || !stored.equals(Optional.of(bridge)))) {
         hasWorked = true;
         if (!parseTransfers(stream) || !begun.add(stream)) {
           boolean hadEvents = !outdated.contains(stream) && stored.isEmpty() && isLocalAssumed;
           finish(stream, bridge, stream.source().equals(local) && !hadEvents);
         }
+      } else if (bridge != null && !record.equals(Optional.of(recordOf(stream, bridge)))) {
+        finish(stream, bridge, /* areEventsMissing= */ false);
       }
     }
     return hasWorked;
@@ -122,7 +142,7 @@ public final class IndexCorrection {
           if (areEventsMissing) {
             facts.onBlocksUnread(stream.reverse());
           }
-          facts.onProgress(stream, RECORD, Bytes.wrap(bridge.toBytes()));
+          facts.onProgress(stream, RECORD, recordOf(stream, bridge));
         }));
     outdated.remove(stream);
     begun.remove(stream);

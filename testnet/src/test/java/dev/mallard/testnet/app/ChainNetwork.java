@@ -91,6 +91,12 @@ final class ChainNetwork implements AutoCloseable {
     baseFees.put(chain, wei);
   }
 
+  /** Replaces a chain's newest blocks, although they are finalized. */
+  synchronized void reorganize(long chain, int depth) throws IOException {
+    chains.get(chain).rpc().order("evm_increaseTime", 5);
+    chains.get(chain).rpc().order("anvil_reorg", depth, List.of());
+  }
+
   void awaitBlocks(long chain, int blocks) throws IOException {
     EvmNode rpc = chains.get(chain).rpc();
     long end = Long.decode(rpc.ask("eth_blockNumber")) + blocks;

@@ -104,6 +104,8 @@ final class ReloadTest {
     Files.writeString(node.config(), good + "[delivery]\ntakeover-blocks = 5\n");
     assertContains(
         TestCli.runFailing(node.command("reload")), "delivery.takeover-blocks needs a restart");
+    Files.writeString(node.config(), good + "[index]\nhistory = 1\n");
+    assertContains(TestCli.output(node.command("reload")), "keeps its previous", "index.history");
     Files.writeString(node.config(), good + "[");
     assertEquals(ExitCode.CONFIG, TestCli.execute(node.command("reload")));
     Files.writeString(node.config(), good);
@@ -123,6 +125,25 @@ final class ReloadTest {
     assertEquals(
         401,
         assertThrows(HttpStatusException.class, () -> stale.getOrThrow("/v1/status")).status());
+  }
+
+  @Test
+  void aReloadKeepsAHaltAfterAReorg() throws Exception {
+    network.deploy(A, B);
+    Node a = network.join(A, B);
+    Node b = network.join(B, A);
+    network.asAdmin("connect", network.file(A), network.file(B));
+    a.start();
+    b.start();
+    a.await("the stream", () -> a.health("stream").isPresent());
+    network.awaitBlocks(A, 8);
+    network.reorganize(A, 3);
+    a.await("the halt", () -> a.health("stream-halted").isPresent());
+
+    a.edit("\\[chain]", "[chain]\ntip-wei-min = 5");
+    TestCli.run(a.command("reload"));
+    network.awaitBlocks(A, 6);
+    assertTrue(a.health("stream-halted").isPresent());
   }
 
   @Test
@@ -152,6 +173,17 @@ final class ReloadTest {
     a.awaitStatus(delayed, "payout-delayed");
     a.await("the transfer", () -> a.get("/v1/messages/" + delayed).path("transfer").has("amount"));
     assertContains(a.health("settings").orElseThrow().detail(), "remote.bridge is not");
+
+    // What the contracts have said outranks the wrong setting from the next start on.
+    a.stop();
+    rpc.setRules(
+        List.of(call ->
+            call.is("eth_call") && call.params().encode().contains(getter)
+                ? DialectProxy.error(-32000, "busy")
+                : null));
+    a.start();
+    a.awaitStatus(delayed, "payout-delayed");
+    rpc.setRules(List.of());
 
     a.edit("(?m)^bridge = .*\n", "");
     TestCli.run(a.command("reload"));

@@ -60,6 +60,9 @@ final class ConfigReload {
     } catch (IOException refused) {
       restoreHttpSettings();
       return new ReloadResult(Outcome.REFUSED, List.of(String.valueOf(refused.getMessage())));
+    } catch (RuntimeException bug) {
+      restoreHttpSettings();
+      throw bug;
     }
   }
 

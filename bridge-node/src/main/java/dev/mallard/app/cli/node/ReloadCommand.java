@@ -4,11 +4,11 @@ import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.app.cli.ConfigOptions;
 import dev.mallard.app.cli.ExitCode;
-import dev.mallard.config.NodeConfig;
 import dev.mallard.node.reload.ReloadResult;
 import dev.mallard.node.reload.ReloadSocket;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,17 +32,16 @@ public final class ReloadCommand extends BaseCommand {
 
   @Override
   public Integer call() throws IOException {
-    Optional<NodeConfig> config = options.loadQuietly();
-    if (config.isEmpty()) {
+    Optional<Path> folder = options.dataFolder();
+    if (folder.isEmpty()) {
       err().println("The node was not asked to reload.");
       return ExitCode.CONFIG;
     }
     ReloadResult result =
-        ReloadSocket.request(config.get().dataFolder())
+        ReloadSocket.request(folder.get())
             .orElseThrow(() ->
                 new IOException(
-                    ("no node that can reload is running with the data folder "
-                            + config.get().dataFolder())
+                    ("no node that can reload is running with the data folder " + folder.get())
                         + ". A change of data-folder needs a restart, as does any change for a node before 0.5.0"));
     return report(this, err(), result);
   }

@@ -14,6 +14,7 @@ import dev.mallard.bridge.family.ConfiguredChains;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.config.input.Urls;
 import dev.mallard.node.reload.ReloadResult;
 import dev.mallard.node.reload.ReloadSocket;
 import dev.mallard.stake.BridgeAddress;
@@ -101,6 +102,9 @@ public final class RemoteCommand extends CommandGroup {
       ChainDescriptor given = Families.read(source);
       ChainDescriptor chain = rpc == null ? given : given.withPrivateRpc(rpc);
       String summary = add(config, tables, chain.id(), chain.inbox(), NodeFolder.remoteOf(chain));
+      if (!chain.rpc().equals(Urls.withoutSecrets(chain.rpc()))) {
+        warn("the RPC URL may hold a secret, so let only the node's user read " + file());
+      }
       if (config.api().chainFiles().isEmpty()) {
         warn("api.chain-files is not set, so the web UI and quotes do not know this chain");
       } else if (ChainDescriptor.find(ConfiguredChains.valid(config), chain.id()).isEmpty()) {

@@ -40,6 +40,9 @@ interface Deliveries {
     return 0;
   }
 
+  /** Reports that the submitter no longer knows the transactions that it has sent. */
+  default void onSubmitterReplaced() {}
+
   /** Handles a change of the local or remote validator set. */
   default void onTablesChanged() {}
 

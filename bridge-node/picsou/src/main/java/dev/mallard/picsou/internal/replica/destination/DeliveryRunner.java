@@ -68,6 +68,12 @@ final class DeliveryRunner implements Deliveries {
   private long due;
   private volatile long receiptsHeldTo;
   private boolean isChecking;
+
+  /** How often the submitter was replaced: now, and when the oldest pending delivery began. */
+  private int replacements;
+
+  private int replacementsAtFirst;
+
   private int bundlesMax = BUNDLES_MAX;
 
   /** The number of bundles in the delivery that a worker submitted last. */
@@ -171,6 +177,11 @@ final class DeliveryRunner implements Deliveries {
   }
 
   @Override
+  public void onSubmitterReplaced() {
+    replacements++;
+  }
+
+  @Override
   public void onTablesChanged() {
     plan.onTablesChanged();
     submitIfDue();
@@ -231,6 +242,9 @@ final class DeliveryRunner implements Deliveries {
   }
 
   private void prepare(Callable<SubmitResult> submission) {
+    if (inFlight.isEmpty()) {
+      replacementsAtFirst = replacements;
+    }
     if (!tryRunOnWorker(submission, this::onSubmitResult)) {
       failToSend("the workers are busy");
     }
@@ -364,7 +378,11 @@ final class DeliveryRunner implements Deliveries {
 
   private void checkOldest() {
     PendingDelivery first = inFlight.peek();
-    if (!isChecking && first != null) {
+    if (first != null && replacementsAtFirst != replacements) {
+      // The new submitter would never raise their fees. As after a restart, it sends them again.
+      inFlight.clear();
+      plan.onFailed();
+    } else if (!isChecking && first != null) {
       // If the workers are busy, the transaction stays pending and is checked later. Treating it as
       // failed could make this replica submit the same bundles twice.
       isChecking = tryRunOnWorker(() -> check(first), status -> onChecked(first, status));

@@ -276,6 +276,11 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
     loop.post(() -> onEpoch(trusted.start(), epochs.onChain(trusted)));
   }
 
+  /** Reports that the submitter no longer knows the transactions that it has sent. */
+  public void onSubmitterReplaced() {
+    loop.post(delivery::onSubmitterReplaced);
+  }
+
   // --- Called on the event loop ---
 
   /** A bundle needs no new certificate once it is executed, or both held and accepted. */
@@ -535,7 +540,6 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
         delivery.executedCount());
   }
 
-  /** Describes what the oldest unexecuted bundle is waiting for. */
   private long delivered() {
     long last = delivery.areReceiptsWaiting() ? core.held() : delivery.executed();
     return pendingAfter.isPresent() ? Math.min(last, core.held()) : last;
@@ -546,6 +550,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
     return delivery.receiptsHeldTo();
   }
 
+  /** Describes what the oldest unexecuted bundle is waiting for. */
   private Wait waitsOn(long announced) {
     if (core.held() > delivered()) {
       return delivery

@@ -169,6 +169,18 @@ class DeliveryRunnerTest {
     settle();
   }
 
+  @Test
+  void aNewSubmitterSendsAPendingDeliveryAgain() {
+    hold();
+    block(0);
+    assertEquals(List.of((long) BUNDLES), chain.submitted);
+    runner.onSubmitterReplaced();
+    block(0);
+    block(0);
+    block(0);
+    assertEquals(List.of((long) BUNDLES, (long) BUNDLES), chain.submitted);
+  }
+
   private static SubmissionStatus mined(boolean success) {
     return new SubmissionStatus.Mined(
         Blocks.hash(1), new BlockRef(101, Blocks.hash(101)), success, 21_000);
