@@ -21,6 +21,7 @@ import dev.mallard.chain.NamedOutboxes;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.chain.PeerChannel;
+import dev.mallard.chain.RoutineWork;
 import dev.mallard.chain.SendingProblem;
 import dev.mallard.chain.SignedStatement;
 import dev.mallard.chain.StoredEntries;
@@ -259,6 +260,11 @@ final class WatchedConnector implements ChainConnector {
   @Override
   public Optional<ChainHistory> history() {
     return chain.history();
+  }
+
+  @Override
+  public Optional<RoutineWork> routine() {
+    return chain.routine();
   }
 
   @Override

@@ -36,6 +36,7 @@ final class CommandTreeTest {
           """
           init, run, deploy, connect, transfer, migrate, deliver, claim, retry, pause, resume,
           help, completion, warm-up, watch, index rebuild, token opt-in,
+          reload, remote add, remote remove,
           gateway deploy, gateway link, gateway deposit, gateway withdraw, gateway pay, gateway retry,
           validator authorize, validator join, validator leave, validator rotate-key,
           validator withdraw, validator setup,
