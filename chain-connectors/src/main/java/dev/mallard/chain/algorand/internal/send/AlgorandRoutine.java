@@ -1,6 +1,5 @@
 package dev.mallard.chain.algorand.internal.send;
 
-import dev.mallard.bridge.evm.client.SentSearch.Sent;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.DelayedPayout;
@@ -22,7 +21,6 @@ import dev.mallard.chain.algorand.internal.tx.SignedGroup;
 import dev.mallard.chain.internal.KnownPayouts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import dev.mallard.testnet.localnet.process.Progress;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
