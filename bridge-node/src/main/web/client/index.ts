@@ -78,8 +78,6 @@ export interface SendOptions {
   onStep?: (step: SendStep) => void;
   /** Receives each warning that does not block, such as `overdue`, before the wallet signs. Throw to send nothing. */
   onWarning?: (warning: QuoteWarning) => void | Promise<void>;
-  /** Sends on a route that neither the node nor a fallback serves, so that this client cannot follow the message. */
-  untracked?: boolean;
 }
 
 export interface TransferOptions extends SendOptions {
@@ -197,11 +195,11 @@ export class Mallard {
 
   /** Sends tokens, after approving exactly their amount if need be. Resolves when the transaction is in a block. */
   async transfer(request: TransferRequest, options: TransferOptions = {}): Promise<SentMessage> {
-    checkFields('second argument', options, ['onStep', 'onWarning', 'toContract', 'untracked']);
+    checkFields('second argument', options, ['onStep', 'onWarning', 'toContract']);
     const transfer = fitToDestination(this.deployment, readTransfer(request));
     const sender = await this.#open(transfer.from);
     const { wallet, chain, account } = sender;
-    const quote = checkWarnings(await this.quote(request, account), options);
+    const quote = checkWarnings(await this.quote(request, account), !!options.toContract);
     checkAmount(quote, transfer.amount);
     const { allowance, value = 0, warnings } = quote;
     for (const warning of warnings) await options.onWarning?.(warning);
@@ -214,14 +212,11 @@ export class Mallard {
 
   /** Sends a message to a contract. Resolves when the transaction is in a block. */
   async send(request: MessageRequest, options: SendOptions = {}): Promise<SentMessage> {
-    checkFields('second argument', options, ['onStep', 'onWarning', 'untracked']);
+    checkFields('second argument', options, ['onStep', 'onWarning']);
     const message = readMessage(request);
     const sender = await this.#open(message.from);
     const { wallet, chain, account } = sender;
-    const { value = 0, warnings } = checkWarnings(await this.quoteMessage(request, account), {
-      toContract: true,
-      untracked: options.untracked,
-    });
+    const { value = 0, warnings } = checkWarnings(await this.quoteMessage(request, account));
     for (const warning of warnings) await options.onWarning?.(warning);
     await wallet.comeHere();
     const call = messageCall(this.deployment, chain, account, message, BigInt(value));

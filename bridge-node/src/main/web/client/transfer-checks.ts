@@ -7,20 +7,13 @@ import type { Deployment, Quote } from './types.js';
 /** The least call gas with which the EVM TokenBridge passes on `data`. */
 const CALL_GAS_MIN = 20_000;
 
-type Consents = { toContract?: boolean | undefined; untracked?: boolean | undefined };
-
-/** The warnings that block unless the caller has passed an option. */
-const CONSENTS: Partial<Record<string, keyof Consents>> = {
-  'recipient-is-a-contract': 'toContract',
-  'route-untracked': 'untracked',
-};
-
 /** Throws the first warning that blocks. */
-export function checkWarnings(quote: Quote, consents: Consents = { toContract: true, untracked: true }): Quote {
-  const found = quote.warnings.find(({ code, isFatal }) => isFatal || (CONSENTS[code] && !consents[CONSENTS[code]]));
+export function checkWarnings(quote: Quote, toContract = true): Quote {
+  const found = quote.warnings.find(
+    ({ code, isFatal }) => isFatal || (!toContract && code === 'recipient-is-a-contract'),
+  );
   if (!found) return quote;
-  const option = `\`${CONSENTS[found.code]}: true\``;
-  const remedy = found.isFatal ? found.remedy : `${found.remedy} To send anyway, pass the option ${option}.`;
+  const remedy = found.isFatal ? found.remedy : `${found.remedy} To send anyway, pass the option \`toContract: true\`.`;
   throw new MallardError(found.code === 'balance' ? 'balance' : 'refused', found.text, remedy);
 }
 

@@ -310,18 +310,17 @@ test('without details, no forgery is the account’s, and no gateway message goe
   await assert.rejects(mallard.retry(mallard.message(id)), { problem: 'urn:mallard:problem:no-details-yet' });
 });
 
-test('a route that no node tracks is refused before the wallet signs', async (t) => {
+test('a route that no node tracks is a warning before the wallet signs', async (t) => {
   const [foreign, other] = [await startFakeNode(), await startFakeNode()];
   t.after(() => Promise.all([foreign.close(), other.close()]));
   foreign.settings.isUntracked = other.settings.isUntracked = true;
   const message = { from: 31337, to: 31338, recipient: `0x${'11'.repeat(20)}`, payload: '0x', gas: 50_000 };
-  const refusal = { kind: 'refused', message: /cannot track/, remedy: /`untracked: true`/ };
   const alone = await client.connect(foreign.url, { wallet: odd({}), fallbacks: [other.url] });
-  await assert.rejects(alone.transfer(TRANSFER), refusal);
-  await assert.rejects(alone.send(message), refusal);
-  assert.ok(await callOf(alone, (mallard) => mallard.transfer(TRANSFER, { untracked: true })));
   const onWarning = ({ code }) => assert.fail(`warned of ${code}`);
-  await assert.rejects(alone.send(message, { untracked: true, onWarning }), /warned of route-untracked/);
+  await assert.rejects(alone.transfer(TRANSFER, { onWarning }), /warned of route-untracked/);
+  await assert.rejects(alone.send(message, { onWarning }), /warned of route-untracked/);
+  // A program for 0.4.0 may follow the message on another node, or not at all.
+  assert.ok(await callOf(alone, (mallard) => mallard.transfer(TRANSFER)));
 
   const helped = await client.connect(foreign.url, { fallbacks: [other.url, node.url] });
   assert.deepEqual((await helped.quote(TRANSFER)).warnings, []);

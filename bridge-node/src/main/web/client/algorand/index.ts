@@ -39,7 +39,7 @@ export interface AlgorandTransferRequest {
   refundTo?: string;
 }
 
-export type AlgorandTransferOptions = Pick<TransferOptions, 'onWarning' | 'toContract' | 'untracked'>;
+export type AlgorandTransferOptions = Pick<TransferOptions, 'onWarning' | 'toContract'>;
 
 export function newNonce(): bigint {
   return bytesToBigInt(crypto.getRandomValues(new Uint8Array(8)));
@@ -118,9 +118,9 @@ export class AlgorandBridge {
   }
 
   async buildTransfer(request: AlgorandTransferRequest, options: AlgorandTransferOptions = {}): Promise<UnsignedGroup> {
-    checkFields('last argument', options, ['onWarning', 'toContract', 'untracked']);
+    checkFields('last argument', options, ['onWarning', 'toContract']);
     const { sender, quoted, call } = this.#read(request);
-    const quote = checkWarnings(await this.#mallard.quote(quoted, sender), options);
+    const quote = checkWarnings(await this.#mallard.quote(quoted, sender), !!options.toContract);
     checkAmount(quote, call.amount);
     for (const warning of quote.warnings) await options.onWarning?.(warning);
     const group = transferGroup(await this.#context(sender), call, feePaymentOf(quote, call));
