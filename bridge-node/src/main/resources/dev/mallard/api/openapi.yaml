@@ -169,7 +169,7 @@ paths:
         Server-sent events, as for one message. A message must match all given parameters. If too many messages change at
         once, a `skipped` event reports the number of omitted changes in `messages`; query `/v1/messages` to catch up.
         An `incomplete` event with `{"unknown": Unknown}` means that the index has gaps, so changes may be missing or late.
-        One with `{}` follows when they are filled.
+        One with `{}` follows when they are filled. With the reason `remote`, this node does not serve the given stream.
       parameters:
         - name: account
           in: query

@@ -17,6 +17,8 @@ import dev.mallard.node.api.json.MessageJson;
 import dev.mallard.node.status.IndexStatus;
 import dev.mallard.node.status.MessageReader;
 import dev.mallard.node.store.index.MessageStage;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -144,6 +146,22 @@ final class EventRoutesTest {
       rest.view().setGaps();
       assertEquals("{}", one.next("data: "));
       assertEquals("{}", all.next("data: "));
+    }
+  }
+
+  @Test
+  void aStreamThatIsNotServedIsIncompleteUntilItIs() throws Exception {
+    rest.view().setGaps(IndexStatus.StreamIndex.unread(FakeNodeView.OUT));
+    try (Listener listener = listen("/v1/events?stream=1-3")) {
+      assertEquals("incomplete", listener.next("event: "));
+      assertEquals(
+          "remote",
+          new JsonObject(listener.next("data: ")).getJsonObject("unknown").getString("reason"));
+      rest.view()
+          .setGaps(IndexStatus.StreamIndex.unread(new StreamId(FakeNodeView.LOCAL, new RsmId(3))));
+      assertEquals(
+          "not-read",
+          new JsonObject(listener.next("data: ")).getJsonObject("unknown").getString("reason"));
     }
   }
 

@@ -76,7 +76,6 @@ final class UnknownAnswersTest {
         assertEquals("404 remote", answer("messages/" + stream + "-1" + tail));
       }
       assertEquals("remote", answer("messages?stream=" + stream));
-      assertEquals("404 remote", answer("events?stream=" + stream));
     }
     assertEquals(
         "urn:mallard:problem:no-such-stream",

@@ -112,17 +112,13 @@ public final class EventRoutes {
             "account",
             view.traits().remedy(Parameters.ACCOUNT_REMEDY),
             text -> Eip55.read(text).or(() -> view.traits().parseAddress(text)));
-    if (!exchange.checkParameters()) {
-      return;
-    }
-    if (stream.isPresent() && !view.serves(stream.get())) {
-      exchange.sendProblem(Problem.STREAM_NOT_SERVED);
-    } else {
+    if (exchange.checkParameters()) {
       poller.add(
           EventStream.of(
               exchange.writer(),
               any -> stream.isEmpty() || stream.get().equals(any),
               message -> account.isEmpty() || message.involves(account.get()),
+              () -> stream.map(view::serves).orElse(true),
               limits));
     }
   }

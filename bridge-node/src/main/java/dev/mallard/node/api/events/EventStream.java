@@ -11,6 +11,7 @@ import dev.mallard.stake.StreamId;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.apache.tuweni.bytes.Bytes;
 
@@ -36,21 +37,24 @@ public final class EventStream implements Watcher {
   private final Optional<MessageId> message;
   private final Predicate<StreamId> streams;
   private final Predicate<MessageJson> messages;
+  private final BooleanSupplier isServed;
   private final long quietNanosMax;
   private Bytes lastEvent = Bytes.EMPTY;
   private long lastSentNanos;
-  private boolean isIncomplete;
+  private Optional<Unknown> lastGap = Optional.empty();
 
   private EventStream(
       ResponseWriter writer,
       Optional<MessageId> message,
       Predicate<StreamId> streams,
       Predicate<MessageJson> messages,
+      BooleanSupplier isServed,
       EventLimits limits) {
     this.writer = writer;
     this.message = message;
     this.streams = streams;
     this.messages = messages;
+    this.isServed = isServed;
     this.quietNanosMax = Duration.ofSeconds(limits.quietSecondsMax()).toNanos();
     writer.send(Response.EVENTS);
     sendEvent(BEGIN);
@@ -58,16 +62,22 @@ public final class EventStream implements Watcher {
 
   /** Starts an event stream that reports the changes of one message. */
   public static EventStream of(ResponseWriter writer, MessageId message, EventLimits limits) {
-    return new EventStream(writer, Optional.of(message), stream -> false, any -> true, limits);
+    return new EventStream(
+        writer, Optional.of(message), stream -> false, any -> true, () -> true, limits);
   }
 
-  /** Starts an event stream that reports the changes of all messages that match both filters. */
+  /**
+   * Starts an event stream that reports the changes of all messages that match both filters.
+   *
+   * @param isServed tells whether the node serves the requested stream, which a reload can change
+   */
   static EventStream of(
       ResponseWriter writer,
       Predicate<StreamId> streams,
       Predicate<MessageJson> messages,
+      BooleanSupplier isServed,
       EventLimits limits) {
-    return new EventStream(writer, Optional.empty(), streams, messages, limits);
+    return new EventStream(writer, Optional.empty(), streams, messages, isServed, limits);
   }
 
   private static Bytes bytes(String text) {
@@ -93,10 +103,12 @@ public final class EventStream implements Watcher {
   public void onIndex(IndexStatus index) {
     boolean isFilling =
         index.streams().stream().anyMatch(stream -> watches(stream.stream()) && stream.isFilling());
-    if (isFilling != isIncomplete) {
-      isIncomplete = isFilling;
-      Optional<Unknown> gap =
-          isFilling ? Optional.of(Unknown.of(IndexStatus.Reason.NOT_READ)) : Optional.empty();
+    Optional<Unknown> gap =
+        isServed.getAsBoolean()
+            ? Optional.of(Unknown.of(IndexStatus.Reason.NOT_READ)).filter(_ -> isFilling)
+            : Optional.of(Unknown.NOT_SERVED);
+    if (!gap.equals(lastGap)) {
+      lastGap = gap;
       sendEvent(MessageSnapshot.gapEvent("incomplete", gap));
     }
   }
