@@ -47,11 +47,13 @@ final class LiveView implements NodeView {
   private final ChainStatus chainStatus;
   private final NodeHealth checks;
   private final BridgeStore store;
-  private final IndexStatus unreadIndex;
   private final String version;
   private final long startedMillis;
   private volatile @Nullable RunningNode running;
   private volatile Optional<Throwable> startFailure = Optional.empty();
+
+  /** Lists the streams of the newest configuration, which the running node adopts later. */
+  private volatile IndexStatus unreadIndex;
 
   /** Whether a remote chain may still lack its health checks, because it was not tried yet. */
   private volatile boolean isConnecting;
@@ -123,7 +125,8 @@ final class LiveView implements NodeView {
     unconnected.keySet().retainAll(configured);
   }
 
-  void onConfig(List<NodeStatus.Health> configChecks, ChainWatches watches) {
+  void onConfig(List<NodeStatus.Health> configChecks, ChainWatches watches, IndexStatus unread) {
+    unreadIndex = unread;
     checks.onConfig(configChecks, watches);
   }
 
@@ -260,6 +263,11 @@ final class LiveView implements NodeView {
   public IndexStatus indexStatus() {
     RunningNode node = running;
     return node == null ? unreadIndex : node.indexStatus();
+  }
+
+  @Override
+  public boolean serves(StreamId stream) {
+    return unreadIndex.of(stream).isPresent();
   }
 
   @Override

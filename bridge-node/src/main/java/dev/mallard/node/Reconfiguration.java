@@ -181,7 +181,7 @@ final class Reconfiguration implements AutoCloseable {
   private void publish(LiveConfig next) {
     List<Health> before = config.health();
     config = next;
-    parts.view().onConfig(next.health(), watches);
+    parts.view().onConfig(next.health(), watches, NodeIndexer.unread(next.effective()));
     next.health().stream()
         .filter(check -> !before.contains(check))
         .forEach(check -> LOG.warn("{}. To do: {}", check.detail(), check.remedy()));

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.chain.http.HttpStatusException;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.app.ChainNetwork.Node;
 import io.netty.channel.Channel;
 import java.io.IOException;
@@ -125,6 +127,18 @@ final class ReloadTest {
     assertEquals(
         401,
         assertThrows(HttpStatusException.class, () -> stale.getOrThrow("/v1/status")).status());
+  }
+
+  @Test
+  void aNodeThatWaitsForItsFirstEpochReportsTheRoutesOfItsLastReload() throws Exception {
+    network.deploy(A, B, C);
+    Node a = network.join(A, B);
+    a.start();
+    TestCli.run(a.command("remote", "add", network.file(C)));
+    TestCli.run(a.command("remote", "remove", B));
+    assertTrue(a.view().serves(new StreamId(new RsmId(A), new RsmId(C))));
+    assertFalse(a.view().serves(new StreamId(new RsmId(A), new RsmId(B))));
+    assertContains(TestCli.output(a.command("remote", "remove", C)), "is the only remote chain");
   }
 
   @Test
