@@ -270,6 +270,13 @@ public final class CouncilClient {
     return pending.reversed();
   }
 
+  /** Returns whether more than a number of proposals are unexpired, without reading them. */
+  public boolean hasMoreUnexpiredThan(int number) throws IOException {
+    // Proposals expire in the order of their ids.
+    BigInteger id = callView(council.count()).subtract(BigInteger.valueOf(number));
+    return id.signum() > 0 && callView(council.proposal(id)).closesAt.compareTo(now()) >= 0;
+  }
+
   /** Returns how long an approved proposal waits. */
   public Duration delay() throws IOException {
     return Duration.ofSeconds(callView(council.delaySeconds()).longValueExact());
