@@ -495,3 +495,20 @@ test('the form does not send on a route that the node cannot track', FAKE_ONLY, 
   assert.ok(await page.locator('button.main').isDisabled());
   await page.context().close();
 });
+
+test('the form starts on a route of the node’s own chain', FAKE_ONLY, async () => {
+  const page = await open();
+  const deployment = await (await fetch(`${world.url}/v1/deployment`)).json();
+  const [north, south] = deployment.chains;
+  const west = { ...south, id: 31339, name: 'Westchain' };
+  const tokens = deployment.tokens.map((token) => ({
+    ...token,
+    at: [...token.at, { chain: west.id, address: STRANGER }],
+  }));
+  const json = { ...deployment, chains: [north, south, west], tokens, nodeChain: west.id };
+  await page.route('**/v1/deployment', (route) => route.fulfill({ json }));
+  await page.reload();
+  assert.equal(await page.getByLabel('From').inputValue(), `${north.id}`);
+  assert.equal(await page.getByLabel(/^To\b/).inputValue(), `${west.id}`);
+  await page.context().close();
+});

@@ -199,6 +199,43 @@ final class ThreeChainsTest {
         "--dry-run");
   }
 
+  @Test
+  @Order(4)
+  void optionsApplyOnlyToTheChainsAndTheConnectionThatTheyName(@TempDir Path folder)
+      throws Exception {
+    Files.copy(a.path, folder.resolve("31451.toml"));
+    Files.copy(b.path, folder.resolve("31452.toml"));
+    // The key guards only B, and no token has a shortfall, so each option raises an alert.
+    try (WatcherProcess watcher =
+        WatcherSample.start(
+            folder,
+            c.path.toString(),
+            "--head-age-max=0",
+            "--pause-unchecked=never",
+            "--key=" + b.key,
+            "--at=31453",
+            "--at=31452",
+            "--acknowledge-shortfall=31452:native:5@31453")) {
+      WatcherSample.await(
+          watcher,
+          () ->
+              watcher.alert("guardian").isPresent()
+                  && watcher.status().path("auditedAt").isString());
+      assertEquals(
+          Set.of("guardian/31453/31452+31453", "mismatch//31452+31453"),
+          watcher
+              .status()
+              .path("alerts")
+              .valueStream()
+              .filter(alert -> alert.path("kind").asString().matches("guardian|mismatch"))
+              .map(alert ->
+                  Stream.of("kind", "chain", "subject")
+                      .map(field -> alert.path(field).asString())
+                      .collect(Collectors.joining("/")))
+              .collect(Collectors.toSet()));
+    }
+  }
+
   @ParameterizedTest
   @Order(4)
   @CsvSource(
