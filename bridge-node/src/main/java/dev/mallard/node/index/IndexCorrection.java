@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.tuweni.bytes.Bytes;
@@ -77,7 +78,7 @@ public final class IndexCorrection {
       List<StreamId> served, Map<RsmId, BridgeAddress> known, Set<RsmId> named) {
     for (StreamId stream : streams) {
       BridgeAddress bridge = known.get(stream.source());
-      if (bridge != null && !bridge.equals(bridges.get(stream.source()))) {
+      if (bridge != null && !Objects.equals(bridge, bridges.get(stream.source()))) {
         outdated.add(stream);
         begun.remove(stream);
       }

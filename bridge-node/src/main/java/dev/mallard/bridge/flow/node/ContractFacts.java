@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -132,7 +133,7 @@ public record ContractFacts(
     List<String> remedies = new ArrayList<>();
     BridgeAddress inbox = inboxes.getOrDefault(chain, BridgeAddress.ZERO);
     BridgeAddress configured = config.remoteInboxes().get(chain);
-    if (!inbox.equals(BridgeAddress.ZERO) && !inbox.equals(configured)) {
+    if (!inbox.equals(BridgeAddress.ZERO) && !Objects.equals(inbox, configured)) {
       details.add(
           "remote.inbox is not " + shown(family, inbox) + ", which this chain's Outbox names");
       remedies.add("correct remote.inbox");
