@@ -102,7 +102,6 @@ final class LinkHealth {
   }
 
   Health destination(DestinationStatus stream, long nowMillis) {
-
     long waited = waited(stream, nowMillis);
     if (stream.halted().isEmpty() && executed.isTooLong(waited)) {
       String remedy =

@@ -19,6 +19,9 @@ final class StreamAges {
   private static final Logger LOG = LoggerFactory.getLogger(StreamAges.class);
   private static final long READ_INTERVAL_MILLIS = 5_000;
 
+  /** How many of the newest messages are searched for a stored receipt. */
+  private static final int RECEIPT_SEARCH_MAX = 1_024;
+
   private final StreamId outgoing;
   private final Times times;
   private final NodeClock clock;
@@ -26,6 +29,14 @@ final class StreamAges {
   private final InactivityTimer deliveries = new InactivityTimer();
   private final Map<MessageStage, Dated> dated = new ConcurrentHashMap<>();
   private long readAtMillis;
+
+  /**
+   * The newest outgoing message with a stored receipt, 0 if none is found, or -1 until searched.
+   */
+  private long receipted = -1;
+
+  /** Outgoing messages up to this index are never dated: they have a receipt, or may have one. */
+  private volatile long undatedTo;
 
   /** The number of entries that the Inbox has accepted, or -1 until it was read. */
   private volatile long accepted = -1;
@@ -64,11 +75,13 @@ final class StreamAges {
    * @param hasIncoming whether the node holds a bundle that the Inbox has not accepted
    */
   void poll(long sent, long reported, boolean hasIncoming) {
-
     readAtMillis = clock.nowMillis() + READ_INTERVAL_MILLIS;
     try {
       if (sent > reported) {
-        read(outgoing, reported + 1, MessageStage.SENT);
+        if (receipted < 0) {
+          findReceipt(sent, reported);
+        }
+        read(outgoing, Math.max(reported, undatedTo) + 1, MessageStage.SENT);
       }
       if (hasIncoming && accepted >= 0) {
         read(outgoing.reverse(), accepted + 1, MessageStage.HELD);
@@ -80,6 +93,22 @@ final class StreamAges {
       // The store's own health check reports a lasting failure.
       LOG.debug("stream {}: the ages of its messages cannot be read", outgoing, unreadable);
     }
+  }
+
+  /** Returns the newest outgoing message whose receipt a poll has found in the index, or 0. */
+  long receipted() {
+    return Math.max(0, receipted);
+  }
+
+  /** A restarted node has not seen the earlier receipts. They arrive in the messages' order. */
+  private void findReceipt(long sent, long reported) throws StoreException {
+    long floor = Math.max(reported, sent - RECEIPT_SEARCH_MAX);
+    long index = sent;
+    while (index > floor && times.of(outgoing, index, MessageStage.RECEIPT).isEmpty()) {
+      index--;
+    }
+    undatedTo = index;
+    receipted = index > floor ? index : 0;
   }
 
   /** Once a message is newer than the start, all later ones are, so nothing more is read. */
@@ -99,7 +128,7 @@ final class StreamAges {
   long waited(StreamId stream, long timedMillis, ToLongFunction<StreamId> reported) {
     OptionalLong stored =
         stream.equals(outgoing)
-            ? age(MessageStage.SENT, reported.applyAsLong(outgoing) + 1)
+            ? age(MessageStage.SENT, Math.max(reported.applyAsLong(outgoing), undatedTo) + 1)
             : age(MessageStage.HELD, accepted + 1);
     return timedMillis == 0 ? 0 : Math.max(timedMillis, stored.orElse(0));
   }

@@ -108,6 +108,11 @@ public final class LinkIndex {
           .mapToLong(fact -> fact.seconds() * 1_000)
           .findFirst();
     }
+    if (stage == MessageStage.RECEIPT) {
+      return link.index().finalReceipt(stream, index).stream()
+          .mapToLong(receipt -> receipt.fact().seconds() * 1_000)
+          .findFirst();
+    }
     return link.index().find(stream, index).map(found -> found.status().times().get(stage)).stream()
         .mapToLong(Long::longValue)
         .findFirst();

@@ -314,6 +314,20 @@ class LinkHealthTest {
     assertEquals(61 * SECOND, health.wait(sending, clock.millis).oldestMillis());
   }
 
+  @Test
+  void aMessageWithAStoredReceiptHasNoAgeAfterARestart() {
+    for (int index = 1; index <= 4; index++) {
+      stored.put("SENT " + index, (index - 10) * 60 * SECOND);
+    }
+    stored.put("RECEIPT 3", -60 * SECOND);
+    SourceStatus sending = source(4, 4, 4, 4);
+    assertEquals(0, health.wait(sending, 0).oldestMillis());
+    ages.poll(4, 0, /* hasIncoming= */ false);
+
+    clock.millis = SECOND;
+    assertEquals(361 * SECOND, health.wait(sending, clock.millis).oldestMillis());
+  }
+
   private static final class Clock implements NodeClock {
     long millis;
 
