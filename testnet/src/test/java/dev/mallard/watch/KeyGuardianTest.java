@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.bridge.flow.send.StuckNonceCheck;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.UnrecordedKey;
@@ -17,15 +18,53 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the check that raises the {@code guardian} alert, against a real transaction pool. */
+/**
+ * Tests pauses and the check that raises the {@code guardian} alert, against a real transaction
+ * pool.
+ */
 @Tag("system")
 final class KeyGuardianTest {
   private Instant now = Instant.EPOCH;
+
+  @Test
+  void simultaneousPausesOfOneChainBothSucceedAtTheFirstAttempt(@TempDir Path temp)
+      throws Exception {
+    try (NodelessNetwork network = new NodelessNetwork(temp, 91, 30);
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      ChainFile file = ChainFile.read(network.folder().chainFile(91));
+      BridgeKey key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0));
+      try (ChainClient chain = ChainClient.connect(file)) {
+        chain.node().order("evm_setIntervalMining", 1);
+        List<Callable<Integer>> pauses = new ArrayList<>();
+        for (int source = 92; source < 96; source++) {
+          KeyGuardian guardian =
+              new KeyGuardian(key, List.of(file), new RsmId(source), temp.resolve("to" + source));
+          pauses.add(() -> {
+            guardian.pause(Part.TOKEN_BRIDGE, 0);
+            return 1;
+          });
+        }
+        BigInteger before = Wallet.open(chain, new UnrecordedKey(key)).nonce();
+        for (Future<Integer> pause : threads.invokeAll(pauses, 2, TimeUnit.MINUTES)) {
+          var _ = pause.get();
+        }
+        assertEquals(
+            before.add(BigInteger.valueOf(pauses.size())),
+            Wallet.open(chain, new UnrecordedKey(key)).nonce());
+      }
+    }
+  }
 
   @Test
   void aStuckTransactionIsReportedAndThoseInFlightAreNot(@TempDir Path temp) throws IOException {
