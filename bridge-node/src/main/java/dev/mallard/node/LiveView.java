@@ -299,7 +299,7 @@ final class LiveView implements NodeView {
             isSource(stream)
                 ? replica.source().status().waiting()
                 : replica.destination().status().waiting())
-        .orElse(Wait.of(Wait.Kind.NODE, "its chain is not served yet"));
+        .orElse(Wait.of(Wait.Kind.NODE, "this node does not serve its chain at present"));
   }
 
   @Override

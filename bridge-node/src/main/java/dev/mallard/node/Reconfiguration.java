@@ -111,7 +111,7 @@ final class Reconfiguration implements AutoCloseable {
         lines.add(
             "chain "
                 + remote
-                + " is not served yet, and the node keeps trying"
+                + " is not served yet. The node keeps trying, and is not ready until it succeeds"
                 + (hasRoundEnded ? ": " + wait.get() : ""));
       } else if (!before.remotes().contains(remote)) {
         lines.add("chain " + remote + " is served");

@@ -163,6 +163,21 @@ public final class NodeApi implements BundleSource {
     return status().flatMap(status -> json("/v1/peers").map(peers -> Diagnosis.of(status, peers)));
   }
 
+  /** Explains a failed request for the status of a node on this machine, with the remedy. */
+  public String whyNoStatus() {
+    try {
+      var _ = read("/v1/status");
+    } catch (UnauthorizedException refused) {
+      return ("The node at " + url + " refuses the request, because it has another API token")
+          + ": check api.token-file, and run `mallard reload` if that has changed.";
+    } catch (IOException failed) {
+      if (!isLive()) {
+        return "No node responds at " + url + ": start it with `mallard run`.";
+      }
+    }
+    return "The node at " + url + " runs, but has not sent its status: try again.";
+  }
+
   /** Returns the key figures of the node's status, or empty if the request fails. */
   public Optional<NodeFigures> figures() {
     return status().flatMap(tree -> Json.read(tree, StatusJson.class)).map(NodeFigures::of);

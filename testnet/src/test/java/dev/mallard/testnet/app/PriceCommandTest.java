@@ -140,7 +140,9 @@ final class PriceCommandTest {
     assertTrue(steps > 1);
     for (int step = 0; step < steps; step++) {
       a.advanceTime(Duration.ofDays(31));
-      TestCli.run(set(options, a.key));
+      boolean isUnattended = step == 0;
+      String output = TestCli.run(set(options + (isUnattended ? " --unattended" : ""), a.key));
+      assertFalse(isUnattended && output.contains("repeat this command with"), output);
     }
     assertContains(
         TestCli.run(set(options, a.key)), "the price covers deliveries", "Nothing to change");

@@ -106,6 +106,7 @@ final class ReloadTest {
     Files.writeString(node.config(), good + "[delivery]\ntakeover-blocks = 5\n");
     assertContains(
         TestCli.runFailing(node.command("reload")), "delivery.takeover-blocks needs a restart");
+    assertContains(TestCli.runFailing(node.command("remote", "remove", C)), "keeps the change");
     Files.writeString(node.config(), good + "[index]\nhistory = 1\n");
     assertContains(TestCli.output(node.command("reload")), "keeps its previous", "index.history");
     Files.writeString(node.config(), good + "[");
@@ -118,6 +119,11 @@ final class ReloadTest {
     node.edit("\\[api]", "[api]\ntoken-file = \"api.token\"");
     for (String token : List.of("a".repeat(32), "b".repeat(32))) {
       Files.writeString(node.home.resolve("api.token"), token);
+      if (token.startsWith("b")) {
+        for (String command : List.of("doctor", "status")) {
+          assertContains(TestCli.output(node.command(command)), "refuses", "`mallard reload`");
+        }
+      }
       TestCli.run(node.command("reload"));
       assertTrue(
           node.api().withHeader("authorization", "Bearer " + token).getOrThrow("/v1/status").length

@@ -156,7 +156,8 @@ final class ArrivalWait {
         out.println(
             "  delayed: the recipient does not have the tokens yet; the payout waits on "
                 + (chain + " " + why));
-        out.println("Don't send it again. To release it:  mallard release " + id);
+        out.println("Don't send it again. Nodes may release it once it is due.");
+        out.println("To release it:  mallard release " + id);
         yield State.DELAYED;
       }
       case FAILED, EXPIRED, REFUND_PENDING, REFUND_NEEDS_RETRY, REFUND_DELAYED, REFUNDED -> {

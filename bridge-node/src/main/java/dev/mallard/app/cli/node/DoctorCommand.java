@@ -57,8 +57,7 @@ public final class DoctorCommand extends BaseCommand {
   }
 
   private Node examine(String name, NodeApi node) {
-    String absent = "No node responds at " + node.url() + ": start it with `mallard run`.";
-    List<String> diagnosis = node.diagnosis().orElse(List.of(absent));
+    List<String> diagnosis = node.diagnosis().orElseGet(() -> List.of(node.whyNoStatus()));
     diagnosis.forEach(json::printText);
     json.printText("");
     Optional<JsonNode> status = json.isChosen() ? node.status() : Optional.empty();

@@ -42,7 +42,7 @@ public final class ReloadCommand extends BaseCommand {
             .orElseThrow(() ->
                 new IOException(
                     ("no node that can reload is running with the data folder " + folder.get())
-                        + ". A change of data-folder needs a restart, as does any change for a node before 0.5.0"));
+                        + ": start it with `mallard run`. A change of data-folder needs a restart, as does any change for a node before 0.5.0"));
     return report(this, err(), result);
   }
 

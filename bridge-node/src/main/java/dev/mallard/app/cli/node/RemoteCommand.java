@@ -65,9 +65,14 @@ public final class RemoteCommand extends CommandGroup {
       tables.save();
       println(summary);
       Optional<ReloadResult> result = ReloadSocket.request(config.get().dataFolder());
-      return result.isPresent()
-          ? ReloadCommand.report(this, err(), result.get())
-          : done("No node that can reload is running. The change applies at the next start.");
+      if (result.isEmpty()) {
+        return done("No node that can reload is running. The change applies at the next start.");
+      }
+      int exitCode = ReloadCommand.report(this, err(), result.get());
+      if (exitCode != ExitCode.OK) {
+        err().println(options.file() + " keeps the change, for the next reload or start.");
+      }
+      return exitCode;
     }
 
     final Path file() {

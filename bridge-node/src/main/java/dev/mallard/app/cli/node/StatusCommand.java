@@ -131,9 +131,9 @@ public final class StatusCommand extends BaseCommand {
 
   /** Prints a single node's own status text, and returns the exit code. */
   private int showFullStatus(NodeApi node) {
-    String absent = "no node responds at " + node.url() + ": start it with `mallard run`";
-    println(node.statusText().orElse(absent));
-    return node.isReady() ? ExitCode.OK : ExitCode.FAILED;
+    Optional<String> status = node.statusText();
+    println(status.orElseGet(node::whyNoStatus));
+    return status.isPresent() && node.isReady() ? ExitCode.OK : ExitCode.FAILED;
   }
 
   private Node show(String name, NodeApi node) {

@@ -194,8 +194,10 @@ final class PriceUpdater {
       next = status.next() + ". The options for this step: " + optionsFor(due, due.step().price());
     } else if (due.change().schedule().steps().size() > 1) {
       next =
-          "when step 2 is due, repeat this command with "
-              + optionsFor(due, due.change().schedule().wanted());
+          isUnattended
+              ? "a later run takes step 2 once it is due"
+              : "when step 2 is due, repeat this command with "
+                  + optionsFor(due, due.change().schedule().wanted());
     }
     calls.add(
         new PriceJson.Call(
