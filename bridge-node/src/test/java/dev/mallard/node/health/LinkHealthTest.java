@@ -317,7 +317,7 @@ class LinkHealthTest {
   @Test
   void aMessageWithAStoredReceiptHasNoAgeAfterARestart() {
     for (int index = 1; index <= 4; index++) {
-      stored.put("SENT " + index, (index - 10) * 60 * SECOND);
+      stored.put("SENT " + index, (index - 10) * 60L * SECOND);
     }
     stored.put("RECEIPT 3", -60 * SECOND);
     SourceStatus sending = source(4, 4, 4, 4);
