@@ -12,7 +12,6 @@ import dev.mallard.chain.RoutineWork.Attempt;
 import dev.mallard.chain.RoutineWork.Budget;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import dev.mallard.testnet.localnet.process.Progress;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
