@@ -141,6 +141,11 @@ final class AlgorandTokenBridge implements AutoCloseable {
     await(() -> nodes.stream().allMatch(NodeApi::isReady));
   }
 
+  /** Runs an action before the chains stop. */
+  void closeLater(Runnable closer) {
+    closers.add(closer);
+  }
+
   /** Makes blocks on both chains until a condition holds. */
   void await(Callable<Boolean> condition) {
     Waiter.waitForProcess(

@@ -177,6 +177,11 @@ final class ChainNetwork implements AutoCloseable {
 
   /** Sets up a validator whose node serves one remote chain. */
   Node join(long chain, long remote, String rpc) throws IOException {
+    return join(init(chain, remote, rpc));
+  }
+
+  /** Writes a node's folder. Its validator has not joined yet. */
+  Node init(long chain, long remote, String rpc) throws IOException {
     List<Integer> ports = FreePorts.pick(2);
     Node node = new Node(folder.resolve("node" + nodes.size()), ports.getLast());
     nodes.add(node);
@@ -191,6 +196,10 @@ final class ChainNetwork implements AutoCloseable {
         "--endpoint=127.0.0.1:" + ports.getFirst(),
         "--listen-host=127.0.0.1",
         "--api-port=" + node.apiPort);
+    return node;
+  }
+
+  Node join(Node node) {
     asAdmin("validator", "join", "--config", node.config(), "--bond=40", "--fund=100");
     return node;
   }

@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.cli.ExitCode;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.http.HttpStatusException;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.app.ChainNetwork.Node;
+import dev.mallard.testnet.signer.FakeSigner;
 import io.netty.channel.Channel;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -145,6 +147,34 @@ final class ReloadTest {
     assertTrue(a.view().serves(new StreamId(new RsmId(A), new RsmId(C))));
     assertFalse(a.view().serves(new StreamId(new RsmId(A), new RsmId(B))));
     assertContains(TestCli.output(a.command("remote", "remove", C)), "is the only remote chain");
+  }
+
+  @Test
+  void aNodeSignsWithItsSignersNewUrl() throws Exception {
+    network.deploy(A, B);
+    byte[] key = Wallet.testKey(7);
+    try (FakeSigner next = new FakeSigner(key, 0);
+        FakeSigner stranger = new FakeSigner(Wallet.testKey(8), 0)) {
+      Node a = network.init(A, B, network.newRpc(A).url());
+      Node b = network.join(B, A);
+      try (FakeSigner retired = new FakeSigner(key, 0)) {
+        a.edit(
+            "keystore = .*\npassword-file = .*",
+            "signer = \"" + retired.url() + "\"\nsigner-key = \"" + retired.publicKey() + '"');
+        network.join(a);
+        network.asAdmin("connect", network.file(A), network.file(B));
+        a.start();
+        b.start();
+        b.awaitStatus(network.transfer(A, B, 1), "delivered");
+
+        a.edit(retired.url().toString(), stranger.url().toString());
+        assertContains(TestCli.runFailing(a.command("reload")), "the signer cannot be used");
+        a.edit(stranger.url().toString(), next.url().toString());
+        TestCli.run(a.command("reload"));
+      }
+      b.awaitStatus(network.transfer(A, B, 1), "delivered");
+      a.awaitStatus(network.transfer(B, A, 1), "delivered");
+    }
   }
 
   @Test

@@ -1,0 +1,92 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.TestCli.assertContains;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.sun.net.httpserver.HttpExchange;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.chain.http.HttpStatusException;
+import dev.mallard.config.ConfigFile;
+import dev.mallard.config.ConfigResult;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.fixture.StubHttpServer;
+import dev.mallard.node.MallardNode;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests that a running node changes to another URL of a real algod. */
+@Tag("clients")
+final class AlgorandReloadTest {
+  @Test
+  void bothStreamsGoOnAfterAUrlIsRetired(@TempDir Path temp) throws Exception {
+    try (AlgorandTokenBridge bridge = new AlgorandTokenBridge(temp)) {
+      String key = " --yes --key " + bridge.evm.key;
+      long asset = bridge.wrappedAsset(bridge.erc20);
+      Address holder = bridge.algorand.admin.address();
+      TestCli.run(bridge.command("token opt-in " + asset + key));
+      Path file = temp.resolve("algorand/node.toml");
+      NodeConfig direct = bridge.configs.removeFirst();
+      NodeConfig retired;
+      MallardNode started;
+      try (StubHttpServer proxy =
+          StubHttpServer.start("/", exchange -> forward(bridge.algod.http(), exchange))) {
+        retired = withUrl(file, proxy.url());
+        started = MallardNode.start(retired);
+        bridge.closeLater(started::close);
+        bridge.startNodes();
+        var _ = started.reload(direct);
+      }
+
+      TestCli.run(
+          bridge.command(
+              "transfer --from 31461 --token DUCK --amount 3 --recipient " + holder + key));
+      BigInteger paid = BigInteger.valueOf(300_000_000);
+      bridge.await(
+          () -> bridge.algod.client().holding(holder, asset).orElseThrow().amount().equals(paid));
+      bridge.await(() ->
+          bridge.nodes.getFirst().messages("31461-" + direct.chain().id()).stream()
+              .anyMatch(
+                  message -> message.has("transfer") && message.path("isFinal").asBoolean(false)));
+      assertContains(
+          assertThrows(IOException.class, () -> started.reload(retired)).getMessage(),
+          "cannot be read");
+    }
+  }
+
+  private static NodeConfig withUrl(Path file, String url) throws IOException {
+    Files.writeString(
+        file,
+        Files.readString(file)
+            .replaceFirst("(?m)^algod-urls = .*", "algod-urls = [\"" + url + "\"]"));
+    ConfigResult config = ConfigFile.read(file, Map.of(), Map.of());
+    return assertInstanceOf(ConfigResult.Valid.class, config).config();
+  }
+
+  private static void forward(HttpEndpoint algod, HttpExchange exchange) throws IOException {
+    try (exchange) {
+      String path = exchange.getRequestURI().toString();
+      int status = 200;
+      byte[] body;
+      try {
+        body =
+            exchange.getRequestMethod().equals("POST")
+                ? algod.post(path, "application/msgpack", exchange.getRequestBody().readAllBytes())
+                : algod.getOrThrow(path);
+      } catch (HttpStatusException refused) {
+        status = refused.status();
+        body = refused.body().getBytes(StandardCharsets.UTF_8);
+      }
+      exchange.sendResponseHeaders(status, body.length);
+      exchange.getResponseBody().write(body);
+    }
+  }
+}
