@@ -7,6 +7,7 @@ import dev.mallard.picsou.internal.replica.source.SourceStream;
 import dev.mallard.stake.BridgeAddress;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +38,7 @@ final class AccountWatch {
   private final List<SourceStream> sources = new CopyOnWriteArrayList<>();
   private final ChainStatus chainStatus;
   private final ReadPace pace = new ReadPace(POLL_BLOCKS);
+  private final AtomicBoolean hasNewSource = new AtomicBoolean();
   private boolean hasFailed;
 
   AccountWatch(ChainConnector chain, BridgeAddress account, ChainStatus chainStatus) {
@@ -50,6 +52,7 @@ final class AccountWatch {
    */
   void add(SourceStream source) {
     sources.add(source);
+    hasNewSource.set(true);
   }
 
   void remove(SourceStream source) {
@@ -64,6 +67,10 @@ final class AccountWatch {
    * @param block the number of the newest block
    */
   void onChainPolled(long block, long nowMillis) {
+    if (hasNewSource.getAndSet(false)) {
+      // Until its receipts are checked, all messages of a stream count as pending.
+      pace.reset();
+    }
     if (!pace.tryRead(
         block, nowMillis, mayWait(nowMillis) ? IDLE_POLL_MILLIS_MAX : POLL_MILLIS_MAX)) {
       return;

@@ -174,7 +174,7 @@ public final class ChainMonitor implements ChainListener {
             link.remoteStatus(),
             status,
             new PruningHealth(outgoing, checkpoints, status.rpcKey()),
-            new StreamAges(outgoing, link.index()::timeOf, clock),
+            new StreamAges(outgoing, link.index()::timeOf, link.index()::isUnanswered, clock),
             settings.waitSecondsMax(),
             link.isBetweenLedgers());
     LinkEvents events =

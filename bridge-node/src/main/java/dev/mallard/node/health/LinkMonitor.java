@@ -111,7 +111,6 @@ final class LinkMonitor {
           source.count(),
           chainStatus.reported(source.stream()),
           destination.held() > destination.delivered());
-      chainStatus.onReported(source.stream(), ages.receipted());
     }
   }
 

@@ -22,20 +22,19 @@ final class StreamAges {
   /** How many of the newest messages are searched for a stored receipt. */
   private static final int RECEIPT_SEARCH_MAX = 1_024;
 
+  /** How many entries that get no receipt one poll skips. */
+  private static final int SKIPPED_MAX = 32;
+
   private final StreamId outgoing;
   private final Times times;
+  private final Unanswered unanswered;
   private final NodeClock clock;
   private final long startedMillis;
   private final InactivityTimer deliveries = new InactivityTimer();
   private final Map<MessageStage, Dated> dated = new ConcurrentHashMap<>();
   private long readAtMillis;
 
-  /**
-   * The newest outgoing message with a stored receipt, 0 if none is found, or -1 until searched.
-   */
-  private long receipted = -1;
-
-  /** Outgoing messages up to this index are never dated: they have a receipt, or may have one. */
+  /** Outgoing messages up to this index are never dated: they are not known to await a receipt. */
   private volatile long undatedTo;
 
   /** The number of entries that the Inbox has accepted, or -1 until it was read. */
@@ -47,11 +46,18 @@ final class StreamAges {
     OptionalLong of(StreamId stream, long index, MessageStage stage) throws StoreException;
   }
 
+  /** Finds the entries that get no receipt, such as free messages and receipts themselves. */
+  interface Unanswered {
+    /** Returns false if the entry is unknown. Blocks. */
+    boolean test(StreamId stream, long index) throws StoreException;
+  }
+
   private record Dated(long index, long wallMillis) {}
 
-  StreamAges(StreamId outgoing, Times times, NodeClock clock) {
+  StreamAges(StreamId outgoing, Times times, Unanswered unanswered, NodeClock clock) {
     this.outgoing = outgoing;
     this.times = times;
+    this.unanswered = unanswered;
     this.clock = clock;
     this.startedMillis = clock.wallMillis();
     this.readAtMillis = clock.nowMillis();
@@ -78,10 +84,7 @@ final class StreamAges {
     readAtMillis = clock.nowMillis() + READ_INTERVAL_MILLIS;
     try {
       if (sent > reported) {
-        if (receipted < 0) {
-          findReceipt(sent, reported);
-        }
-        read(outgoing, Math.max(reported, undatedTo) + 1, MessageStage.SENT);
+        readOldestSent(sent, reported);
       }
       if (hasIncoming && accepted >= 0) {
         read(outgoing.reverse(), accepted + 1, MessageStage.HELD);
@@ -95,20 +98,28 @@ final class StreamAges {
     }
   }
 
-  /** Returns the newest outgoing message whose receipt a poll has found in the index, or 0. */
-  long receipted() {
-    return Math.max(0, receipted);
-  }
-
-  /** A restarted node has not seen the earlier receipts. They arrive in the messages' order. */
-  private void findReceipt(long sent, long reported) throws StoreException {
-    long floor = Math.max(reported, sent - RECEIPT_SEARCH_MAX);
-    long index = sent;
-    while (index > floor && times.of(outgoing, index, MessageStage.RECEIPT).isEmpty()) {
-      index--;
+  /**
+   * Dates the oldest outgoing message that awaits a receipt. A restarted node has not seen the
+   * earlier receipts, so it looks for the newest in the index, which a backfill may still extend.
+   */
+  private void readOldestSent(long sent, long reported) throws StoreException {
+    Dated known = dated.get(MessageStage.SENT);
+    if (known != null && known.wallMillis() >= startedMillis) {
+      return;
     }
-    undatedTo = index;
-    receipted = index > floor ? index : 0;
+    long floor = Math.max(Math.max(reported, undatedTo), sent - RECEIPT_SEARCH_MAX);
+    long last = sent;
+    while (last > floor && times.of(outgoing, last, MessageStage.RECEIPT).isEmpty()) {
+      last--;
+    }
+    long end = Math.min(sent, last + SKIPPED_MAX);
+    while (last < end && unanswered.test(outgoing, last + 1)) {
+      last++;
+    }
+    undatedTo = last;
+    if (last < end) {
+      read(outgoing, last + 1, MessageStage.SENT);
+    }
   }
 
   /** Once a message is newer than the start, all later ones are, so nothing more is read. */

@@ -118,6 +118,11 @@ public final class LinkIndex {
         .findFirst();
   }
 
+  /** Returns whether the index knows that an entry gets no receipt. Blocks. */
+  public boolean isUnanswered(StreamId stream, long index) throws StoreException {
+    return link.index().find(stream, index).filter(found -> !found.isAnswered()).isPresent();
+  }
+
   /** Returns the status of the outgoing and the incoming stream. Never blocks. */
   public List<StreamIndex> status() {
     StreamId in = link.incoming();

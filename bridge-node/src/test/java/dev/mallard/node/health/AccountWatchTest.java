@@ -17,6 +17,21 @@ final class AccountWatchTest {
   }
 
   @Test
+  void aNewStreamMakesThePollDue() {
+    FakeChain chain = new FakeChain(new RsmId(1));
+    ChainStatus status = ChainStatusTest.status(600, true);
+    AccountWatch watch = new AccountWatch(chain, BridgeAddress.ZERO, status);
+    chain.funds = balance(0);
+    watch.onChainPolled(100, 0);
+    chain.funds = balance(1_000);
+    // The balance shows the poll, so the stream itself is not needed.
+    watch.add(null);
+    watch.remove(null);
+    watch.onChainPolled(100, 1);
+    assertTrue(status.fundsHealth(String::valueOf).orElseThrow().ok());
+  }
+
+  @Test
   void aDepositInTheLastBlockOfAnIdleChainIsNoticed() {
     FakeChain chain = new FakeChain(new RsmId(1));
     ChainStatus status = ChainStatusTest.status(600, true);

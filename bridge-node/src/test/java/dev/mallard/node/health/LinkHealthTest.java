@@ -17,6 +17,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,8 @@ class LinkHealthTest {
   /** The index's times, by stage and index. The node starts at time 0. */
   private final Map<String, Long> stored = new HashMap<>();
 
+  private final List<Long> unanswered = new ArrayList<>();
+
   private final StreamAges ages =
       new StreamAges(
           Blocks.STREAM,
@@ -46,6 +49,7 @@ class LinkHealthTest {
               Stream.ofNullable(stored.get(stage + " " + index))
                   .mapToLong(Long::longValue)
                   .findAny(),
+          (_, index) -> unanswered.contains(index),
           clock);
   private final LinkHealth health = new LinkHealth(chainStatus, () -> executedRemotely, ages, 60);
 
@@ -326,6 +330,23 @@ class LinkHealthTest {
 
     clock.millis = SECOND;
     assertEquals(361 * SECOND, health.wait(sending, clock.millis).oldestMillis());
+  }
+
+  @Test
+  void theAgeSkipsEntriesWithoutReceiptsAndFollowsABackfill() {
+    for (int index = 1; index <= 5; index++) {
+      stored.put("SENT " + index, (index - 10) * 60L * SECOND);
+    }
+    unanswered.addAll(List.of(3L, 4L));
+    SourceStatus sending = source(5, 5, 5, 5);
+    assertEquals(0, health.wait(sending, 0).oldestMillis());
+    clock.millis = SECOND;
+    ages.poll(5, 0, /* hasIncoming= */ false);
+    assertEquals(541 * SECOND, health.wait(sending, clock.millis).oldestMillis());
+
+    stored.put("RECEIPT 2", -60 * SECOND);
+    ages.poll(5, 0, /* hasIncoming= */ false);
+    assertEquals(301 * SECOND, health.wait(sending, clock.millis).oldestMillis());
   }
 
   private static final class Clock implements NodeClock {
