@@ -9,6 +9,7 @@ import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.bridge.flow.send.StuckNonceCheck;
+import dev.mallard.contracts.TokenBridge;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
@@ -28,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.web3j.tx.gas.DefaultGasProvider;
 
 /**
  * Tests pauses and the check that raises the {@code guardian} alert, against a real transaction
@@ -38,7 +40,7 @@ final class KeyGuardianTest {
   private Instant now = Instant.EPOCH;
 
   @Test
-  void simultaneousPausesOfOneChainBothSucceedAtTheFirstAttempt(@TempDir Path temp)
+  void simultaneousPausesOfOneChainAllSucceedAtTheFirstAttempt(@TempDir Path temp)
       throws Exception {
     try (NodelessNetwork network = new NodelessNetwork(temp, 91, 30);
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -55,13 +57,15 @@ final class KeyGuardianTest {
             return 1;
           });
         }
-        BigInteger before = Wallet.open(chain, new UnrecordedKey(key)).nonce();
         for (Future<Integer> pause : threads.invokeAll(pauses, 2, TimeUnit.MINUTES)) {
           var _ = pause.get();
         }
-        assertEquals(
-            before.add(BigInteger.valueOf(pauses.size())),
-            Wallet.open(chain, new UnrecordedKey(key)).nonce());
+        TokenBridge bridge =
+            TokenBridge.load(
+                file.bridge().toHex(), chain.web3j(), chain.reader(), new DefaultGasProvider());
+        for (int source = 92; source < 96; source++) {
+          assertTrue(bridge.isPaused(BigInteger.valueOf(source)).send());
+        }
       }
     }
   }

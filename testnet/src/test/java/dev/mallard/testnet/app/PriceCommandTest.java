@@ -142,7 +142,7 @@ final class PriceCommandTest {
       a.advanceTime(Duration.ofDays(31));
       boolean isUnattended = step == 0;
       String output = TestCli.run(set(options + (isUnattended ? " --unattended" : ""), a.key));
-      assertFalse(isUnattended && output.contains("repeat this command with"), output);
+      assertEquals(isUnattended, output.contains("a later run takes step 2"), output);
     }
     assertContains(
         TestCli.run(set(options, a.key)), "the price covers deliveries", "Nothing to change");

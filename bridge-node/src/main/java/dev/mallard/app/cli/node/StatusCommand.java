@@ -131,9 +131,8 @@ public final class StatusCommand extends BaseCommand {
 
   /** Prints a single node's own status text, and returns the exit code. */
   private int showFullStatus(NodeApi node) {
-    Optional<String> status = node.statusText();
-    println(status.orElseGet(node::whyNoStatus));
-    return status.isPresent() && node.isReady() ? ExitCode.OK : ExitCode.FAILED;
+    println(node.statusText().orElseGet(node::whyNoStatus));
+    return node.isReady() ? ExitCode.OK : ExitCode.FAILED;
   }
 
   private Node show(String name, NodeApi node) {
