@@ -36,12 +36,14 @@ public final class Connectors {
 
   /** Returns a running node's source of the local chain's validator sets. */
   static ValidatorList validatorList(NodeConfig config, ChainConnector chain) throws IOException {
-    Optional<ValidatorList> shared = chain.validators();
+    Optional<ValidatorList> shared = validatorsOf(chain);
     // Read validator sets through the existing connector if possible. A separate source might be a
     // second light client, which would be queried so rarely that its trusting period would expire.
-    return chain instanceof ValidatorList own
-        ? own
-        : shared.isPresent() ? shared.get() : localValidators(config);
+    return shared.isPresent() ? shared.get() : localValidators(config);
+  }
+
+  static Optional<ValidatorList> validatorsOf(ChainConnector chain) {
+    return chain instanceof ValidatorList own ? Optional.of(own) : chain.validators();
   }
 
   static NodeContext context(NodeConfig config, BridgeSigner key) {

@@ -20,6 +20,7 @@ import dev.mallard.node.metrics.NodeMetrics;
 import dev.mallard.node.metrics.RebuildsMetric;
 import dev.mallard.node.metrics.StoreSamples;
 import dev.mallard.node.metrics.TrafficMetrics;
+import dev.mallard.node.reload.BridgeGuideView;
 import dev.mallard.node.reload.Reloadable;
 import dev.mallard.node.reload.Replaceable;
 import dev.mallard.node.status.NodeView;
@@ -130,11 +131,13 @@ public final class MallardNode implements AutoCloseable, Reloadable {
             vertx,
             view);
 
-    Replaceable<BridgeGuide> guide =
-        new Replaceable<>(ChainGuide.open(files), BridgeGuide::close, List.of());
+    Replaceable<BridgeGuide> guide = new Replaceable<>(ChainGuide.open(files), BridgeGuide::close);
     this.api =
         new ApiServer(
-            config.api(), view, metrics(provided, health)::scrape, guide.view(BridgeGuide.class));
+            config.api(),
+            view,
+            metrics(provided, health)::scrape,
+            new BridgeGuideView(guide.view()));
     this.reconfiguration =
         new Reconfiguration(
             new Reconfiguration.Parts(nodeKey, local, store, index, guide, view, api, upkeep),

@@ -2,36 +2,25 @@ package dev.mallard.node;
 
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainConnector;
-import dev.mallard.chain.ChainHistory;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.Continuity;
-import dev.mallard.chain.DeliverySubmitter;
-import dev.mallard.chain.LieReport;
-import dev.mallard.chain.RoutineWork;
-import dev.mallard.chain.ValidatorDuties;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.node.health.ChainMonitor;
+import dev.mallard.node.reload.ChainConnectorView;
 import dev.mallard.node.reload.Replaceable;
+import dev.mallard.node.reload.ValidatorListView;
+import dev.mallard.node.reload.View;
 import dev.mallard.node.store.BridgeStore;
 import dev.mallard.picsou.internal.sign.BridgeSigner;
 import java.io.IOException;
-import java.util.List;
+import java.util.Optional;
 
 /**
  * The node's connector to its own chain. A reload replaces the connector behind {@link #view}. The
  * new one starts as after a restart, while the streams and their halts stay.
  */
 final class NodeConnector {
-  private static final List<Class<?>> PARTS =
-      List.of(
-          DeliverySubmitter.class,
-          ValidatorDuties.class,
-          LieReport.class,
-          ValidatorList.class,
-          ChainHistory.class,
-          RoutineWork.class);
-
   private final NodeEnvironment environment;
   private final BridgeSigner key;
   private final BridgeStore store;
@@ -45,8 +34,8 @@ final class NodeConnector {
     this.store = store;
     ChainConnector first = environment.chain(config, key);
     first.useStoredEntries(new JournalEntries(store));
-    this.connector = new Replaceable<>(first, ChainConnector::close, PARTS);
-    this.view = connector.view(ChainConnector.class);
+    this.connector = new Replaceable<>(first, ChainConnector::close);
+    this.view = new ChainConnectorView(connector.view());
   }
 
   ChainConnector view() {
@@ -59,7 +48,10 @@ final class NodeConnector {
   }
 
   ValidatorList validators(NodeConfig config) throws IOException {
-    return connector.view(ValidatorList.class, chain -> Connectors.validatorList(config, chain));
+    Optional<View<ValidatorList>> shared = connector.view().optionalPart(Connectors::validatorsOf);
+    return shared.isPresent()
+        ? new ValidatorListView(shared.get())
+        : Connectors.validatorList(config, present());
   }
 
   /** Opens a connector for {@link #replace}, which skips endpoints without the stored blocks. */

@@ -2,13 +2,13 @@ package dev.mallard.node;
 
 import dev.mallard.config.KeyLocation;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.node.reload.BridgeSignerView;
 import dev.mallard.node.reload.Replaceable;
 import dev.mallard.node.watchdog.Watchdog;
 import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.picsou.internal.sign.SignatureScheme;
 import dev.mallard.picsou.internal.sign.SignerUnavailableException;
 import java.io.IOException;
-import java.util.List;
 
 /** The node's bridge key. A reload may change how a remote signer is reached, but not the key. */
 final class NodeKey {
@@ -26,8 +26,8 @@ final class NodeKey {
     // A key in this process only computes, so it cannot stall.
     boolean isRemote = config.identity().key() instanceof KeyLocation.Signer;
     BridgeSigner first = isRemote ? watched(config) : environment.key(config, scheme);
-    this.signer = new Replaceable<>(first, _ -> {}, List.of());
-    this.view = isRemote ? signer.view(BridgeSigner.class) : first;
+    this.signer = new Replaceable<>(first, _ -> {});
+    this.view = isRemote ? new BridgeSignerView(signer.view()) : first;
   }
 
   private BridgeSigner watched(NodeConfig config) throws IOException {

@@ -1,15 +1,9 @@
 package dev.mallard.node.reload;
 
-import java.io.IOException;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 /**
  * An object that can be replaced while other threads use it. They hold a view, which passes each
@@ -18,28 +12,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Replaceable<T> {
   private final Consumer<T> closer;
-  private final List<Class<?>> partTypes;
   private volatile Generation<T> present;
-
-  /** Gets a part of the object, such as a connector's submitter. */
-  @FunctionalInterface
-  public interface Part<T, P> {
-    P of(T whole) throws IOException;
-  }
 
   /** An object, and the number of its calls in progress, plus one until it is replaced. */
   private record Generation<T>(T object, AtomicInteger users) {}
 
-  /**
-   * Starts with the first object.
-   *
-   * @param partTypes the interfaces whose instances belong to one object. If a call returns one,
-   *     perhaps in an {@code Optional}, the caller gets a view that repeats the call after a
-   *     replacement
-   */
-  public Replaceable(T first, Consumer<T> closer, List<Class<?>> partTypes) {
+  public Replaceable(T first, Consumer<T> closer) {
     this.closer = closer;
-    this.partTypes = List.copyOf(partTypes);
     this.present = new Generation<>(first, new AtomicInteger(1));
   }
 
@@ -49,15 +28,9 @@ public final class Replaceable<T> {
   }
 
   /** Returns a view of the object. */
-  public T view(Class<T> type) {
+  public View<T> view() {
     Generation<T> now = present;
-    return proxy(type, new View(whole -> whole, now, now.object()));
-  }
-
-  /** Returns a view of a part, which is obtained now and once from each later object. */
-  public <P> P view(Class<P> type, Part<T, P> part) throws IOException {
-    Generation<T> now = present;
-    return proxy(type, new View(part, now, part.of(now.object())));
+    return new PartView<>(whole -> whole, now, now.object());
   }
 
   /** Passes all later calls to another object. */
@@ -82,80 +55,50 @@ public final class Replaceable<T> {
     }
   }
 
-  private static <P> P proxy(Class<P> type, InvocationHandler handler) {
-    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
-  }
-
-  private static Object call(Object target, Method method, Object @Nullable [] arguments)
-      throws IOException {
-    try {
-      return method.invoke(target, arguments);
-    } catch (InvocationTargetException failed) {
-      switch (failed.getCause()) {
-        case IOException checked -> throw checked;
-        case RuntimeException unchecked -> throw unchecked;
-        case Error error -> throw error;
-        case null, default -> throw new IllegalStateException(failed);
-      }
-    } catch (IllegalAccessException notPublic) {
-      throw new IllegalStateException(notPublic);
-    }
-  }
-
-  private final class View implements InvocationHandler {
-    private final Part<T, ?> part;
+  private final class PartView<P> implements View<P> {
+    private final Function<T, P> part;
     private Generation<T> generation;
-    private Object target;
+    private P target;
 
-    View(Part<T, ?> part, Generation<T> generation, Object target) {
+    PartView(Function<T, P> part, Generation<T> generation, P target) {
       this.part = part;
       this.generation = generation;
       this.target = target;
     }
 
     @Override
-    public Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
-        throws IOException {
-      if (method.getDeclaringClass() == Object.class) {
-        return call(this, method, method.getParameterCount() == 0 ? null : handlerOf(arguments));
-      }
+    public <R, E extends Exception> R get(Call<P, R, E> call) throws E {
       Generation<T> used = acquire();
       try {
-        Object callee = targetIn(used);
-        Object result = call(callee, method, arguments);
-        Object value = result instanceof Optional<?> some && some.isPresent() ? some.get() : result;
-        for (Class<?> type : partTypes) {
-          if (type.isInstance(value)) {
-            // A part may return its own successor, which a new object's part then replaces.
-            Part<T, ?> again =
-                type == method.getDeclaringClass()
-                    ? part
-                    : whole -> unwrapped(call(part.of(whole), method, arguments));
-            Object view = proxy(type, new View(again, used, value));
-            return result instanceof Optional ? Optional.of(view) : view;
-          }
-        }
-        return result;
+        return call.on(targetIn(used));
       } finally {
         release(used);
       }
     }
 
-    /** Makes a view equal only itself. */
-    private static Object[] handlerOf(Object @Nullable [] arguments) {
-      Object other = arguments == null ? null : arguments[0];
-      boolean isProxy = other != null && Proxy.isProxyClass(other.getClass());
-      return new Object[] {isProxy ? Proxy.getInvocationHandler(other) : other};
+    @Override
+    public <Q> Optional<View<Q>> optionalPart(Function<P, Optional<Q>> getter) {
+      return derive(getter, whole -> getter.apply(part.apply(whole)).orElseThrow());
     }
 
-    private static Object unwrapped(Object result) {
-      return result instanceof Optional<?> some ? some.orElseThrow() : result;
+    @Override
+    public Optional<View<P>> successor(Function<P, Optional<P>> getter) {
+      return derive(getter, part);
+    }
+
+    private <Q> Optional<View<Q>> derive(Function<P, Optional<Q>> now, Function<T, Q> later) {
+      Generation<T> used = acquire();
+      try {
+        return now.apply(targetIn(used)).map(first -> new PartView<>(later, used, first));
+      } finally {
+        release(used);
+      }
     }
 
     @SuppressWarnings("ReferenceEquality") // Two generations may hold equal objects.
-    private synchronized Object targetIn(Generation<T> used) throws IOException {
+    private synchronized P targetIn(Generation<T> used) {
       if (generation != used) {
-        Object next = part.of(used.object());
+        P next = part.apply(used.object());
         if (used != present) {
           return next;
         }

@@ -1,21 +1,23 @@
 package dev.mallard.node.reload;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ReplaceableTest {
   private final List<Whole> closed = new ArrayList<>();
-  private final Replaceable<Whole> replaceable =
-      new Replaceable<>(new Named("first"), closed::add, List.of(Part.class));
-  private final Whole view = replaceable.view(Whole.class);
+  private final Replaceable<Whole> replaceable = new Replaceable<>(new Named("first"), closed::add);
+  private final View<Whole> view = replaceable.view();
 
   public interface Whole {
     Optional<Part> part(String label);
@@ -44,17 +46,32 @@ final class ReplaceableTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      classes = {
+        BridgeGuideView.class,
+        BridgeSignerView.class,
+        ChainConnectorView.class,
+        ChainHistoryView.class,
+        DeliverySubmitterView.class,
+        LieReportView.class,
+        RoutineWorkView.class,
+        ValidatorDutiesView.class,
+        ValidatorListView.class
+      })
+  void aViewAlsoPassesOnTheDefaultMethods(Class<?> type) {
+    assertEquals(List.of(), Stream.of(type.getMethods()).filter(Method::isDefault).toList());
+  }
+
   @Test
   void partsAndTheirSuccessorsFollowAReplacement() {
-    Part part = view.part("x").orElseThrow();
-    Part successor = part.successor();
-    assertEquals("x of first again", successor.name());
+    View<Part> part = view.optionalPart(whole -> whole.part("x")).orElseThrow();
+    View<Part> successor = part.successor(old -> Optional.of(old.successor())).orElseThrow();
+    assertEquals("x of first again", successor.get(Part::name));
 
     replaceable.replace(new Named("second"));
-    assertEquals("x of second", part.name());
-    assertEquals("x of second", successor.name());
-    assertEquals(0, List.of(part).indexOf(part));
-    assertNotEquals(part, successor);
+    assertEquals("x of second", part.get(Part::name));
+    assertEquals("x of second", successor.get(Part::name));
   }
 
   @Test
@@ -66,7 +83,7 @@ final class ReplaceableTest {
           assertEquals(List.of(), closed);
           throw failure;
         };
-    assertSame(failure, assertThrows(IOException.class, () -> view.run(work)));
+    assertSame(failure, assertThrows(IOException.class, () -> view.run(whole -> whole.run(work))));
     assertEquals(List.of(new Named("first")), closed);
   }
 }
