@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 final class StreamAges {
   private static final Logger LOG = LoggerFactory.getLogger(StreamAges.class);
   private static final long READ_INTERVAL_MILLIS = 5_000;
+  private static final long SEARCH_INTERVAL_MILLIS = 60_000;
 
   /** How many of the newest messages are searched for a stored receipt. */
   private static final int RECEIPT_SEARCH_MAX = 1_024;
@@ -33,6 +34,8 @@ final class StreamAges {
   private final InactivityTimer deliveries = new InactivityTimer();
   private final Map<MessageStage, Dated> dated = new ConcurrentHashMap<>();
   private long readAtMillis;
+  private long searchAtMillis = Long.MIN_VALUE;
+  private long searchedTo;
 
   /** Outgoing messages up to this index are never dated: they are not known to await a receipt. */
   private volatile long undatedTo;
@@ -107,10 +110,13 @@ final class StreamAges {
     if (known != null && known.wallMillis() >= startedMillis) {
       return;
     }
-    long floor = Math.max(Math.max(reported, undatedTo), sent - RECEIPT_SEARCH_MAX);
-    long last = sent;
-    while (last > floor && times.of(outgoing, last, MessageStage.RECEIPT).isEmpty()) {
-      last--;
+    long last = Math.max(reported, undatedTo);
+    if (clock.nowMillis() >= searchAtMillis) {
+      searchAtMillis = clock.nowMillis() + SEARCH_INTERVAL_MILLIS;
+      last = newestReceipted(last, sent);
+    }
+    if (known != null && known.index() == last + 1) {
+      return;
     }
     long end = Math.min(sent, last + SKIPPED_MAX);
     while (last < end && unanswered.test(outgoing, last + 1)) {
@@ -120,6 +126,17 @@ final class StreamAges {
     if (last < end) {
       read(outgoing, last + 1, MessageStage.SENT);
     }
+  }
+
+  /** Searches the newest messages of the first search, so that a growing backlog hides none. */
+  private long newestReceipted(long known, long sent) throws StoreException {
+    searchedTo = searchedTo == 0 ? sent : searchedTo;
+    long floor = Math.max(known, searchedTo - RECEIPT_SEARCH_MAX);
+    long index = Math.max(floor, searchedTo);
+    while (index > floor && times.of(outgoing, index, MessageStage.RECEIPT).isEmpty()) {
+      index--;
+    }
+    return index;
   }
 
   /** Once a message is newer than the start, all later ones are, so nothing more is read. */

@@ -344,9 +344,14 @@ class LinkHealthTest {
     ages.poll(5, 0, /* hasIncoming= */ false);
     assertEquals(541 * SECOND, health.wait(sending, clock.millis).oldestMillis());
 
+    clock.millis = 61 * SECOND;
+    ages.poll(5_000, 0, /* hasIncoming= */ false);
+    assertEquals(601 * SECOND, health.wait(sending, clock.millis).oldestMillis());
+
     stored.put("RECEIPT 2", -60 * SECOND);
-    ages.poll(5, 0, /* hasIncoming= */ false);
-    assertEquals(301 * SECOND, health.wait(sending, clock.millis).oldestMillis());
+    clock.millis = 121 * SECOND;
+    ages.poll(5_000, 0, /* hasIncoming= */ false);
+    assertEquals(421 * SECOND, health.wait(sending, clock.millis).oldestMillis());
   }
 
   private static final class Clock implements NodeClock {
