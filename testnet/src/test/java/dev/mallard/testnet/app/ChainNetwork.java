@@ -267,9 +267,7 @@ final class ChainNetwork implements AutoCloseable {
 
     /** Starts release 0.4.0 as a process, without the keys that it does not know. */
     void startReleased() throws Exception {
-      Files.writeString(
-          config(),
-          Files.readString(config()).replaceAll("(?m)^(\\[routine]|release-budget).*\n", ""));
+      ReleasedProgram.removeNewKeys(config());
       process =
           ChildProcess.start(
               "released",

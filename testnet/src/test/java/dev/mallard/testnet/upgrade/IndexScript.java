@@ -146,9 +146,10 @@ public final class IndexScript {
         // This script reports a latest block first. Release 0.2.0 wrongly omits a delay that
         // only a finalized block reports; MessageDetailsIndexTest covers that case. It also
         // wrongly shows a local delay for an executed outgoing transfer.
-        index.onDelay(OUT.reverse(), one, delay(step), false);
+        long delayed = one + one % 2;
+        index.onDelay(OUT.reverse(), delayed, delay(step), false);
         if (random.nextBoolean()) {
-          index.onDelay(OUT.reverse(), one, delay(step), true);
+          index.onDelay(OUT.reverse(), delayed, delay(step), true);
         }
       }
       case 7 -> index.onAnswer(stream, one + one % 2, step);
@@ -299,15 +300,19 @@ public final class IndexScript {
 
   private OutboxEntry entry(long at) {
     Bytes payload = Bytes.concatenate(Bytes.repeat((byte) at, 60), account(), account(), account());
+    Bytes sender = random.nextBoolean() ? Bytes.wrap(BRIDGE.toBytes()) : account();
+    // Only even indices are delayed. The TokenBridge's messages there are valid transfers, because
+    // release 0.2.0 wrongly hides the delay of a message that it has not parsed.
+    boolean isTransfer = at % 2 == 0 && sender.equals(Bytes.wrap(BRIDGE.toBytes()));
     return new OutboxEntry(
         at,
-        random.nextBoolean() ? Bytes.wrap(BRIDGE.toBytes()) : account(),
+        sender,
         account(),
         0,
         flags(at),
         random.nextInt(1_000),
         BigInteger.ONE,
-        payload.slice(0, pick(List.of(9, 100, 120))));
+        payload.slice(0, pick(isTransfer ? List.of(100, 120) : List.of(9, 100, 120))));
   }
 
   /** A repeated entry stays retryable or not, because {@link #mayFinalizeRetry} relies on that. */

@@ -85,6 +85,12 @@ public enum ReleasedProgram {
     assertTrue(done.isSuccess(), done::output);
   }
 
+  /** Removes the keys that no release knows from a configuration that this build has written. */
+  public static void removeNewKeys(Path config) throws IOException {
+    Files.writeString(
+        config, Files.readString(config).replaceAll("(?m)^(\\[routine]|release-budget).*\n", ""));
+  }
+
   /** Returns the command line that runs this release with the given arguments. */
   public List<String> command(String... arguments) throws IOException {
     return javaCommand(
