@@ -47,9 +47,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.utils.Numeric;
@@ -61,6 +64,7 @@ import tools.jackson.databind.JsonNode;
  */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class PriceCommandTest {
   private static final Duration DAY = Duration.ofDays(1);
 
@@ -434,6 +438,7 @@ final class PriceCommandTest {
   }
 
   @Test
+  @Order(Integer.MAX_VALUE) // Anvil cannot revert to a snapshot across this many blocks.
   void aNodeDoesNotReadAFloodOfProposals() throws Exception {
     CouncilClient.handOver(a.chainEnd()).remaining().execute();
     String validator = a.validator.address().toHex();
