@@ -135,7 +135,7 @@ final class RoutineChains implements AutoCloseable {
     return answer.value();
   }
 
-  /** What one endpoint says about a chain's side of a connection. */
+  /** One endpoint's state of a chain's side of a connection. */
   private record Side(BigInteger gasPrice, boolean isUnderNotice) {}
 
   private static Side side(Deployment chain, RsmId other, Instant now) throws IOException {

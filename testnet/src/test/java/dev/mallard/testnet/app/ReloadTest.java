@@ -154,7 +154,7 @@ final class ReloadTest {
     network.deploy(A, B);
     byte[] key = Wallet.testKey(7);
     try (FakeSigner next = new FakeSigner(key, 0);
-        FakeSigner stranger = new FakeSigner(Wallet.testKey(8), 0)) {
+        FakeSigner wrongKey = new FakeSigner(Wallet.testKey(8), 0)) {
       Node a = network.init(A, B, network.newRpc(A).url());
       Node b = network.join(B, A);
       try (FakeSigner retired = new FakeSigner(key, 0)) {
@@ -167,9 +167,9 @@ final class ReloadTest {
         b.start();
         b.awaitStatus(network.transfer(A, B, 1), "delivered");
 
-        a.edit(retired.url().toString(), stranger.url().toString());
+        a.edit(retired.url().toString(), wrongKey.url().toString());
         assertContains(TestCli.runFailing(a.command("reload")), "the signer cannot be used");
-        a.edit(stranger.url().toString(), next.url().toString());
+        a.edit(wrongKey.url().toString(), next.url().toString());
         TestCli.run(a.command("reload"));
       }
       b.awaitStatus(network.transfer(A, B, 1), "delivered");
@@ -224,7 +224,7 @@ final class ReloadTest {
     a.await("the transfer", () -> a.get("/v1/messages/" + delayed).path("transfer").has("amount"));
     assertContains(a.health("settings").orElseThrow().detail(), "remote.bridge is not");
 
-    // What the contracts have said outranks the wrong setting from the next start on.
+    // From the next start on, the stored address overrides the wrong setting.
     a.stop();
     rpc.setRules(
         List.of(call ->

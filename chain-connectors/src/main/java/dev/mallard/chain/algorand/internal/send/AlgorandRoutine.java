@@ -57,7 +57,7 @@ public final class AlgorandRoutine implements RoutineWork {
 
   private long application;
 
-  /** What one algod shows of the payouts. */
+  /** The payouts that one algod reports. */
   private record Listing(
       Set<BigInteger> listed, List<BigInteger> asked, List<DelayedPayout> read, boolean isAll) {}
 

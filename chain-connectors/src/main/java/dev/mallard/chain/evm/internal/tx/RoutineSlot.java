@@ -25,7 +25,7 @@ final class RoutineSlot {
   private long sentInBlock;
   private Instant sentAt = Instant.EPOCH;
 
-  /** What has become of the routine transaction. */
+  /** The state of the routine transaction. */
   enum State {
     EXPECTED,
     STUCK,
