@@ -39,6 +39,8 @@
           <include>Outbox.abi</include>
           <include>Inbox.abi</include>
           <include>TokenBridge.abi</include>
+          <include>TokenRoute.abi</include>
+          <include>GasPool.abi</include>
         </includes>
       </resource>
       <resource>
@@ -49,6 +51,7 @@
           <include>BridgedToken.bin</include>
           <include>CosmosStaking.bin</include>
           <include>Council.bin</include>
+          <include>GasPool.bin</include>
           <include>Gateway.bin</include>
           <include>GatewayInstaller.bin</include>
           <include>Inbox.bin</include>
@@ -64,6 +67,7 @@
           <include>TestToken.bin</include>
           <include>TestValidatorList.bin</include>
           <include>TokenBridge.bin</include>
+          <include>TokenRoute.bin</include>
         </includes>
       </resource>
       <resource>
@@ -365,6 +369,39 @@
             <configuration>
               <skip>${wrappers.areDone}</skip>
               <commandlineArgs>-a ${solidity.target}/BridgedToken.abi -b ${solidity.target}/BridgedToken.bin -p dev.mallard.contracts -o ${wrappers}</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <id>generate-wrapper-token-route</id>
+            <phase>process-sources</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <skip>${wrappers.areDone}</skip>
+              <commandlineArgs>-a ${solidity.target}/TokenRoute.abi -b ${solidity.target}/TokenRoute.bin -p dev.mallard.contracts -o ${wrappers}</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <id>generate-wrapper-route-token</id>
+            <phase>process-sources</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <skip>${wrappers.areDone}</skip>
+              <commandlineArgs>-a ${solidity.target}/RouteToken.abi -b ${solidity.target}/RouteToken.bin -p dev.mallard.contracts -o ${wrappers}</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <id>generate-wrapper-gas-pool</id>
+            <phase>process-sources</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <skip>${wrappers.areDone}</skip>
+              <commandlineArgs>-a ${solidity.target}/GasPool.abi -b ${solidity.target}/GasPool.bin -p dev.mallard.contracts -o ${wrappers}</commandlineArgs>
             </configuration>
           </execution>
           <execution>
