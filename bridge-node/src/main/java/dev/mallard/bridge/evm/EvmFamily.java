@@ -20,6 +20,7 @@ import dev.mallard.bridge.family.RolePort;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.chain.ChainListing;
 import dev.mallard.bridge.family.chain.Currency;
+import dev.mallard.bridge.family.chain.ListedApplications;
 import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.account.AccountAddress;
 import dev.mallard.bridge.family.model.guide.BridgeGuide;
@@ -141,7 +142,8 @@ public final class EvmFamily implements Family {
                 List.of(),
                 own.profile(),
                 listing,
-                Optional.empty()))
+                Optional.empty(),
+                file.map(ChainFile::applications).orElse(ListedApplications.NONE)))
         .toList();
   }
 

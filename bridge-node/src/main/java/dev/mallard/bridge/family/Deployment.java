@@ -48,6 +48,14 @@ public interface Deployment extends AutoCloseable {
 
   TokenBridgePort tokenBridge();
 
+  /**
+   * Returns the token routes that the chain file lists, without a request. No other contract may be
+   * presented as a route: any contract can copy a route's messages and events.
+   */
+  default List<RoutePort> routes() {
+    return List.of();
+  }
+
   History history();
 
   /** Pins the newest block, and reads the streams to and from a chain there. */

@@ -8,14 +8,17 @@ import dev.mallard.chain.evm.internal.rpc.NativeAmounts;
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.contracts.CosmosStaking;
 import dev.mallard.contracts.Council;
+import dev.mallard.contracts.GasPool;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Migrator;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.QbftHeaderStake;
+import dev.mallard.contracts.RouteToken;
 import dev.mallard.contracts.SonicStake;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.contracts.TokenRoute;
 import java.math.BigInteger;
 import java.util.HexFormat;
 import java.util.List;
@@ -53,6 +56,9 @@ final class ContractErrorsTest {
             BridgedToken.class,
             Council.class,
             Gateway.class,
+            TokenRoute.class,
+            RouteToken.class,
+            GasPool.class,
             Migrator.class,
             CosmosStaking.class,
             SonicStake.class,

@@ -1,6 +1,7 @@
 package dev.mallard.testnet.localnet;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.family.chain.ListedApplications;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.chain.AlgodChain;
 import dev.mallard.testnet.localnet.chain.BesuChain;
@@ -293,6 +294,7 @@ public final class NetworkStarter {
         List.of(BridgeAddress.fromHex(contracts.token())),
         ChainFamily.profile(side.chainId()),
         ChainFamily.listing(side.chainId()),
-        contracts.gateway().map(BridgeAddress::fromHex));
+        contracts.gateway().map(BridgeAddress::fromHex),
+        ListedApplications.NONE);
   }
 }

@@ -4,6 +4,7 @@ import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.chain.ChainFileReader;
 import dev.mallard.bridge.family.chain.ChainListing;
 import dev.mallard.bridge.family.chain.Currency;
+import dev.mallard.bridge.family.chain.ListedApplications;
 import dev.mallard.bridge.family.chain.PrivateRpcFile;
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.ProfileKey;
@@ -37,6 +38,7 @@ import org.apache.tuweni.toml.TomlArray;
  *     token
  * @param profile the settings that override the probed chain profile
  * @param gateway the ERC-7786 gateway, if one is installed
+ * @param applications the token routes and gas pools that the file's owner trusts
  */
 public record ChainFile(
     RsmId id,
@@ -49,7 +51,8 @@ public record ChainFile(
     List<BridgeAddress> tokens,
     ChainProfile profile,
     ChainListing listing,
-    Optional<BridgeAddress> gateway)
+    Optional<BridgeAddress> gateway,
+    ListedApplications applications)
     implements ChainDescriptor {
   private static final Set<String> KEYS =
       Stream.concat(
@@ -64,6 +67,8 @@ public record ChainFile(
                   "bridge",
                   "gateway",
                   "deployment-block",
+                  ListedApplications.ROUTES_KEY,
+                  ListedApplications.GAS_POOLS_KEY,
                   "tokens"),
               Stream.concat(
                   ChainListing.KEYS.stream(),
@@ -102,7 +107,8 @@ public record ChainFile(
         tokens,
         ChainProfile.NONE,
         ChainListing.NONE,
-        Optional.empty());
+        Optional.empty(),
+        ListedApplications.NONE);
   }
 
   @Override
@@ -133,6 +139,23 @@ public record ChainFile(
     return copy(rpc, tokens, profile, listing, Optional.of(address));
   }
 
+  /** Returns a copy that lists other token routes and gas pools. */
+  public ChainFile with(ListedApplications listed) {
+    return new ChainFile(
+        id,
+        rpc,
+        outbox,
+        inbox,
+        registry,
+        bridge,
+        deploymentBlock,
+        tokens,
+        profile,
+        listing,
+        gateway,
+        listed);
+  }
+
   private ChainFile copy(
       URI node,
       List<BridgeAddress> listed,
@@ -150,7 +173,8 @@ public record ChainFile(
         listed,
         overrides,
         shown,
-        installed);
+        installed,
+        applications);
   }
 
   /** Returns the chain id as a {@code BigInteger}, as contract wrappers take it. */
@@ -215,7 +239,11 @@ public record ChainFile(
     Optional<BridgeAddress> gateway =
         fields.has("gateway") ? fields.parsed("gateway", ADDRESS, Eip55::parse) : Optional.empty();
     Optional<Long> block = fields.positive("deployment-block", "write the Outbox's first block");
-    List<BridgeAddress> tokens = tokens(fields);
+    List<BridgeAddress> tokens = addresses(fields, "tokens", "ERC-20 tokens'");
+    ListedApplications applications =
+        new ListedApplications(
+            addresses(fields, ListedApplications.ROUTES_KEY, "token routes'"),
+            addresses(fields, ListedApplications.GAS_POOLS_KEY, "gas pools'"));
     ChainListing listing = ChainListing.read(fields);
     ChainProfile profile =
         ChainProfile.read(
@@ -237,20 +265,21 @@ public record ChainFile(
             tokens,
             profile,
             listing,
-            gateway));
+            gateway,
+            applications));
   }
 
-  private static List<BridgeAddress> tokens(TomlFields fields) {
-    String remedy = "write a list of ERC-20 tokens' addresses: [\"0x…\"]";
+  private static List<BridgeAddress> addresses(TomlFields fields, String key, String whose) {
+    String remedy = "write a list of " + whose + " addresses: [\"0x…\"]";
     try {
-      if (fields.raw("tokens").orElse(null) instanceof TomlArray array) {
+      if (fields.raw(key).orElse(null) instanceof TomlArray array) {
         return array.toList().stream().map(token -> Eip55.parse(String.valueOf(token))).toList();
       }
-      if (fields.has("tokens")) {
-        fields.note("tokens", remedy);
+      if (fields.has(key)) {
+        fields.note(key, remedy);
       }
     } catch (IllegalArgumentException wrong) {
-      fields.note("tokens", remedy + "; an entry is not an address: " + wrong.getMessage());
+      fields.note(key, remedy + "; an entry is not an address: " + wrong.getMessage());
     }
     return List.of();
   }
@@ -295,6 +324,7 @@ public record ChainFile(
                     + address.toHex()
                     + "\"\n")
             .orElse("")
+        + applications.toToml()
         + (listed.isEmpty() ? "" : "# What wallets and the web UI show.\n" + listed)
         + (profile.settings().isEmpty()
             ? ""

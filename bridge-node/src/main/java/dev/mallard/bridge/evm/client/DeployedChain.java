@@ -124,7 +124,9 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
     return load(BridgedToken::load, address);
   }
 
-  private <T extends Contract> T load(ChainClient.WrapperLoader<T> wrapper, BridgeAddress address) {
+  /** Returns a contract's wrapper, whose views read the same block as those of the bridge. */
+  public final <T extends Contract> T load(
+      ChainClient.WrapperLoader<T> wrapper, BridgeAddress address) {
     T contract = chain.load(wrapper, address.toHex());
     contract.setDefaultBlockParameter(viewBlock);
     return contract;

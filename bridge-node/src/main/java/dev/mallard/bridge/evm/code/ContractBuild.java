@@ -4,6 +4,7 @@ import dev.mallard.chain.evm.EvmVersion;
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.contracts.CosmosStaking;
 import dev.mallard.contracts.Council;
+import dev.mallard.contracts.GasPool;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.GatewayInstaller;
 import dev.mallard.contracts.Inbox;
@@ -19,6 +20,7 @@ import dev.mallard.contracts.StakeTrial;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.contracts.TestValidatorList;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.contracts.TokenRoute;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -41,6 +43,7 @@ public final class ContractBuild {
           Map.entry(BridgedToken.BINARY, "BridgedToken"),
           Map.entry(CosmosStaking.BINARY, "CosmosStaking"),
           Map.entry(Council.BINARY, "Council"),
+          Map.entry(GasPool.BINARY, "GasPool"),
           Map.entry(Gateway.BINARY, "Gateway"),
           Map.entry(GatewayInstaller.BINARY, "GatewayInstaller"),
           Map.entry(Inbox.BINARY, "Inbox"),
@@ -55,7 +58,8 @@ public final class ContractBuild {
           Map.entry(StakeTrial.BINARY, "StakeTrial"),
           Map.entry(TestValidatorList.BINARY, "TestValidatorList"),
           Map.entry(TestToken.BINARY, "TestToken"),
-          Map.entry(TokenBridge.BINARY, "TokenBridge"));
+          Map.entry(TokenBridge.BINARY, "TokenBridge"),
+          Map.entry(TokenRoute.BINARY, "TokenRoute"));
 
   /** The contracts of all compilations, once they have been read. */
   private static List<CompiledContract> all = List.of();

@@ -16,6 +16,7 @@ import dev.mallard.bridge.evm.deploy.ChainPreflight;
 import dev.mallard.bridge.evm.deploy.DeploymentCheck;
 import dev.mallard.bridge.evm.node.PolledChain;
 import dev.mallard.bridge.evm.price.PriceFeed;
+import dev.mallard.bridge.evm.route.RouteContract;
 import dev.mallard.bridge.evm.runbook.FactsReader;
 import dev.mallard.bridge.evm.transfer.EvmTransferTerms;
 import dev.mallard.bridge.evm.transfer.TokenList;
@@ -25,6 +26,7 @@ import dev.mallard.bridge.family.History;
 import dev.mallard.bridge.family.InboxPort;
 import dev.mallard.bridge.family.OutboxPort;
 import dev.mallard.bridge.family.RegistryPort;
+import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.Snapshot;
 import dev.mallard.bridge.family.TokenBridgePort;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
@@ -57,6 +59,7 @@ public final class EvmDeployment implements OpenedChain {
   private final EvmTransferTerms terms;
   private final TokenList tokens;
   private final PolledChain polled;
+  private final List<RoutePort> routes;
   private final Map<BridgeAddress, Wallet> wallets = new HashMap<>();
 
   public EvmDeployment(DeployedChain chain) {
@@ -68,6 +71,7 @@ public final class EvmDeployment implements OpenedChain {
     this.terms = new EvmTransferTerms(chain, new EvmInbox(chain), access);
     this.polled = new PolledChain(chain);
     this.tokens = new TokenList(chain);
+    this.routes = List.copyOf(RouteContract.listed(chain));
   }
 
   /** Opens a chain with the client that suits the access. */
@@ -120,6 +124,11 @@ public final class EvmDeployment implements OpenedChain {
   @Override
   public TokenBridgePort tokenBridge() {
     return new EvmTokenBridge(chain, terms, tokens);
+  }
+
+  @Override
+  public List<RoutePort> routes() {
+    return routes;
   }
 
   @Override

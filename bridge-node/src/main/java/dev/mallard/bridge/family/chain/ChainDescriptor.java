@@ -60,6 +60,11 @@ public interface ChainDescriptor {
     return Optional.empty();
   }
 
+  /** Returns the token routes and gas pools that the file lists. */
+  default ListedApplications applications() {
+    return ListedApplications.NONE;
+  }
+
   /** Returns a copy with another RPC URL. */
   ChainDescriptor withRpc(URI otherRpc);
 

@@ -51,6 +51,7 @@ public final class KnownErrors {
     validators();
     stakeAdapters();
     applications();
+    RouteErrors.addAll();
     namedOnly();
     add(PANIC, "the contract reverted with Solidity panic code {0}");
   }
@@ -437,11 +438,11 @@ public final class KnownErrors {
   }
 
   /** Registers an error that has no explanatory sentence. Its name is shown instead. */
-  private static void add(CustomError error) {
+  static void add(CustomError error) {
     add(error, error.getName());
   }
 
-  private static void add(CustomError error, String sentence) {
+  static void add(CustomError error, String sentence) {
     BY_SELECTOR.put(CustomErrorEncoder.encode(error).substring(2, 10), new Known(error, sentence));
   }
 

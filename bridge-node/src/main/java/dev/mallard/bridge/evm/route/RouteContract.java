@@ -1,0 +1,169 @@
+package dev.mallard.bridge.evm.route;
+
+import static dev.mallard.bridge.evm.client.ContractViews.callAddressView;
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
+
+import dev.mallard.bridge.evm.client.ChainTime;
+import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.code.ContractBuild;
+import dev.mallard.bridge.evm.code.DeployedCode;
+import dev.mallard.bridge.family.RoutePort;
+import dev.mallard.bridge.family.model.route.RouteCustody;
+import dev.mallard.bridge.family.model.route.RouteLink;
+import dev.mallard.bridge.family.model.route.RouteMode;
+import dev.mallard.bridge.family.model.route.RouteRoles;
+import dev.mallard.bridge.family.model.route.RouteTransfer;
+import dev.mallard.bridge.family.model.transfer.LimitBucket;
+import dev.mallard.contracts.TokenRoute;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+import org.web3j.crypto.Hash;
+import org.web3j.utils.Numeric;
+
+/** Reads a {@code TokenRoute}. Thread-safe. */
+public final class RouteContract implements RoutePort {
+  private static final int AMOUNT_BYTES = 32;
+
+  private final DeployedChain chain;
+  private final BridgeAddress address;
+  private final TokenRoute contract;
+  private volatile Optional<RouteCustody> verified = Optional.empty();
+
+  /** Creates the reader without sending a request. */
+  public RouteContract(DeployedChain chain, BridgeAddress address) {
+    this.chain = chain;
+    this.address = address;
+    this.contract = chain.load(TokenRoute::load, address);
+  }
+
+  /** Returns the routes that a chain's file lists. */
+  public static List<RouteContract> listed(DeployedChain chain) {
+    return chain.file().applications().routes().stream()
+        .map(address -> new RouteContract(chain, address))
+        .toList();
+  }
+
+  public DeployedChain chain() {
+    return chain;
+  }
+
+  public TokenRoute wrapper() {
+    return contract;
+  }
+
+  @Override
+  public BridgeAddress address() {
+    return address;
+  }
+
+  @Override
+  public Optional<RouteCustody> custody() throws IOException {
+    if (verified.isEmpty()) {
+      verified =
+          ContractBuild.identify(chain.chain().code(address.toHex()), "TokenRoute").stream()
+              .filter(code -> code.address("outbox").equals(chain.file().outbox()))
+              .filter(code -> code.address("inbox").equals(chain.file().inbox()))
+              .findFirst()
+              .flatMap(RouteContract::custodyIn);
+    }
+    return verified;
+  }
+
+  /** A constructor can return the route's code with any immutable values. */
+  private static Optional<RouteCustody> custodyIn(DeployedCode code) {
+    BigInteger mode = Numeric.toBigInt(code.encode("mode"));
+    int decimals = Numeric.toBigInt(code.encode("decimals")).intValue() & 0xff;
+    return List.of(RouteMode.values()).stream()
+        .filter(known -> BigInteger.valueOf(known.code()).equals(mode))
+        .findFirst()
+        .map(known -> new RouteCustody(known, code.address("token"), decimals));
+  }
+
+  @Override
+  public RouteRoles roles() throws IOException {
+    return new RouteRoles(
+        callAddressView(contract.issuer()),
+        unlessZero(callAddressView(contract.guardian())),
+        unlessZero(callAddressView(contract.verifier())));
+  }
+
+  @Override
+  public List<RsmId> linkedChains() throws IOException {
+    List<RsmId> chains = new ArrayList<>();
+    for (Object id : callView(contract.linkedChains())) {
+      if (id instanceof BigInteger number
+          && number.signum() > 0
+          && number.bitLength() < Long.SIZE) {
+        chains.add(new RsmId(number.longValue()));
+      }
+    }
+    return chains;
+  }
+
+  @Override
+  public Optional<RouteLink> link(RsmId remote) throws IOException {
+    var values = callView(contract.links(BigInteger.valueOf(remote.value())));
+    return unlessZero(BridgeAddress.fromHex(values.component1()))
+        .map(peer ->
+            new RouteLink(
+                peer,
+                values.component2().intValue(),
+                values.component3(),
+                values.component4(),
+                values.component5().longValue()));
+  }
+
+  @Override
+  public Optional<LimitBucket> limit(RsmId remote) throws IOException {
+    TokenRoute.Limit limit = callView(contract.limitOf(BigInteger.valueOf(remote.value())));
+    if (limit.capacity.signum() == 0) {
+      return Optional.empty();
+    }
+    BigInteger now = ChainTime.now(chain.chain());
+    return Optional.of(
+        new LimitBucket(
+            limit.capacity,
+            limit.perSecond,
+            level(limit.used, limit.perSecond, now),
+            Optional.of(level(limit.queued, limit.perSecond, now)),
+            /* isExact= */ true));
+  }
+
+  @Override
+  public RouteTransfer.Progress progress(RouteTransfer transfer) throws IOException {
+    var values = callView(contract.records(keyOf(transfer)));
+    int state = values.component1().intValue();
+    if (state >= RouteTransfer.State.values().length) {
+      throw new IOException(chain.rpcLabel() + " returned an invalid record of a transfer");
+    }
+    return new RouteTransfer.Progress(
+        List.of(RouteTransfer.State.values()).get(state), values.component2().longValue());
+  }
+
+  /** Returns the value of {@code TokenRoute.transferId}. */
+  public static byte[] keyOf(RouteTransfer transfer) {
+    return Hash.sha3(
+        Bytes.concatenate(
+                Bytes.ofUnsignedLong(transfer.id().stream().source().value()),
+                Bytes.ofUnsignedLong(transfer.id().stream().destination().value()),
+                Bytes.ofUnsignedLong(transfer.id().index()),
+                Bytes.wrap(Numeric.toBytesPadded(transfer.amount(), AMOUNT_BYTES)),
+                Bytes.wrap(transfer.refundTo().toBytes()),
+                Bytes.wrap(transfer.recipient().toBytes()))
+            .toArrayUnsafe());
+  }
+
+  private static BigInteger level(TokenRoute.Bucket bucket, BigInteger perSecond, BigInteger now) {
+    return LimitBucket.drained(bucket.level, perSecond, now.subtract(bucket.since).longValue());
+  }
+
+  private static Optional<BridgeAddress> unlessZero(BridgeAddress account) {
+    return Optional.of(account).filter(named -> !named.equals(BridgeAddress.ZERO));
+  }
+}

@@ -1,0 +1,38 @@
+package dev.mallard.bridge.family;
+
+import dev.mallard.bridge.family.model.route.RouteCustody;
+import dev.mallard.bridge.family.model.route.RouteLink;
+import dev.mallard.bridge.family.model.route.RouteRoles;
+import dev.mallard.bridge.family.model.route.RouteTransfer;
+import dev.mallard.bridge.family.model.transfer.LimitBucket;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads a token route's contract on the chain of a {@link Deployment}. */
+public interface RoutePort {
+  BridgeAddress address();
+
+  /**
+   * Returns the route's token, or empty if the contract is not a release's route on this chain's
+   * Outbox. The other methods may be trusted only if it is present.
+   */
+  Optional<RouteCustody> custody() throws IOException;
+
+  RouteRoles roles() throws IOException;
+
+  List<RsmId> linkedChains() throws IOException;
+
+  Optional<RouteLink> link(RsmId remote) throws IOException;
+
+  /**
+   * Returns the limit on the payouts and refunds that a linked chain causes. Returns empty for a
+   * capacity of zero, with which nothing is paid unless a verifier confirms it.
+   */
+  Optional<LimitBucket> limit(RsmId remote) throws IOException;
+
+  /** Returns this chain's record of a transfer from or to it. */
+  RouteTransfer.Progress progress(RouteTransfer transfer) throws IOException;
+}

@@ -1,0 +1,53 @@
+package dev.mallard.bridge.flow.route;
+
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.RoutePort;
+import dev.mallard.bridge.family.model.route.RouteCustody;
+import dev.mallard.bridge.family.model.route.RouteLink;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A route's contracts on two chains. Both are listed, have a release's code, and are linked
+ * correctly with each other.
+ */
+public record RoutePair(End source, End destination) {
+  /** One of the two contracts, with its link to the other. */
+  public record End(Deployment chain, RoutePort route, RouteCustody custody, RouteLink link) {
+    private static List<End> all(Deployment chain, Deployment other) throws IOException {
+      List<End> ends = new ArrayList<>();
+      for (RoutePort route : other.routes().isEmpty() ? List.<RoutePort>of() : chain.routes()) {
+        Optional<RouteCustody> custody = route.custody();
+        if (custody.isPresent()) {
+          route
+              .link(other.id())
+              .ifPresent(link -> ends.add(new End(chain, route, custody.get(), link)));
+        }
+      }
+      return ends;
+    }
+
+    private boolean isLinkedWith(End other) {
+      return link.matches(other.route.address(), other.custody);
+    }
+  }
+
+  /** Returns the routes between two chains. It sends no request unless both files list a route. */
+  public static List<RoutePair> between(Deployment source, Deployment destination)
+      throws IOException {
+    List<End> arrivals = End.all(destination, source);
+    List<RoutePair> pairs = new ArrayList<>();
+    for (End from : End.all(source, destination)) {
+      arrivals.stream()
+          .filter(to -> from.isLinkedWith(to) && to.isLinkedWith(from))
+          .forEach(to -> pairs.add(new RoutePair(from, to)));
+    }
+    return pairs;
+  }
+
+  public RoutePair reverse() {
+    return new RoutePair(destination, source);
+  }
+}

@@ -1,0 +1,81 @@
+package dev.mallard.chain.evm.internal.rpc;
+
+import static dev.mallard.chain.evm.internal.rpc.KnownErrors.add;
+
+import dev.mallard.contracts.GasPool;
+import dev.mallard.contracts.RouteToken;
+import dev.mallard.contracts.TokenRoute;
+
+/** The errors that only token routes and gas pools have, for {@link KnownErrors}. */
+final class RouteErrors {
+  private RouteErrors() {}
+
+  static void addAll() {
+    routeSetup();
+    routeTransfers();
+    gasPools();
+  }
+
+  private static void routeSetup() {
+    add(TokenRoute.ONLYISSUER_ERROR, "{0} is not the route's issuer");
+    add(TokenRoute.ONLYVERIFIER_ERROR, "{0} is not the route's verifier");
+    add(TokenRoute.ISSUERMISSING_ERROR, "a route must have an issuer");
+    add(TokenRoute.UNSUPPORTEDBRIDGE_ERROR, "a route needs a complete deployment of contracts 2");
+    add(
+        TokenRoute.BADTOKEN_ERROR,
+        "the token {0} does not fit the route's mode, or has over 36 decimals");
+    add(TokenRoute.SECONDLOCK_ERROR, "chain {0} cannot lock the token, because another chain does");
+    add(
+        TokenRoute.NORESERVE_ERROR,
+        "the route has no reserve on this chain, and takes no payments");
+    add(TokenRoute.ONLYROUTE_ERROR, "only the route may make this call, and not {0}");
+    add(TokenRoute.SAFECASTOVERFLOWEDUINTDOWNCAST_ERROR, "the amount {1} does not fit in {0} bits");
+    add(RouteToken.ECDSAINVALIDSIGNATURE_ERROR, "the permit's signature is invalid");
+    add(RouteToken.ECDSAINVALIDSIGNATURES_ERROR, "the permit's signature is not canonical");
+    add(RouteToken.ECDSAINVALIDSIGNATURELENGTH_ERROR, "the permit's signature has {0} bytes");
+    add(RouteToken.ERC2612EXPIREDSIGNATURE_ERROR, "the permit expired at {0 time}");
+    add(RouteToken.ERC2612INVALIDSIGNER_ERROR, "the permit is signed by {0}, and not by {1}");
+  }
+
+  private static void routeTransfers() {
+    add(
+        TokenRoute.NOTBACKED_ERROR,
+        "only {1 native} have arrived through the route, so {0 native} cannot leave");
+    add(
+        TokenRoute.INEXACTTRANSFER_ERROR,
+        "the token charges a fee on transfers, which a route does not support");
+    add(TokenRoute.NOTCONFIRMED_ERROR, "payout {0} waits until the route's verifier confirms it");
+    add(TokenRoute.STILLWAITING_ERROR, "the transfer's payout {0} still waits");
+    add(TokenRoute.ISREFUND_ERROR, "payout {0} is a refund, which waits until it can be paid");
+    add(
+        TokenRoute.ABOVELIMIT_ERROR,
+        "the route's rate limit for chain {0} cannot pay the amount {1} within seven days");
+    add(TokenRoute.NOTDELIVERED_ERROR, "message {0} has not arrived yet");
+    add(TokenRoute.ALREADYPAID_ERROR, "the transfer has been paid");
+    add(
+        TokenRoute.ALREADYREJECTED_ERROR,
+        "the transfer has been rejected, and can only be refunded");
+    add(
+        TokenRoute.NOTREFUNDABLE_ERROR,
+        "the route has refunded this transfer already, or has never sent it");
+  }
+
+  private static void gasPools() {
+    add(GasPool.ONLYSPONSOR_ERROR, "{0} is not the gas pool's sponsor");
+    add(GasPool.SPONSORMISSING_ERROR, "a gas pool must have a sponsor");
+    add(
+        GasPool.BADCAPS_ERROR,
+        "the cap of {0 native} for a purchase exceeds the daily cap of {1 native}");
+    add(GasPool.NOOFFER_ERROR, "the gas pool has no current rate for chain {0}");
+    add(
+        GasPool.PRICEABOVE_ERROR,
+        "the price has risen to {0 native}, above the accepted {1 native}");
+    add(
+        GasPool.ABOVEPURCHASECAP_ERROR,
+        "{0 native} exceeds the gas pool's cap of {1 native} for a purchase");
+    add(
+        GasPool.ABOVEDAILYCAP_ERROR,
+        "{0 native} exceeds the {1 native} that the gas pool may still pay today");
+    add(GasPool.POOLTOOSMALL_ERROR, "the gas pool has only {1 native}, and needs {0 native}");
+  }
+}

@@ -1,0 +1,92 @@
+package dev.mallard.testnet.app;
+
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.client.WritableChain;
+import dev.mallard.bridge.evm.route.RouteContract;
+import dev.mallard.bridge.family.model.route.RouteCustody;
+import dev.mallard.bridge.family.model.route.RouteMode;
+import dev.mallard.contracts.TokenRoute;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.List;
+import org.web3j.abi.datatypes.Address;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.protocol.core.methods.response.TransactionReceipt;
+
+/** A token route's contract on an anvil chain, whose issuer is the chain's first account. */
+record TestRoute(WritableChain chain, RouteContract contract) implements AutoCloseable {
+  /**
+   * Deploys a route without a guardian or a verifier, and lists it in the chain file.
+   *
+   * @param token zero for the native token or, with {@code ERC7802}, for a new token
+   * @param decimals those of a new token
+   */
+  static TestRoute deploy(Path file, RouteMode mode, BridgeAddress token, int decimals)
+      throws IOException {
+    ChainFile known = ChainFile.read(file);
+    ChainClient client = ChainClient.connect(known);
+    Wallet issuer = Wallet.open(client, 0);
+    var custody =
+        new TokenRoute.Custody(
+            BigInteger.valueOf(mode.code()),
+            token.toHex(),
+            BigInteger.valueOf(decimals),
+            "Routed",
+            "RT");
+    BridgeAddress address =
+        BridgeAddress.fromHex(
+            client.deploy(
+                issuer,
+                TokenRoute.BINARY,
+                List.of(
+                    new Address(known.outbox().toHex()),
+                    new Address(issuer.address()),
+                    Address.DEFAULT,
+                    Address.DEFAULT,
+                    custody)));
+    ChainFile listed = known.with(known.applications().withRoute(address));
+    listed.write(file);
+    WritableChain chain = new WritableChain(listed, client, issuer);
+    return new TestRoute(chain, new RouteContract(chain, address));
+  }
+
+  /** Links this contract with another. The limit is in this chain's unit. */
+  void link(TestRoute other, BigInteger capacity, BigInteger perSecond) throws IOException {
+    RouteCustody there = other.custody();
+    send(
+        BigInteger.ZERO,
+        wrapper()
+            .link(
+                other.chain.number(),
+                other.contract.address().toHex(),
+                BigInteger.valueOf(there.decimals()),
+                there.mode() == RouteMode.LOCK,
+                capacity,
+                perSecond));
+  }
+
+  TokenRoute wrapper() {
+    return contract.wrapper();
+  }
+
+  RouteCustody custody() throws IOException {
+    return contract.custody().orElseThrow();
+  }
+
+  /** Calls the route as its issuer. */
+  TransactionReceipt send(BigInteger wei, RemoteFunctionCall<?> call) throws IOException {
+    Wallet issuer = Wallet.open(chain.chain(), 0); // Commands use the account's nonces too.
+    return chain
+        .chain()
+        .transact(issuer, contract.address().toHex(), wei, call.encodeFunctionCall());
+  }
+
+  @Override
+  public void close() {
+    chain.close();
+  }
+}
