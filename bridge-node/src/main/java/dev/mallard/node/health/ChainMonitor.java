@@ -264,18 +264,16 @@ public final class ChainMonitor implements ChainListener {
     checks.add(status.health(clock.nowMillis()));
     status.endpointNotice().ifPresent(checks::add);
     status.fundsHealth(chain::payee).ifPresent(checks::add);
-    chain
-        .sendingProblem()
-        .ifPresent(problem ->
-            checks.add(
-                HealthCode.TRANSACTIONS.ofNode().failing(problem.detail(), problem.remedy())));
+    Optional<SendingProblem> sending = chain.sendingProblem();
+    sending.ifPresent(problem ->
+        checks.add(HealthCode.TRANSACTIONS.ofNode().failing(problem.detail(), problem.remedy())));
     for (ChainConnector.Warning warning : chain.warnings()) {
       checks.add(
           HealthCode.CONNECTOR
               .named(warning.component())
               .notice(warning.detail(), warning.remedy()));
     }
-    links.forEach(link -> checks.addAll(link.healthChecks(clock)));
+    links.forEach(link -> checks.addAll(link.healthChecks(sending, clock)));
     overdue().forEach(overdue -> checks.add(overdue.notice()));
     return checks;
   }

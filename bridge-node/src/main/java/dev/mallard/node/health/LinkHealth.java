@@ -2,6 +2,7 @@ package dev.mallard.node.health;
 
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.chain.SendingProblem;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.node.status.NodeView;
@@ -101,12 +102,18 @@ final class LinkHealth {
         + ", but a receipt has not arrived";
   }
 
-  Health destination(DestinationStatus stream, long nowMillis) {
+  /**
+   * Returns the health of the incoming stream.
+   *
+   * @param sending the connector's diagnosis, whose remedy replaces the general one
+   */
+  Health destination(DestinationStatus stream, Optional<SendingProblem> sending, long nowMillis) {
+    Optional<String> sendingRemedy = sending.map(SendingProblem::remedy);
     long waited = waited(stream, nowMillis);
     if (stream.halted().isEmpty() && executed.isTooLong(waited)) {
       String remedy =
           stream.held() > stream.delivered()
-              ? chainStatus.traits().remedies().undelivered()
+              ? sendingRemedy.orElse(chainStatus.traits().remedies().undelivered())
               : "the nodes that hold it do not respond: see /v1/peers";
       return waiting(stream.stream(), waited, stream.waitsOn(), pendingRemedy(stream) + remedy);
     }
@@ -115,7 +122,7 @@ final class LinkHealth {
           .of(stream.stream())
           .failing(
               "this node cannot deliver: " + stream.unable(),
-              chainStatus.traits().remedies().cannotDeliver());
+              sendingRemedy.orElse(chainStatus.traits().remedies().cannotDeliver()));
     }
     return stream(stream.stream(), stream.halted(), /* isReorg= */ false);
   }

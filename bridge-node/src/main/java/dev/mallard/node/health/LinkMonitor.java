@@ -125,7 +125,7 @@ final class LinkMonitor {
     }
   }
 
-  List<Health> healthChecks(NodeClock clock) {
+  List<Health> healthChecks(Optional<SendingProblem> sending, NodeClock clock) {
     long now = clock.nowMillis();
     SourceStatus source = replica.source().status();
     DestinationStream destination = replica.destination();
@@ -149,7 +149,7 @@ final class LinkMonitor {
           .ifPresent(checks::add);
     }
     checks.add(health.source(source, now));
-    checks.add(health.destination(destination.status(), now));
+    checks.add(health.destination(destination.status(), sending, now));
     chainStatus
         .events(source.stream())
         .notice(destination.stream(), chainStatus.rpcKey(), now)

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.chain.Funds;
+import dev.mallard.chain.SendingProblem;
 import dev.mallard.node.status.NodeStatus;
 import dev.mallard.node.status.PeerSide;
 import dev.mallard.picsou.internal.bundle.Blocks;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.Test;
  */
 class LinkHealthTest {
   private static final Wait AWAITED = Wait.of(Wait.Kind.EXECUTION, "who is awaited");
+  private static final Optional<SendingProblem> NO_PROBLEM = Optional.empty();
   private static final long SECOND = 1_000;
 
   private final ChainStatus chainStatus = ChainStatusTest.status(60, true);
@@ -108,7 +111,7 @@ class LinkHealthTest {
     chainStatus.onReported(Blocks.STREAM, 7);
     for (long hour = 0; hour < 100; hour++) {
       assertTrue(health.source(source(7, 3, 3, 3), hour * 3600 * SECOND).ok());
-      assertTrue(health.destination(destination(3, 3, 3), hour * 3600 * SECOND).ok());
+      assertTrue(health.destination(destination(3, 3, 3), NO_PROBLEM, hour * 3600 * SECOND).ok());
     }
   }
 
@@ -119,7 +122,10 @@ class LinkHealthTest {
       assertTrue(
           health.source(source(second * 5, second, second, second - 50), second * SECOND).ok());
       assertTrue(
-          health.destination(destination(second, second - 20, second - 50), second * SECOND).ok());
+          health
+              .destination(
+                  destination(second, second - 20, second - 50), NO_PROBLEM, second * SECOND)
+              .ok());
     }
   }
 
@@ -129,7 +135,10 @@ class LinkHealthTest {
     for (long second = 0; second < 10_000; second++) {
       boolean isOk =
           health
-              .destination(destination(second, second, Math.max(0, second - 100)), second * SECOND)
+              .destination(
+                  destination(second, second, Math.max(0, second - 100)),
+                  NO_PROBLEM,
+                  second * SECOND)
               .ok();
       assertFalse(isReported && isOk, "it flaps at " + second);
       isReported |= !isOk;
@@ -202,28 +211,30 @@ class LinkHealthTest {
 
   @Test
   void theDestinationCheckNamesTheAwaitedReplicas() {
-    health.destination(destination(3, 3, 2), 0);
-    assertTrue(health.destination(destination(3, 3, 2), 60 * SECOND).ok());
+    health.destination(destination(3, 3, 2), NO_PROBLEM, 0);
+    assertTrue(health.destination(destination(3, 3, 2), NO_PROBLEM, 60 * SECOND).ok());
     assertUnhealthy(
-        health.destination(destination(3, 3, 2), 61 * SECOND),
+        health.destination(destination(3, 3, 2), NO_PROBLEM, 61 * SECOND),
         "who is awaited",
         "accounts that pay");
     assertUnhealthy(
-        health.destination(destination(3, 2, 2), 61 * SECOND), "who is awaited", "/v1/peers");
-    assertTrue(health.destination(destination(3, 3, 3), 62 * SECOND).ok());
+        health.destination(destination(3, 2, 2), NO_PROBLEM, 61 * SECOND),
+        "who is awaited",
+        "/v1/peers");
+    assertTrue(health.destination(destination(3, 3, 3), NO_PROBLEM, 62 * SECOND).ok());
   }
 
   @Test
   @Tag("AVM-3")
   void aStreamThatWaitsBehindPendingEntriesNamesThem() {
-    health.destination(withPendingEntries(9), 0);
+    health.destination(withPendingEntries(9), NO_PROBLEM, 0);
     for (long held : new long[] {9, 5}) {
       assertUnhealthy(
-          health.destination(withPendingEntries(held), 61 * SECOND),
+          health.destination(withPendingEntries(held), NO_PROBLEM, 61 * SECOND),
           "who is awaited",
           "pending entries after bundle 2");
     }
-    String remedy = health.destination(destination(9, 9, 5), 61 * SECOND).remedy();
+    String remedy = health.destination(destination(9, 9, 5), NO_PROBLEM, 61 * SECOND).remedy();
     assertTrue(remedy.startsWith("fix the reported error"), remedy);
   }
 
@@ -235,9 +246,19 @@ class LinkHealthTest {
   @Test
   void aNodeWhoseRpcRejectsTransactionsIsUnhealthyThoughOthersDeliver() {
     assertUnhealthy(
-        health.destination(destination(3, 3, 3, "method not allowed"), 0),
+        health.destination(destination(3, 3, 3, "method not allowed"), NO_PROBLEM, 0),
         "method not allowed",
         "chain.rpc-urls");
+  }
+
+  @Test
+  void aStreamGivesTheRemedyOfTheConnectorsDiagnosis() {
+    var sending = Optional.of(new SendingProblem("the base fee is too high", "raise fee-wei-max"));
+    for (long millis : new long[] {0, 61 * SECOND}) {
+      NodeStatus.Health check =
+          health.destination(destination(3, 3, 2, "refused"), sending, millis);
+      assertEquals("raise fee-wei-max", check.remedy(), check.code());
+    }
   }
 
   private NodeStatus.Health fundsHealth(long balance) {
@@ -302,7 +323,7 @@ class LinkHealthTest {
     chainStatus.onReported(Blocks.STREAM, 4);
     ages.onInbox(8);
     ages.poll(7, 4, /* hasIncoming= */ true);
-    assertTrue(health.source(sending, 0).ok() && health.destination(arriving, 0).ok());
+    assertTrue(health.source(sending, 0).ok() && health.destination(arriving, NO_PROBLEM, 0).ok());
 
     clock.millis = 10 * SECOND;
     assertEquals(3_610 * SECOND, health.wait(sending, clock.millis).oldestMillis());
@@ -385,7 +406,9 @@ class LinkHealthTest {
     ledger.onUnavailable("connection refused", 0);
     for (NodeStatus.Health check :
         List.of(
-            ledger.health(0), link.destination(full, 0), link.destination(full, 100 * SECOND))) {
+            ledger.health(0),
+            link.destination(full, NO_PROBLEM, 0),
+            link.destination(full, NO_PROBLEM, 100 * SECOND))) {
       assertTrue(check.remedy().contains("chain.ledger"), check.remedy());
       assertFalse(check.remedy().matches("(?i).*(rpc|accounts).*"), check.remedy());
     }

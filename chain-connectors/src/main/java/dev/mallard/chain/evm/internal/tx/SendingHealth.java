@@ -72,7 +72,11 @@ public final class SendingHealth {
         isFeeTooLow = broadcast.verdict() == SendVerdict.UNDERPRICED;
         if (refusals == REFUSALS_MIN) {
           onProblem(
-              "the chain node refuses transactions: " + broadcast.response(), broadcast.remedy());
+              "the chain node refuses transactions: " + broadcast.response(),
+              broadcast.verdict() == SendVerdict.UNKNOWN
+                  ? "add an RPC that accepts transactions to chain.rpc-urls, or "
+                      + broadcast.remedy()
+                  : broadcast.remedy());
         }
       }
     }
