@@ -160,15 +160,18 @@ public final class RemoteStatusQuery implements StatusPort {
   }
 
   /**
-   * Returns whether a message predates this node's start, and the remote chain's nodes have yet to
-   * say what became of it.
+   * Returns whether the remote chain's nodes have yet to say what became of a message that predates
+   * this node's start, or that may have changed on their chain since their last response.
    */
   public boolean isAwaited(MessageRecord message) {
+    MessageId id = new MessageId(message.stream(), message.index());
+    if (mayChangeRemotely(message) && remote.current(id).isEmpty()) {
+      return !remote.hasTimedOut(id);
+    }
     if (!predatesStart(message) || !isIncomplete(message)) {
       return false;
     }
     boolean isOutgoing = message.stream().source().equals(local.chain());
-    MessageId id = new MessageId(message.stream(), message.index());
     // The record may have been read before the response was written.
     long knownFacts =
         (isOutgoing ? AT_DESTINATION : AT_SOURCE).stream().filter(message.status()::has).count();
@@ -216,16 +219,23 @@ public final class RemoteStatusQuery implements StatusPort {
   private boolean isIncomplete(MessageRecord message) {
     RsmId chain = topology.remoteTable().rsm();
     MessageOutcome outcome = message.status();
-    boolean isChanging = message.delayedOn().equals(Optional.of(chain));
+    boolean isChanging = mayChangeRemotely(message);
     return message.stream().destination().equals(chain)
-        ? mayHaveArrived(message)
-            && (outcome.deliveryTransaction().isEmpty() || message.isRetryable() || isChanging)
+        ? mayHaveArrived(message) && (outcome.deliveryTransaction().isEmpty() || isChanging)
         : message.sourceTransaction().isEmpty()
             || isChanging
-            || awaitsHolder(message)
             || (outcome.has(MessageStage.EXECUTED)
                 && message.isAnswered()
                 && !outcome.has(MessageStage.RECEIPT));
+  }
+
+  /** Returns whether a release, a retry or a claim on the remote chain may change the status. */
+  private boolean mayChangeRemotely(MessageRecord message) {
+    RsmId chain = topology.remoteTable().rsm();
+    return message.delayedOn().equals(Optional.of(chain))
+        || (message.stream().destination().equals(chain)
+            ? message.isRetryable()
+            : awaitsHolder(message));
   }
 
   /** Returns whether a retry or a claim on the source chain is outstanding. */

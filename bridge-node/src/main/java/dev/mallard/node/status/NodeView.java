@@ -110,8 +110,8 @@ public interface NodeView {
    * @param isRemoteSilent whether the other chain's nodes were asked repeatedly without a result
    * @param isConfirmedLocally whether other nodes of this chain have confirmed the stored facts, so
    *     that this node's gaps hide nothing about the message
-   * @param isRemoteAwaited whether the message predates this node's start, and the other chain's
-   *     nodes have yet to respond
+   * @param isRemoteAwaited whether the other chain's nodes have yet to respond about a message that
+   *     predates this node's start, or whose stored status may be outdated
    */
   record PeerReports(boolean isRemoteSilent, boolean isConfirmedLocally, boolean isRemoteAwaited) {
     public static final PeerReports NONE = new PeerReports(false, false, false);

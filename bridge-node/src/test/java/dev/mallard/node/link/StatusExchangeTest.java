@@ -295,6 +295,35 @@ class StatusExchangeTest {
   }
 
   @Test
+  void anOldReportOfADelayAwaitsANewResponse() throws StoreException {
+    MessageIndex peers = peers(destination, 0, Events.INDEXED);
+    finalized(peers, MessageStage.EXECUTED, Outcome.EXECUTED);
+    delay(peers, DELAY);
+    Node node = reader(source, Events.INDEXED);
+    assertEquals(Optional.of(DELAY), node.watch().status().delay());
+    assertFalse(node.query.isAwaited(node.stored()));
+
+    delay(peers, RELEASED);
+    now += StatusRequests.CURRENT_MILLIS;
+    assertTrue(node.query.isAwaited(node.stored()), "the payout may have been released");
+    assertEquals(Optional.of(RELEASED), node.watch().status().delay());
+    now += StatusRequests.CURRENT_MILLIS;
+    assertFalse(node.query.isAwaited(node.stored()), "a release is permanent");
+  }
+
+  @Test
+  void anOldReportOfARefundThatNeedsARetryAwaitsANewResponse() throws StoreException {
+    MessageIndex peers = peers(source, 1, Events.INDEXED);
+    finalized(peers, MessageStage.RECEIPT, Outcome.FAILED);
+    peers.write(writer -> writer.onAnswer(STREAM, 1, 7));
+    Node node = reader(destination, Events.INDEXED);
+    finalized(node.index, MessageStage.EXECUTED, Outcome.FAILED);
+    assertFalse(node.query.isAwaited(node.watch()));
+    now += StatusRequests.CURRENT_MILLIS;
+    assertTrue(node.query.isAwaited(node.stored()));
+  }
+
+  @Test
   void fasterNodesWithGapsDoNotHideARelease() throws StoreException {
     MessageIndex stale = peers(destination, 0, Events.LOST);
     MessageIndex current = peers(destination, 2, Events.INDEXED);
