@@ -55,7 +55,8 @@ final class AuditLossTest {
     bridge.relay(a);
     bridge.relay(b);
     forgeAndRewind(b, 700);
-    assertAuditPrints(1, "--acknowledge-shortfall 31451:native:700");
+    assertAuditPrints(1, "--acknowledge-shortfall 31451:native:700@31452");
+    TestCli.run(bridge.auditCommand("--acknowledge-shortfall", "31451:native:700@31452"));
     assertAcknowledged(700);
 
     bridge.transfer(b, 4_300, HOLDER);

@@ -7,6 +7,7 @@ import dev.mallard.bridge.family.model.audit.Shortfall;
 import dev.mallard.bridge.family.model.audit.StreamFault;
 import dev.mallard.bridge.family.model.audit.StreamProgress;
 import dev.mallard.bridge.family.model.message.Lookup;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,6 +78,8 @@ record Solvency(
       if (token.unbacked().signum() > 0) {
         Acknowledgement exact = new Acknowledgement(token.id(), token.unbacked());
         boolean isAcknowledged = acknowledged.contains(exact);
+        RsmId first = cut.first().deployment().id();
+        RsmId other = first.equals(token.id().chain()) ? cut.second().deployment().id() : first;
         found.add(
             new Shortfall(
                 token.symbol(),
@@ -84,7 +87,9 @@ record Solvency(
                 token.origin().address(),
                 exact.amount(),
                 isAcknowledged,
-                isFinal || isAcknowledged ? Optional.of(exact.value()) : Optional.empty()));
+                isFinal || isAcknowledged
+                    ? Optional.of(exact.valueWith(other))
+                    : Optional.empty()));
       }
     }
     return found;

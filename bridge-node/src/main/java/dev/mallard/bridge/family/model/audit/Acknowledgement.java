@@ -48,4 +48,9 @@ public record Acknowledgement(TokenId token, BigInteger amount) {
         + ":"
         + amount;
   }
+
+  /** Returns the value with the connection's other chain, which suits any number of chains. */
+  public String valueWith(RsmId otherChain) {
+    return value() + "@" + otherChain;
+  }
 }
