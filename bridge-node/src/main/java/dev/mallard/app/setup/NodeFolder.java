@@ -229,7 +229,11 @@ public final class NodeFolder {
 
   /** Returns the name of the folder's copy of a chain file. */
   public static String nameOf(ChainDescriptor chain) {
-    return "chain-" + chain.id() + ".toml";
+    return nameOf(chain.id());
+  }
+
+  static String nameOf(RsmId chain) {
+    return "chain-" + chain + ".toml";
   }
 
   /**

@@ -16,6 +16,7 @@ import dev.mallard.node.NodeEnvironment;
 import dev.mallard.node.status.NodeStatus;
 import dev.mallard.node.status.NodeView;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.chain.AnvilProcess;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.FreePorts;
@@ -97,10 +98,13 @@ final class ChainNetwork implements AutoCloseable {
     chains.get(chain).rpc().order("anvil_reorg", depth, List.of());
   }
 
+  long height(long chain) throws IOException {
+    return Long.decode(rpc(chain).ask("eth_blockNumber"));
+  }
+
   void awaitBlocks(long chain, int blocks) throws IOException {
-    EvmNode rpc = chains.get(chain).rpc();
-    long end = Long.decode(rpc.ask("eth_blockNumber")) + blocks;
-    waitForProcess("further blocks", TIMEOUT, () -> Long.decode(rpc.ask("eth_blockNumber")) >= end);
+    long end = height(chain) + blocks;
+    waitForProcess("further blocks", TIMEOUT, () -> height(chain) >= end);
   }
 
   synchronized void advanceTime(Duration time) throws IOException {
@@ -120,6 +124,10 @@ final class ChainNetwork implements AutoCloseable {
 
   Path file(long chain) {
     return folder.resolve(chain + ".toml");
+  }
+
+  EvmNode rpc(long chain) {
+    return chains.get(chain).rpc();
   }
 
   /** Returns a further RPC of a chain. */
@@ -237,6 +245,12 @@ final class ChainNetwork implements AutoCloseable {
 
     Path config() {
       return home.resolve("node.toml");
+    }
+
+    BridgeAddress bridgeKey() throws IOException {
+      return new NodeFolder(home, new SecureRandom())
+          .makeKey(SignatureSchemes.fastest(), 1 << 4)
+          .address();
     }
 
     /** Replaces each match of a pattern in the configuration, and returns the previous text. */

@@ -178,18 +178,79 @@ final class ReloadTest {
   }
 
   @Test
-  void aReloadKeepsAHaltAfterAReorg() throws Exception {
+  void aStreamNamesALowFeeBoundWhichAReloadRaises() throws Exception {
     network.deploy(A, B);
     Node a = network.join(A, B);
+    Node b = network.join(B, A);
+    network.asAdmin("connect", network.file(A), network.file(B));
+    network.holdBaseFee(B, 1_000_000_000);
+    b.edit("\\[chain]", "[chain]\nfee-wei-max = 1000\ntip-wei-min = 1");
+    a.start();
+    b.start();
+    String message = network.transfer(A, B, 1);
+    b.await("the failing check", () -> b.health("stream-cannot-deliver").isPresent());
+    assertContains(b.health("stream-cannot-deliver").orElseThrow().remedy(), "raise fee-wei-max");
+
+    b.edit("fee-wei-max = 1000\n", "");
+    TestCli.run(b.command("reload"));
+    b.awaitStatus(message, "delivered");
+  }
+
+  @Test
+  void removingAChainDeletesOnlyAnUnusedCopyOfItsFile() throws Exception {
+    network.deploy(A, B, C);
+    Node a = network.init(A, B, network.newRpc(A).url());
+    Path copy = a.home.resolve("chain-" + C + ".toml");
+    Path secret = a.home.resolve("chain-" + C + ".rpc");
+    String rpc = network.newRpc(C).url().replace("//", "//user:secret@");
+    String[] add = a.command("remote", "add", network.file(C), "--rpc", rpc);
+    String[] remove = a.command("remote", "remove", C);
+
+    TestCli.run(add);
+    assertTrue(Files.exists(copy) && Files.exists(secret));
+    Path otherNode = Files.copy(a.config(), a.home.resolve("other.toml"));
+    TestCli.run(remove);
+    assertTrue(Files.exists(copy), "another configuration lists it");
+    Files.delete(otherNode);
+    TestCli.run(remove);
+    assertFalse(Files.exists(copy) || Files.exists(secret));
+    assertTrue(Files.exists(network.file(C)));
+
+    TestCli.run(add);
+    Files.writeString(copy, Files.readString(copy) + "# A note.\n");
+    TestCli.run(remove);
+    assertTrue(Files.exists(copy), "the operator has edited it");
+
+    Files.delete(copy);
+    Files.delete(secret);
+    Files.copy(network.file(C), copy);
+    TestCli.run(a.command("remote", "add", copy));
+    TestCli.run(remove);
+    assertTrue(Files.exists(copy), "the operator has put it there");
+  }
+
+  @Test
+  void aReloadKeepsAHaltAfterAReorg() throws Exception {
+    network.deploy(A, B);
+    DialectProxy rpc = network.newRpc(A);
+    Node a = network.join(A, B, rpc.url());
     Node b = network.join(B, A);
     network.asAdmin("connect", network.file(A), network.file(B));
     a.start();
     b.start();
     a.await("the stream", () -> a.health("stream").isPresent());
-    network.awaitBlocks(A, 8);
-    network.reorganize(A, 3);
+    // The stream's cursor stays below the replaced blocks, so only the connector notices the reorg.
+    rpc.setRules(
+        List.of(call -> call.is("eth_getLogs") ? DialectProxy.error(-32000, "busy") : null));
+    network.transfer(A, B, 1);
+    long kept = network.height(A);
+    a.await(
+        "later finalized blocks",
+        () -> a.view().status().chain().finalized().orElseThrow().ref().number() > kept + 4);
+    network.reorganize(A, Math.toIntExact(network.height(A) - kept));
     a.await("the halt", () -> a.health("stream-halted").isPresent());
 
+    rpc.setRules(List.of());
     a.edit("\\[chain]", "[chain]\ntip-wei-min = 5");
     TestCli.run(a.command("reload"));
     network.awaitBlocks(A, 6);

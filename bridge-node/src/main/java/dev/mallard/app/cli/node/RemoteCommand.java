@@ -7,6 +7,7 @@ import dev.mallard.app.cli.CommandGroup;
 import dev.mallard.app.cli.ConfigOptions;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
+import dev.mallard.app.setup.CopiedChainFile;
 import dev.mallard.app.setup.LedgerFile;
 import dev.mallard.app.setup.NodeFolder;
 import dev.mallard.app.setup.RemoteTables;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +48,9 @@ public final class RemoteCommand extends CommandGroup {
     /** Changes the tables, and returns a sentence that says how. */
     abstract String edit(NodeConfig config, RemoteTables tables) throws IOException;
 
+    /** Runs once neither the file nor a running node has the previous tables. */
+    void onApplied() {}
+
     @Override
     public final Integer call() throws IOException {
       Optional<NodeConfig> config = options.loadQuietly();
@@ -66,13 +71,20 @@ public final class RemoteCommand extends CommandGroup {
       println(summary);
       Optional<ReloadResult> result = ReloadSocket.request(config.get().dataFolder());
       if (result.isEmpty()) {
+        onApplied();
         return done("No node that can reload is running. The change applies at the next start.");
       }
       int exitCode = ReloadCommand.report(this, err(), result.get());
       if (exitCode != ExitCode.OK) {
         err().println(options.file() + " keeps the change, for the next reload or start.");
+      } else {
+        onApplied();
       }
       return exitCode;
+    }
+
+    final Path folder() {
+      return Objects.requireNonNull(file().toAbsolutePath().getParent());
     }
 
     final Path file() {
@@ -137,16 +149,18 @@ public final class RemoteCommand extends CommandGroup {
     }
 
     private String copy(ChainDescriptor chain) throws IOException {
-      Path base = Objects.requireNonNull(file().toAbsolutePath().getParent());
-      NodeFolder folder = new NodeFolder(base, new SecureRandom());
+      NodeFolder folder = new NodeFolder(folder(), new SecureRandom());
       Optional<Path> other = folder.differingCopy(chain);
       if (other.isPresent()) {
         throw new IOException(
             other.get() + " differs from " + source + ": move it away, or add that file");
       }
+      CopiedChainFile copy = new CopiedChainFile(folder(), chain.id());
+      List<Path> missing = copy.missing();
       folder.copyChain(chain, source);
       folder.updatePrivateRpc(chain);
       folder.shareWithOwnerOf(file(), chain);
+      copy.remember(missing, file());
       return NodeFolder.nameOf(chain);
     }
   }
@@ -161,6 +175,19 @@ public final class RemoteCommand extends CommandGroup {
     @Parameters(paramLabel = "CHAIN", description = "The remote chain's id or name.")
     private String chain = "";
 
+    private @Nullable CopiedChainFile copy;
+
+    @Override
+    void onApplied() {
+      try {
+        Objects.requireNonNull(copy)
+            .deleteIfUnused()
+            .forEach(path -> println("Deleted " + path + "."));
+      } catch (IOException kept) {
+        warn("the copy of the chain's file cannot be deleted: " + kept.getMessage());
+      }
+    }
+
     @Override
     String edit(NodeConfig config, RemoteTables tables) throws IOException {
       RsmId id;
@@ -170,6 +197,7 @@ public final class RemoteCommand extends CommandGroup {
         throw usageError("CHAIN " + unknown.getMessage());
       }
       require(!id.equals(config.chain().id()), "chain " + id + " is the node's own chain");
+      copy = new CopiedChainFile(folder(), id);
       if (!config.remoteInboxes().containsKey(id)) {
         return file() + " has no chain " + id + ".";
       }
