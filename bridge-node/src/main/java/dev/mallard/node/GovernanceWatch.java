@@ -11,6 +11,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,11 +39,20 @@ final class GovernanceWatch implements AutoCloseable {
    */
   private static final Duration POLL = Duration.ofMinutes(1);
 
+  /** The poll interval while a proposal can be executed, so that it is not long shown as open. */
+  private static final Duration TICK = Duration.ofSeconds(10);
+
+  private final Duration tick;
   private final List<ReadLimit.Read<Governance>> sources;
   private final List<GovernanceStatus> statuses = new CopyOnWriteArrayList<>();
   private final Semaphore stop = new Semaphore(0);
 
   GovernanceWatch(SequencedMap<RsmId, ReadLimit.Read<Governance>> sources) {
+    this(sources, TICK);
+  }
+
+  GovernanceWatch(SequencedMap<RsmId, ReadLimit.Read<Governance>> sources, Duration tick) {
+    this.tick = tick;
     this.sources = List.copyOf(sources.values());
     sources.keySet().forEach(chain -> statuses.add(GovernanceStatus.unread(chain)));
   }
@@ -55,14 +65,26 @@ final class GovernanceWatch implements AutoCloseable {
 
   private void run() {
     try {
+      long ticks = 0;
       do {
+        boolean isRegular = ticks++ % POLL.dividedBy(TICK) == 0;
         for (int i = 0; i < sources.size(); i++) {
-          statuses.set(i, poll(statuses.get(i), sources.get(i), LOG::warn));
+          if (isRegular || hasExecutableProposal(statuses.get(i))) {
+            statuses.set(i, poll(statuses.get(i), sources.get(i), LOG::warn));
+          }
         }
-      } while (!stop.tryAcquire(POLL.toMillis(), TimeUnit.MILLISECONDS));
+      } while (!stop.tryAcquire(tick.toMillis(), TimeUnit.MILLISECONDS));
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  private static boolean hasExecutableProposal(GovernanceStatus status) {
+    return status.isCurrent()
+        && status.notices().stream()
+            .filter(notice -> notice.kind() == Governance.Kind.PROPOSAL)
+            .flatMap(notice -> notice.time().stream())
+            .anyMatch(Instant.now()::isAfter);
   }
 
   /**

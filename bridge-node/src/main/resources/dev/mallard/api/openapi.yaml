@@ -218,7 +218,8 @@ paths:
       summary: Announced replacements of validator sets, council proposals, pauses, and weaknesses of the contracts.
       description: |
         Covers the local chain and each remote chain whose RPC endpoint the node knows; chains without contracts are absent.
-        The node polls once a minute and trusts the endpoint. A `replacement` notice warns token holders to exit. So does a
+        The node polls once a minute, or every 10 s while a proposal can be executed, and trusts the endpoint.
+        A `replacement` notice warns token holders to exit. So does a
         `price_range` notice, which is shown for 30 days after a change of the range of message prices. A `message_gas`
         notice means that the configured message gas is more than twice, or less than half, what the validator sets need.
         An `expiry` notice concerns either the remote chain's validator set, or this chain's last set that the remote chain

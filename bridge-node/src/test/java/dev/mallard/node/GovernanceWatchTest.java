@@ -8,15 +8,21 @@ import dev.mallard.bridge.family.model.guide.Governance;
 import dev.mallard.bridge.family.model.guide.Governance.Kind;
 import dev.mallard.bridge.family.model.guide.Governance.Notice;
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.fixture.Waiter;
 import dev.mallard.node.status.GovernanceStatus;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus;
 import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 final class GovernanceWatchTest {
@@ -64,6 +70,29 @@ final class GovernanceWatchTest {
     poll(REPLACEMENT);
     assertTrue(status.isCurrent());
     assertEquals(1, logged.size());
+  }
+
+  @Test
+  void onlyAChainWithAnExecutableProposalIsPolledAtEveryTick() {
+    List<Integer> reads = new CopyOnWriteArrayList<>();
+    List<Instant> readyAt = List.of(Instant.EPOCH, Instant.now().plus(Duration.ofDays(1)));
+    SequencedMap<RsmId, ReadLimit.Read<Governance>> sources = new LinkedHashMap<>();
+    for (int chain : List.of(0, 1)) {
+      Notice proposal =
+          new Notice(Kind.PROPOSAL, Optional.empty(), Optional.of(readyAt.get(chain)), "1");
+      sources.put(
+          new RsmId(chain + 1),
+          () -> {
+            reads.add(chain);
+            boolean isExecuted = reads.size() > 2;
+            return new Governance("2.2", isExecuted ? List.of() : List.of(proposal));
+          });
+    }
+    try (GovernanceWatch watch = new GovernanceWatch(sources, Duration.ofMillis(1))) {
+      watch.start();
+      Waiter.waitFor("five reads", () -> reads.size() >= 5);
+    }
+    assertEquals(List.of(0, 1, 0, 0, 1), List.copyOf(reads).subList(0, 5));
   }
 
   @Test

@@ -253,6 +253,18 @@ final class AuditCommandTest {
   }
 
   @Test
+  void theNextPollNoticesThatAProposalWasExecuted() throws Exception {
+    CouncilClient.handOver(a.chainEnd()).remaining().execute();
+    propose(1);
+    a.advanceTime(Duration.ofDays(2));
+    try (WatchedChain source = WatchedChains.of(a.file(), a.file().rpc())) {
+      assertEquals(1, WatchedChains.poll(source, b.file().id()).of(Kind.PROPOSAL).size());
+      CouncilClient.open(a.chainEnd()).planExecution(a.admin(), 1).remaining().execute();
+      assertEquals(List.of(), WatchedChains.poll(source, b.file().id()).of(Kind.PROPOSAL));
+    }
+  }
+
+  @Test
   void version1IsAuditedWithWarningsAndItsCancelDestroysATransfer(@TempDir Path temp)
       throws Exception {
     try (AuditedBridge old = new AuditedBridge(temp, 1)) {
@@ -389,6 +401,7 @@ final class AuditCommandTest {
       assertTrue(reads.get() > 0 && reads.get() <= 8, reads::toString);
 
       reads.set(0);
+      a.advanceTime(Duration.ofMinutes(1)); // The next poll reads the proposals again.
       CompletableFuture<Boolean> release = new CompletableFuture<>();
       proxy.setRules(List.of(onTokenName(reads::incrementAndGet), onTokenName(release::join)));
       try {

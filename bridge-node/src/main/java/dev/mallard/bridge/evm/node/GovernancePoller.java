@@ -26,9 +26,9 @@ import org.web3j.abi.EventEncoder;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * Polls one chain's governance with few requests. While no action is pending, a poll only searches
- * for events that can cause a warning, and reads the contracts' state again if they have changed.
- * Not thread-safe.
+ * Polls one chain's governance with few requests. While only proposals are pending, a poll only
+ * searches for events that can cause a warning, and reads the contracts' state again if they have
+ * changed. Not thread-safe.
  */
 public final class GovernancePoller {
   /**
@@ -36,6 +36,9 @@ public final class GovernancePoller {
    * expires without one, and an RPC may omit logs.
    */
   private static final Duration AGE_MAX = Duration.ofMinutes(10);
+
+  /** The same while a proposal is open. It is shorter than a node's regular poll interval. */
+  private static final Duration PROPOSAL_AGE_MAX = Duration.ofSeconds(55);
 
   /** The depth of a reorg that a poll notices. A deeper one shows after {@link #AGE_MAX}. */
   private static final int REORG_BLOCKS = 32;
@@ -52,7 +55,9 @@ public final class GovernancePoller {
               Inbox.TABLEREPLACED_EVENT,
               Inbox.TABLETAKENUP_EVENT,
               Inbox.UNWOUND_EVENT,
-              Council.PROPOSED_EVENT)
+              Council.PROPOSED_EVENT,
+              Council.AGREED_EVENT,
+              Council.MADE_EVENT)
           .map(event -> Hash32.fromHex(EventEncoder.encode(event)))
           .toList();
 
@@ -89,8 +94,10 @@ public final class GovernancePoller {
     Snapshot current = known != null && isValid(known, chain) ? known : snapshot(chain);
     // Warnings of other kinds change with time, or end with events that are not in EVENTS.
     if (current.governance().notices().stream()
-        .allMatch(
-            notice -> notice.kind() == Governance.Kind.WEAKNESS || notice.kind().isAboutPrice())) {
+        .allMatch(notice ->
+            notice.kind() == Governance.Kind.WEAKNESS
+                || notice.kind() == Governance.Kind.PROPOSAL
+                || notice.kind().isAboutPrice())) {
       last = current;
     }
     return current.governance();
@@ -112,16 +119,18 @@ public final class GovernancePoller {
   }
 
   private boolean isValid(Snapshot known, PinnedChain chain) {
+    Duration ageMax =
+        known.governance().of(Governance.Kind.PROPOSAL).isEmpty() ? AGE_MAX : PROPOSAL_AGE_MAX;
     return known.events().isPresent()
         && chain.block() >= known.block()
-        && isRecent(known.wallTime(), Instant.now())
-        && isRecent(known.blockTime(), chain.time())
+        && isRecent(known.wallTime(), Instant.now(), ageMax)
+        && isRecent(known.blockTime(), chain.time(), ageMax)
         && !prices.isSearchDue(GovernanceReader.now(chain))
         && events(chain, known.block(), known.contracts()).equals(known.events());
   }
 
-  private static boolean isRecent(Instant then, Instant now) {
-    return Duration.between(then, now).abs().compareTo(AGE_MAX) < 0;
+  private static boolean isRecent(Instant then, Instant now, Duration ageMax) {
+    return Duration.between(then, now).abs().compareTo(ageMax) < 0;
   }
 
   /**
