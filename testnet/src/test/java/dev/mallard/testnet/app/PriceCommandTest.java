@@ -5,7 +5,6 @@ import static dev.mallard.testnet.app.JsonReport.assertHas;
 import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.admin.CouncilClient;
@@ -14,9 +13,6 @@ import dev.mallard.bridge.evm.client.PinnedChain;
 import dev.mallard.bridge.evm.price.OutboxTerms;
 import dev.mallard.bridge.evm.price.PriceHistory;
 import dev.mallard.bridge.evm.price.PriceNotices;
-import dev.mallard.bridge.family.Access;
-import dev.mallard.bridge.family.Chains;
-import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.model.guide.FeeReport;
 import dev.mallard.bridge.family.model.guide.Governance;
 import dev.mallard.bridge.family.model.guide.Governance.Kind;
@@ -25,7 +21,6 @@ import dev.mallard.bridge.flow.node.FeeSource;
 import dev.mallard.bridge.flow.node.WatchedChain;
 import dev.mallard.bridge.flow.price.Coverage;
 import dev.mallard.config.input.Amounts;
-import dev.mallard.contracts.Council;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.keys.BridgeKeystore;
@@ -41,18 +36,14 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.utils.Numeric;
@@ -64,7 +55,6 @@ import tools.jackson.databind.JsonNode;
  */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class PriceCommandTest {
   private static final Duration DAY = Duration.ofDays(1);
 
@@ -435,39 +425,6 @@ final class PriceCommandTest {
     a.advanceTime(Duration.ofDays(2));
     assertContains(TestCli.run(set(options, b.key)), "execute proposal 1");
     assertEquals(times(2), price(a));
-  }
-
-  @Test
-  @Order(Integer.MAX_VALUE) // Anvil cannot revert to a snapshot across this many blocks.
-  void aNodeDoesNotReadAFloodOfProposals() throws Exception {
-    CouncilClient.handOver(a.chainEnd()).remaining().execute();
-    String validator = a.validator.address().toHex();
-    Council council = a.client.load(Council::load, a.outbox().admin().send());
-    String data = council.propose(HOLDER, new byte[4]).encodeFunctionCall();
-    var proposal =
-        Map.of(
-            "from", validator, "to", council.getContractAddress(), "data", data, "gas", "0x80000");
-    a.rpc.order("anvil_setBalance", validator, "0xffffffffffffffffff");
-    a.rpc.order("anvil_impersonateAccount", validator);
-    for (int i = 0; i <= 1_000; i++) {
-      a.rpc.order("eth_sendTransaction", proposal);
-    }
-    for (int block = 0; council.count().send().intValue() <= 1_000; block++) {
-      assertTrue(block < 100, "proposals: " + council.count().send());
-      a.advanceTime(Duration.ofSeconds(1));
-    }
-    RsmId destination = b.file().id();
-    try (Chains chains = new Chains(Access.COMMAND)) {
-      Deployment chain = chains.open(a.file());
-      assertContains(
-          assertThrows(
-                  IOException.class, () -> chain.priceCouncil(destination, a.validator.address()))
-              .getMessage(),
-          "over 1000 unexpired proposals");
-      a.advanceTime(Duration.ofDays(30));
-      assertEquals(
-          List.of(), chain.priceCouncil(destination, a.validator.address()).orElseThrow().open());
-    }
   }
 
   @Test

@@ -143,6 +143,8 @@ public final class CouncilCommand extends CommandGroup {
       return ExitCode.OK;
     }
     List<Proposal> proposals = council.proposals();
+    Optional<String> floodWarning = council.floodWarning();
+    floodWarning.ifPresent(json::printText);
     if (proposals.isEmpty()) {
       json.printText("There are no proposals in the council of " + file.label() + ".");
     } else {
@@ -164,7 +166,7 @@ public final class CouncilCommand extends CommandGroup {
     List<CouncilCall> calls =
         CouncilCall.all().stream().filter(call -> call.refusal(version, true).isEmpty()).toList();
     calls.forEach(call -> json.printText("  " + call.usage() + "\n      " + call.meaning()));
-    json.print(CouncilJson.of(file, proposals, calls));
+    json.print(CouncilJson.of(file, proposals, floodWarning.isPresent(), calls));
     return ExitCode.OK;
   }
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The {@code --json} output of {@code mallard council show}. */
-record CouncilJson(RsmId chain, List<Vote> proposals, List<Call> calls) {
+record CouncilJson(RsmId chain, List<Vote> proposals, boolean isPartial, List<Call> calls) {
 
   record Vote(
       long number,
@@ -33,10 +33,12 @@ record CouncilJson(RsmId chain, List<Vote> proposals, List<Call> calls) {
 
   record Approver(String bridgeKey, BigDecimal percent) {}
 
-  static CouncilJson of(ChainFile chain, List<Proposal> proposals, List<CouncilCall> calls) {
+  static CouncilJson of(
+      ChainFile chain, List<Proposal> proposals, boolean isPartial, List<CouncilCall> calls) {
     return new CouncilJson(
         chain.id(),
         proposals.stream().map(CouncilJson::vote).toList(),
+        isPartial,
         calls.stream().map(call -> new Call(call.usage(), call.meaning())).toList());
   }
 

@@ -226,10 +226,10 @@ public final class CouncilClient {
             .creation();
   }
 
-  /** Returns the proposals that have not expired, newest first. */
+  /** Returns the proposals that have not expired, newest first; see {@link #floodWarning}. */
   public List<Proposal> proposals() throws IOException {
     List<Proposal> all = new ArrayList<>();
-    for (long id = callView(council.count()).longValueExact(); id > 0; id--) {
+    for (long id : selection().ids(Optional.empty())) {
       Proposal next = proposal(id);
       if (next.isOver()) {
         break;
@@ -249,9 +249,15 @@ public final class CouncilClient {
 
   /** Returns the pending proposals of the calls that a filter accepts, oldest first. */
   public List<Pending> pending(Predicate<CouncilCall.Invocation> filter) throws IOException {
+    return pending(filter, Optional.empty());
+  }
+
+  /** Like {@link #pending(Predicate)}, but not even a flood hides a voter's own approvals. */
+  public List<Pending> pending(
+      Predicate<CouncilCall.Invocation> filter, Optional<BridgeAddress> voter) throws IOException {
     BigInteger now = now();
     List<Pending> pending = new ArrayList<>();
-    for (long id = callView(council.count()).longValueExact(); id > 0; id--) {
+    for (long id : selection().ids(voter)) {
       Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id)));
       if (stored.closesAt.compareTo(now) < 0) {
         break;
@@ -270,11 +276,17 @@ public final class CouncilClient {
     return pending.reversed();
   }
 
-  /** Returns whether more than a number of proposals are unexpired, without reading them. */
-  public boolean hasMoreUnexpiredThan(int number) throws IOException {
-    // Proposals expire in the order of their ids.
-    BigInteger id = callView(council.count()).subtract(BigInteger.valueOf(number));
-    return id.signum() > 0 && callView(council.proposal(id)).closesAt.compareTo(now()) >= 0;
+  /** Returns a sentence for the user if there are too many proposals to read all of them. */
+  public Optional<String> floodWarning() throws IOException {
+    return selection().isFlooded()
+        ? Optional.of(
+            ("The council has over " + ProposalSelection.PROPOSALS_MAX + " unexpired proposals.")
+                + " Only those with a quorum and each validator's newest approvals are listed.")
+        : Optional.empty();
+  }
+
+  private ProposalSelection selection() throws IOException {
+    return new ProposalSelection(deployment, council, now());
   }
 
   /** Returns how long an approved proposal waits. */
@@ -437,7 +449,10 @@ public final class CouncilClient {
   /** Finds the newest proposal of a call that a validator approves, among those after an id. */
   private OptionalLong findApproved(Wallet validator, String target, byte[] data, long after)
       throws IOException {
-    for (long id = callView(council.count()).longValueExact(); id > after; id--) {
+    for (long id : selection().ids(Optional.empty())) {
+      if (id <= after) {
+        break;
+      }
       BigInteger number = BigInteger.valueOf(id);
       Council.Proposal stored = callView(council.proposal(number));
       if (isSame(stored.target, target)

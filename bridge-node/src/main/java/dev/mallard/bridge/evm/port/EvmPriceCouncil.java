@@ -22,15 +22,7 @@ import org.web3j.protocol.core.RemoteFunctionCall;
 /** Reads and encodes a council's business about the price of one stream. */
 record EvmPriceCouncil(DeployedChain chain, Council council, RsmId destination)
     implements PriceCouncil.Calls {
-  /** Each unexpired proposal costs a request, and one validator can make any number of them. */
-  private static final int PROPOSALS_MAX = 1_000;
-
-  /**
-   * Returns empty unless a council of the chain's validators administers the Outbox.
-   *
-   * @throws IOException also if there are too many proposals: reading only the newest could hide
-   *     the key's own approval, and the node would back a second one
-   */
+  /** Returns empty unless a council of the chain's validators administers the Outbox. */
   static Optional<PriceCouncil> read(DeployedChain chain, RsmId destination, BridgeAddress key)
       throws IOException {
     String admin = callView(chain.outbox().admin());
@@ -39,13 +31,9 @@ record EvmPriceCouncil(DeployedChain chain, Council council, RsmId destination)
     if (council.isEmpty() || client.isEmpty()) {
       return Optional.empty();
     }
-    if (client.get().hasMoreUnexpiredThan(PROPOSALS_MAX)) {
-      throw new IOException(
-          ("the council has over " + PROPOSALS_MAX + " unexpired proposals:")
-              + " vote with `mallard price` or `mallard council` until they expire");
-    }
     List<PriceCouncil.Proposal> open = new ArrayList<>();
-    for (CouncilClient.Pending one : client.get().pending(call -> call.setsPriceTo(destination))) {
+    for (CouncilClient.Pending one :
+        client.get().pending(call -> call.setsPriceTo(destination), Optional.of(key))) {
       BigInteger id = BigInteger.valueOf(one.id());
       List<String> arguments = one.invocation().arguments();
       BigInteger messageGas = new BigInteger(arguments.get(2));

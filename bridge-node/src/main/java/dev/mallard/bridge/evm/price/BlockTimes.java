@@ -7,11 +7,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Finds blocks by their timestamps, and remembers those that it has read. */
-final class BlockTimes {
+public final class BlockTimes {
   private final PinnedChain source;
   private final Map<Long, Instant> times = new HashMap<>();
 
-  BlockTimes(PinnedChain source) {
+  public BlockTimes(PinnedChain source) {
     this.source = source;
   }
 
@@ -19,7 +19,7 @@ final class BlockTimes {
    * Returns the last block whose timestamp is before the given time. The search runs backwards from
    * the newest block, so a recent time needs no old blocks.
    */
-  long lastBlockBefore(Instant time) throws IOException {
+  public long lastBlockBefore(Instant time) throws IOException {
     long floor = source.file().deploymentBlock() - 1;
     long notBefore = source.block() + 1;
     long before = source.block();

@@ -1,0 +1,114 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.TestCli.assertContains;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.bridge.evm.admin.CouncilClient;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.client.WritableChain;
+import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.model.price.PriceCouncil;
+import dev.mallard.contracts.Council;
+import dev.mallard.fixture.Waiter;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.app.ChainNetwork.Node;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.web3j.utils.Numeric;
+
+/** One validator's proposals keep neither nodes nor commands from the other validators' votes. */
+@Tag("system")
+@Tag("daily")
+final class ProposalFloodTest {
+  private static final long A = 7_131;
+  private static final long B = 7_132;
+  private static final RsmId DESTINATION = new RsmId(B);
+  private static final int FLOOD = 1_001;
+
+  @AutoClose private ChainNetwork network;
+  private Council council;
+
+  @Test
+  void aVoteBeforeAFloodIsFoundWithFewCalls(@TempDir Path folder) throws Exception {
+    network = new ChainNetwork(folder);
+    network.deploy(A, B);
+    List<Node> nodes = List.of(network.join(A, B), network.join(A, B));
+    Node _ = network.join(B, A);
+    network.asAdmin("connect", network.file(A), network.file(B));
+    DialectProxy rpc = network.newRpc(A);
+    ChainFile file = ChainFile.read(network.file(A));
+    try (ChainClient client = ChainClient.open(A, rpc.url());
+        Chains chains = new Chains(Access.COMMAND)) {
+      WritableChain contracts = new WritableChain(file, client, Wallet.open(client, 0));
+      CouncilClient.handOver(contracts).remaining().execute();
+      council = client.load(Council::load, contracts.outbox().admin().send());
+      BridgeAddress honest = nodes.getFirst().bridgeKey();
+      BridgeAddress flooder = nodes.getLast().bridgeKey();
+      Deployment chain = chains.open(file.withRpc(URI.create(rpc.url())));
+      var price = chain.outbox().priceTerms(DESTINATION).orElseThrow().price();
+      byte[] data =
+          chain.priceCouncil(DESTINATION, honest).orElseThrow().calls().propose(price).toArray();
+      send(honest, Numeric.toHexString(data), 1);
+      send(flooder, council.propose(honest.toHex(), new byte[4]).encodeFunctionCall(), FLOOD);
+
+      AtomicInteger calls = new AtomicInteger();
+      rpc.setRules(
+          List.of(call -> {
+            calls.addAndGet(call.is("eth_call") ? 1 : 0);
+            return null;
+          }));
+      assertEquals(List.of(true), backing(chain, honest));
+      assertEquals(List.of(false), backing(chain, BridgeAddress.ZERO), "another key finds it too");
+      assertEquals(
+          1, CouncilClient.open(contracts).pending(call -> call.setsPriceTo(DESTINATION)).size());
+      assertTrue(calls.get() < FLOOD / 3, calls + " calls");
+      assertContains(
+          assertThrows(IOException.class, () -> backing(chain, flooder)).getMessage(),
+          "approves over 1000");
+
+      String shown = TestCli.run(ChainNetwork.words("council", "show", "--chain", network.file(A)));
+      assertContains(shown, "Outbox.setPrice", "over 1000 unexpired proposals");
+      assertTrue(shown.lines().count() < 200, shown);
+
+      network.advanceTime(Duration.ofDays(30));
+      assertEquals(List.of(), backing(chain, flooder));
+    }
+  }
+
+  private static List<Boolean> backing(Deployment chain, BridgeAddress key) throws IOException {
+    return chain.priceCouncil(DESTINATION, key).orElseThrow().open().stream()
+        .map(PriceCouncil.Proposal::isBacked)
+        .toList();
+  }
+
+  /** Repeats a proposal, and waits until the council has all of them. */
+  private void send(BridgeAddress validator, String data, int times) throws Exception {
+    String from = validator.toHex();
+    int count = council.count().send().intValueExact() + times;
+    network.rpc(A).order("anvil_setBalance", from, "0xffffffffffffffffff");
+    network.rpc(A).order("anvil_impersonateAccount", from);
+    var proposal =
+        Map.of("from", from, "to", council.getContractAddress(), "data", data, "gas", "0x80000");
+    for (int i = 0; i < times; i++) {
+      network.rpc(A).order("eth_sendTransaction", proposal);
+    }
+    Waiter.waitForProcess(
+        "the proposals", Duration.ofMinutes(2), () -> council.count().send().intValue() == count);
+  }
+}
