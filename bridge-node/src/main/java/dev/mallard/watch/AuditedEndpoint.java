@@ -18,7 +18,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/** What audits have read through one endpoint. One audit uses it at a time. */
+/** The data that audits have read through one endpoint. One audit uses it at a time. */
 final class AuditedEndpoint {
   /** How often all logs are read again, in case the RPC had omitted one. */
   private static final Duration RESCAN_INTERVAL = Duration.ofDays(1);

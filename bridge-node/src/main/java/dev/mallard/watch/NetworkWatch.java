@@ -42,7 +42,7 @@ final class NetworkWatch {
   private volatile State state;
 
   /**
-   * What the last poll has found.
+   * The result of the last poll.
    *
    * @param streams of each connection, the stream from the earlier chain comes first
    * @param isComplete whether the watcher has a connection, and has looked for all others

@@ -13,7 +13,7 @@ import org.apache.tuweni.bytes.Bytes;
  * leaves enough of the balance for the largest one. Calls block. Thread-safe.
  */
 public interface RoutineWork {
-  /** What one kind of work may still spend, in units of 10^-18 native tokens. */
+  /** The amount that one kind of work may still spend, in units of 10^-18 native tokens. */
   interface Budget {
     /**
      * Durably records a cost before it can arise. Returns false if the budget does not cover it.

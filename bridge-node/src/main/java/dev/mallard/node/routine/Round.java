@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What the node knows when it polls for routine work.
+ * The node's state at one poll for routine work.
  *
  * @param now the chain's time, which is the local clock's while a chain without empty blocks is
  *     idle

@@ -4,10 +4,7 @@ import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import com.sun.net.httpserver.HttpExchange;
 import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.chain.http.HttpEndpoint;
-import dev.mallard.chain.http.HttpStatusException;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
@@ -15,7 +12,6 @@ import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.node.MallardNode;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -38,7 +34,11 @@ final class AlgorandReloadTest {
       NodeConfig retired;
       MallardNode started;
       try (StubHttpServer proxy =
-          StubHttpServer.start("/", exchange -> forward(bridge.algod.http(), exchange))) {
+          StubHttpServer.start(
+              "/",
+              exchange ->
+                  AlgodForwarding.forward(
+                      bridge.algod.http(), exchange, exchange.getRequestURI().toString(), 200))) {
         retired = withUrl(file, proxy.url());
         started = MallardNode.start(retired);
         bridge.closeLater(started::close);
@@ -69,24 +69,5 @@ final class AlgorandReloadTest {
             .replaceFirst("(?m)^algod-urls = .*", "algod-urls = [\"" + url + "\"]"));
     ConfigResult config = ConfigFile.read(file, Map.of(), Map.of());
     return assertInstanceOf(ConfigResult.Valid.class, config).config();
-  }
-
-  private static void forward(HttpEndpoint algod, HttpExchange exchange) throws IOException {
-    try (exchange) {
-      String path = exchange.getRequestURI().toString();
-      int status = 200;
-      byte[] body;
-      try {
-        body =
-            exchange.getRequestMethod().equals("POST")
-                ? algod.post(path, "application/msgpack", exchange.getRequestBody().readAllBytes())
-                : algod.getOrThrow(path);
-      } catch (HttpStatusException refused) {
-        status = refused.status();
-        body = refused.body().getBytes(StandardCharsets.UTF_8);
-      }
-      exchange.sendResponseHeaders(status, body.length);
-      exchange.getResponseBody().write(body);
-    }
   }
 }

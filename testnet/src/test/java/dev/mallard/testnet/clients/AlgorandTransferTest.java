@@ -13,14 +13,13 @@ import dev.mallard.chain.algorand.internal.token.Tickets;
 import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.evm.EvmNode;
-import dev.mallard.chain.http.HttpStatusException;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.Ed25519Key;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.app.AlgodForwarding;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -274,28 +273,13 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
   }
 
   private void forward(HttpExchange exchange) throws IOException {
-    try (exchange) {
-      String path =
-          exchange
-              .getRequestURI()
-              .toString()
-              .replace("/blocks/" + hiddenRound + "?", "/blocks/999999?");
-      int status = path.equals("/v2/transactions") ? 504 : 200;
-      byte[] body;
-      try {
-        body =
-            exchange.getRequestMethod().equals("POST")
-                ? algod
-                    .http()
-                    .post(path, "application/msgpack", exchange.getRequestBody().readAllBytes())
-                : algod.http().getOrThrow(path);
-      } catch (HttpStatusException refused) {
-        status = refused.status();
-        body = refused.body().getBytes(StandardCharsets.UTF_8);
-      }
-      exchange.sendResponseHeaders(status, body.length);
-      exchange.getResponseBody().write(body);
-    }
+    String path =
+        exchange
+            .getRequestURI()
+            .toString()
+            .replace("/blocks/" + hiddenRound + "?", "/blocks/999999?");
+    AlgodForwarding.forward(
+        algod.http(), exchange, path, path.equals("/v2/transactions") ? 504 : 200);
   }
 
   private String asUser(int exitCode, String command, String... parts) {

@@ -18,8 +18,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What a node's own contracts know of the facts that its configuration repeats. Each address is set
- * only once on chain. Contracts of version 1 know no remote Inbox, nor their own TokenBridge.
+ * The facts from a node's own contracts that its configuration repeats. Each address is set only
+ * once on chain. Contracts of version 1 know no remote Inbox, nor their own TokenBridge.
  *
  * @param bridges the TokenBridge of the local chain, and those that it has bound for remote chains
  * @param inboxes the Inboxes of remote chains

@@ -38,7 +38,7 @@ public final class HttpListener implements AutoCloseable {
 
   private volatile Optional<Served> served = Optional.empty();
 
-  /** What a listening server serves, and to whom. */
+  /** A listening server's operations, routes and limits. */
   private record Served(
       ApiLimits limits, List<Operation> operations, InternalErrorLog errorLog, Routes routes) {}
 

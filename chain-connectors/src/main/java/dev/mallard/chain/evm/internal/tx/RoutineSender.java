@@ -28,7 +28,7 @@ public final class RoutineSender {
   private final BridgeAddress payer;
   private final NonceQueue queue;
 
-  /** What each budget has reserved for {@link #reservedNonce}. Only one transaction can use it. */
+  /** Each budget's reservation for {@link #reservedNonce}. Only one transaction can use it. */
   private final Map<Budget, BigInteger> reserved = new HashMap<>();
 
   private long reservedNonce = -1;
