@@ -9,6 +9,12 @@ package dev.mallard.chain;
  *     set
  */
 public record TransferDelay(long id, State state, long untilMillis) {
+  /**
+   * The release time, in seconds, of a route's payout that waits for the route's verifier ({@code
+   * RoutePayouts.AWAITS_VERIFIER}).
+   */
+  public static final long AWAITS_VERIFIER_SECONDS = (1L << 40) - 1;
+
   /** The reason why a payout is delayed, or how the delay ended. */
   public enum State {
     /** The payout exceeded the rate limit, and waits for its release time. */

@@ -1,11 +1,13 @@
 package dev.mallard.bridge.family;
 
+import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.route.RouteRoles;
 import dev.mallard.bridge.family.model.route.RouteTransfer;
 import dev.mallard.bridge.family.model.transfer.LimitBucket;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.List;
@@ -32,6 +34,15 @@ public interface RoutePort {
    * capacity of zero, with which nothing is paid unless a verifier confirms it.
    */
   Optional<LimitBucket> limit(RsmId remote) throws IOException;
+
+  /**
+   * Returns the waiting payouts and refunds of a selection, oldest first. Each is named by its
+   * transfer, which may be forged.
+   */
+  List<Payout> payoutsOf(Payout.Selection selection) throws IOException;
+
+  /** Returns the hash of the entry that caused a waiting payout, or empty if it no longer waits. */
+  Optional<Hash32> causeOf(Payout payout) throws IOException;
 
   /** Returns this chain's record of a transfer from or to it. */
   RouteTransfer.Progress progress(RouteTransfer transfer) throws IOException;

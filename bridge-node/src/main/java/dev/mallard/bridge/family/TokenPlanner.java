@@ -75,7 +75,10 @@ public interface TokenPlanner {
    */
   Optional<String> releaseObstacle(Payout payout, Optional<String> to) throws IOException;
 
-  /** Plans to release payouts that have no {@link #releaseObstacle}. */
+  /**
+   * Plans to release payouts, of the TokenBridge or of routes, that have no {@link
+   * #releaseObstacle}.
+   */
   Plan release(List<Payout> payouts, Optional<String> to) throws IOException;
 
   /** Plans the administrator's cancellation of the payout with the given {@link Payout#name}. */

@@ -185,6 +185,6 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
 
   @Override
   public Optional<String> releaseObstacle(Payout payout) throws IOException {
-    return new DelayedPayouts(chain).obstacle(payout);
+    return new DelayedPayouts(chain, payout.route()).obstacle(payout);
   }
 }

@@ -28,6 +28,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -117,14 +118,21 @@ record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
   public Optional<String> releaseObstacle(Payout payout, Optional<String> to) throws IOException {
     return chain.wallet().isReadOnly()
         ? Optional.of(ClaimText.missingAccount(chain.file().label()))
-        : new DelayedPayouts(chain)
+        : new DelayedPayouts(chain, payout.route())
             .obstacle(payout, chain.wallet().address(), to.map(BridgeAddress::fromHex));
   }
 
   @Override
   public Plan release(List<Payout> payouts, Optional<String> to) throws IOException {
-    return new DelayedPayouts(chain)
-        .planRelease(payouts, chain.wallet(), to.map(BridgeAddress::fromHex));
+    List<Step> steps = new ArrayList<>();
+    for (Optional<BridgeAddress> route : payouts.stream().map(Payout::route).distinct().toList()) {
+      List<Payout> held = payouts.stream().filter(payout -> payout.route().equals(route)).toList();
+      steps.addAll(
+          new DelayedPayouts(chain, route)
+              .planRelease(held, chain.wallet(), to.map(BridgeAddress::fromHex))
+              .steps());
+    }
+    return chain.plan(steps);
   }
 
   @Override

@@ -7,7 +7,9 @@ import dev.mallard.bridge.evm.client.ChainTime;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.code.ContractBuild;
 import dev.mallard.bridge.evm.code.DeployedCode;
+import dev.mallard.bridge.evm.transfer.DelayedPayouts;
 import dev.mallard.bridge.family.RoutePort;
+import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.route.RouteMode;
@@ -16,6 +18,7 @@ import dev.mallard.bridge.family.model.route.RouteTransfer;
 import dev.mallard.bridge.family.model.transfer.LimitBucket;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -133,6 +136,17 @@ public final class RouteContract implements RoutePort {
             level(limit.used, limit.perSecond, now),
             Optional.of(level(limit.queued, limit.perSecond, now)),
             /* isExact= */ true));
+  }
+
+  @Override
+  public List<Payout> payoutsOf(Payout.Selection selection) throws IOException {
+    return new DelayedPayouts(chain, Optional.of(address)).waiting(selection);
+  }
+
+  @Override
+  public Optional<Hash32> causeOf(Payout payout) throws IOException {
+    return Optional.of(Hash32.of(callView(contract.causeOf(payout.key()))))
+        .filter(cause -> !cause.equals(Hash32.ZERO));
   }
 
   @Override

@@ -13,22 +13,30 @@ import dev.mallard.bridge.family.model.IoFunction;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.TransferDelay;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.web3j.abi.EventEncoder;
+import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * Lists and releases the delayed payouts in one chain's TokenBridge, which result from other
- * chains' transfers and from refunds.
+ * Lists and releases the delayed payouts in one chain's TokenBridge or token route, which result
+ * from other chains' transfers and from refunds.
  */
 public final class DelayedPayouts {
   /**
@@ -44,26 +52,57 @@ public final class DelayedPayouts {
    */
   private static final BigInteger UNSELECTED_GAS_MAX = BigInteger.valueOf(1_000_000);
 
+  private static final String REFUND_DELAYED = EventEncoder.encode(TokenRoute.REFUNDDELAYED_EVENT);
+
   private final DeployedChain deployment;
+  private final Optional<BridgeAddress> route;
+
+  /** A route has the same functions and events for payouts, so this wrapper serves for both. */
   private final TokenBridge bridge;
 
   /** A predicate that selects payouts by their {@code TransferDelayed} event. */
   public interface Filter extends IoFunction<TokenBridge.TransferDelayedEventResponse, Boolean> {}
 
   public DelayedPayouts(DeployedChain deployment) {
+    this(deployment, Optional.empty());
+  }
+
+  /** Creates the reader of a route's payouts, or without a route, of the TokenBridge's. */
+  public DelayedPayouts(DeployedChain deployment, Optional<BridgeAddress> route) {
     this.deployment = deployment;
-    this.bridge = deployment.bridge();
+    this.route = route;
+    this.bridge =
+        route
+            .map(address -> deployment.load(TokenBridge::load, address))
+            .orElse(deployment.bridge());
   }
 
   /** Returns the pending payouts of a selection, oldest first. */
   public List<Payout> waiting(Payout.Selection selection) throws IOException {
     List<BigInteger> topics = new ArrayList<>();
     selection.remote().ifPresent(remote -> topics.add(BigInteger.valueOf(remote.value())));
+    List<Log> delays = new ArrayList<>();
+    for (Event kind : kindsOf(selection)) {
+      delays.addAll(deployment.events(bridge, kind, topics.toArray(BigInteger[]::new)).all());
+    }
     return waiting(
-        deployment.events(
-            bridge, TokenBridge.TRANSFERDELAYED_EVENT, topics.toArray(BigInteger[]::new)),
+        delays,
+        deployment.file().deploymentBlock(),
         event ->
             selection.transfer().stream().allMatch(id -> id.index() == event.index.longValue()));
+  }
+
+  /** Only a route has an event of its own for a delayed refund. */
+  private List<Event> kindsOf(Payout.Selection selection) {
+    if (route.isEmpty()) {
+      return List.of(TokenBridge.TRANSFERDELAYED_EVENT);
+    }
+    return selection
+        .transfer()
+        .map(id -> id.stream().source().equals(deployment.id()))
+        .map(isRefund ->
+            List.of(isRefund ? TokenRoute.REFUNDDELAYED_EVENT : TokenRoute.TRANSFERDELAYED_EVENT))
+        .orElse(List.of(TokenRoute.TRANSFERDELAYED_EVENT, TokenRoute.REFUNDDELAYED_EVENT));
   }
 
   /**
@@ -72,19 +111,20 @@ public final class DelayedPayouts {
    */
   public List<Payout> waiting(RsmId remote, long fromBlock, Filter filter) throws IOException {
     BigInteger source = BigInteger.valueOf(remote.value());
-    return waiting(
-        deployment.events(bridge, TokenBridge.TRANSFERDELAYED_EVENT, source).since(fromBlock),
-        filter);
+    EventQuery delays =
+        deployment.events(bridge, TokenBridge.TRANSFERDELAYED_EVENT, source).since(fromBlock);
+    return waiting(delays.all(), delays.fromBlock(), filter);
   }
 
-  private List<Payout> waiting(EventQuery delays, Filter filter) throws IOException {
+  private List<Payout> waiting(List<Log> delays, long fromBlock, Filter filter) throws IOException {
     Set<BigInteger> released = new HashSet<>();
-    for (Log log : releases().since(delays.fromBlock()).all()) {
+    for (Log log : releases().since(fromBlock).all()) {
       released.add(TokenBridge.getDelayedReleasedEventFromLog(log).id);
     }
     List<Payout> found = new ArrayList<>();
-    for (Log log : delays.all()) {
-      var delayed = TokenBridge.getTransferDelayedEventFromLog(log);
+    for (Log log : delays) {
+      boolean isRefund = log.getTopics().getFirst().equalsIgnoreCase(REFUND_DELAYED);
+      var delayed = isRefund ? refundIn(log) : TokenBridge.getTransferDelayedEventFromLog(log);
       if (released.contains(delayed.id) || !filter.apply(delayed)) {
         continue;
       }
@@ -94,19 +134,51 @@ public final class DelayedPayouts {
             new Payout(
                 deployment.id(),
                 delayed.id,
-                Optional.empty(),
+                route.flatMap(_ -> transferOf(delayed, isRefund)),
                 delayed.source.longValue(),
                 delayed.index.longValue(),
                 BridgeAddress.fromHex(stored.token()),
                 stored.amount(),
                 BridgeAddress.fromHex(stored.recipient()),
                 stored.recipient(),
-                Optional.of(delayed.readyAt)
-                    .filter(at -> at.signum() != 0)
-                    .map(ChainTime::instant)));
+                readyAt(delayed.readyAt, stored.readyAt()),
+                route));
       }
     }
+    found.sort(Comparator.comparing(Payout::key));
     return found;
+  }
+
+  /**
+   * A route's release time changes with its verifier's confirmation, so the logged one is stale.
+   */
+  private Optional<Instant> readyAt(BigInteger logged, BigInteger stored) {
+    if (route.isPresent() && stored.longValue() == TransferDelay.AWAITS_VERIFIER_SECONDS) {
+      return Optional.of(Instant.ofEpochSecond(stored.longValue()));
+    }
+    return Optional.of(route.isPresent() ? stored : logged)
+        .filter(at -> at.signum() != 0)
+        .map(ChainTime::instant);
+  }
+
+  private static TokenBridge.TransferDelayedEventResponse refundIn(Log log) {
+    var refund = TokenRoute.getRefundDelayedEventFromLog(log);
+    var delayed = new TokenBridge.TransferDelayedEventResponse();
+    delayed.log = log;
+    delayed.source = refund.destination;
+    delayed.index = refund.index;
+    delayed.id = refund.id;
+    delayed.readyAt = refund.readyAt;
+    return delayed;
+  }
+
+  /** Returns empty for a chain whose id is too large for Mallard's nodes. */
+  private Optional<MessageId> transferOf(
+      TokenBridge.TransferDelayedEventResponse delayed, boolean isRefund) {
+    return Optional.of(delayed.source.longValue())
+        .filter(remote -> remote > 0)
+        .map(remote -> new StreamId(new RsmId(remote), deployment.id()))
+        .map(in -> new MessageId(isRefund ? in.reverse() : in, delayed.index.longValue()));
   }
 
   /**
@@ -138,6 +210,9 @@ public final class DelayedPayouts {
    */
   public Optional<String> obstacle(Payout payout, String payer, Optional<BridgeAddress> to)
       throws IOException {
+    if (to.isPresent() && route.isPresent()) {
+      return Optional.of("a token route pays only the recipient");
+    }
     if (!isSame(payer, payout.owner()) && deployment.chain().hasCode(payer)) {
       return Optional.of(
           "an account with code (a Safe, or EIP-7702) can release only its own payouts");
@@ -178,7 +253,7 @@ public final class DelayedPayouts {
       steps.add(
           new Step(
               "release payout "
-                  + payout.key()
+                  + payout.name()
                   + " to "
                   + to.map(BridgeAddress::toHex).orElse(payout.owner())
                   + ": "

@@ -1,6 +1,7 @@
 package dev.mallard.bridge.family.model.claim;
 
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.TransferDelay;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -9,9 +10,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * An arrival or a refund that waits in a TokenBridge.
+ * An arrival or a refund that waits in a TokenBridge or in a token route.
  *
- * @param key the payout's key in the TokenBridge
+ * @param key the payout's key in its contract
  * @param transfer the transfer's ID, if users name the payout by that and not by its key
  * @param index the transfer's index in the stream from {@code remote} or, for a refund, in the
  *     stream to it
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param amount in the token's smallest unit on this chain
  * @param owner the recipient in the chain's notation
  * @param readyAt when the rate limit's delay ends, if one applied
+ * @param route the route that holds the payout; empty for the TokenBridge
  */
 public record Payout(
     RsmId chain,
@@ -30,7 +32,39 @@ public record Payout(
     BigInteger amount,
     BridgeAddress recipient,
     String owner,
-    Optional<Instant> readyAt) {
+    Optional<Instant> readyAt,
+    Optional<BridgeAddress> route) {
+  /** Creates a payout of the TokenBridge. */
+  public Payout(
+      RsmId chain,
+      BigInteger key,
+      Optional<MessageId> transfer,
+      long remote,
+      long index,
+      BridgeAddress token,
+      BigInteger amount,
+      BridgeAddress recipient,
+      String owner,
+      Optional<Instant> readyAt) {
+    this(
+        chain,
+        key,
+        transfer,
+        remote,
+        index,
+        token,
+        amount,
+        recipient,
+        owner,
+        readyAt,
+        Optional.empty());
+  }
+
+  /** Returns whether only the confirmation of a route's verifier can make the payout due. */
+  public boolean awaitsVerifier() {
+    return route.isPresent() && readySeconds().longValue() == TransferDelay.AWAITS_VERIFIER_SECONDS;
+  }
+
   /** Returns the name by which commands take the payout. */
   public String name() {
     return transfer.map(MessageId::toString).orElseGet(key::toString);
