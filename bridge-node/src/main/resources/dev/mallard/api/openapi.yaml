@@ -239,7 +239,7 @@ paths:
       description: |
         For a transfer of a native token, an ERC-20 token or an asset, pass `token` and `amount`. Add `account` and `recipient` if
         they are known, and `callGas` with `dataBytes` if the recipient is to be called. For a message from your own
-        contract, pass `gas` and `payloadBytes`.
+        contract, pass `gas` and `payloadBytes`. For a transfer over a token route, add `route`; it cannot call its recipient.
 
         On Algorand, `token` may be an asset's decimal id, or 0 for ALGO. A transfer's accounts there must be given as Algorand
         addresses, and it cannot call its recipient. Send the response's `amount`, which may be rounded down.
@@ -282,6 +282,10 @@ paths:
           in: query
           description: Length of a message's payload.
           schema: { type: integer, minimum: 0, maximum: 8192, default: 0 }
+        - name: route
+          in: query
+          description: A token route's address on the source chain, from `/v1/deployment`. `token` must be its token there. Without it, the TokenBridge is quoted.
+          schema: { $ref: "#/components/schemas/Address" }
       responses:
         "200":
           description: The price, and warnings.
@@ -546,14 +550,24 @@ components:
         tokens:
           type: array
           items: { $ref: "#/components/schemas/Token" }
+        routes:
+          type: array
+          description: The token routes that the node's chain files list. Their tokens are not in `tokens`, unless the TokenBridge carries them too. Older nodes omit it.
+          items: { $ref: "#/components/schemas/TokenRoute" }
+        gasPools:
+          type: array
+          description: The gas pools that the node's chain files list. Older nodes omit it.
+          items: { $ref: "#/components/schemas/GasPool" }
         abi:
           type: object
-          description: The contracts' ABIs, as the Solidity compiler emits them. `bridge` is the TokenBridge.
+          description: The contracts' ABIs, as the Solidity compiler emits them. `bridge` is the TokenBridge. `route` and `gasPool` are present if `routes` and `gasPools` have an entry.
           required: [outbox, inbox, bridge]
           properties:
             outbox: { type: array, items: { type: object } }
             inbox: { type: array, items: { type: object } }
             bridge: { type: array, items: { type: object } }
+            route: { type: array, items: { type: object } }
+            gasPool: { type: array, items: { type: object } }
         nodeChain: { type: integer, description: "The node's own chain. It tracks only messages from and to that chain. Nodes up to 0.4.0 do not send this field." }
         isComplete: { type: boolean, description: "False if tokens may be missing, for example while a chain is unreachable or its logs are still being read. A node finds at most 256 tokens per chain in the logs, and that limit does not make it false. Nodes before 0.3.0 omit it." }
     Escrow:
@@ -703,6 +717,47 @@ components:
       properties:
         chain: { type: integer }
         address: { type: string, pattern: "^0x[0-9a-fA-F]{40}$", description: The zero address for a native token on its origin chain. An asset's id is padded with zeros. }
+    TokenRoute:
+      type: object
+      description: An issuer's token with its `TokenRoute` contracts. The issuer chooses the symbol and the name, so show them as plain text.
+      required: [symbol, name, at]
+      properties:
+        symbol: { type: string, description: Empty if the token reports none. }
+        name: { type: string }
+        at:
+          type: array
+          description: The listed contracts that are linked with each other, beginning with the one that locks the token.
+          items: { $ref: "#/components/schemas/RouteEnd" }
+    RouteEnd:
+      type: object
+      description: A token route's contract on one chain.
+      required: [chain, address, token, decimals, mode, needsApproval, issuer, destinations]
+      properties:
+        chain: { type: integer }
+        address: { $ref: "#/components/schemas/Address" }
+        token: { type: string, pattern: "^0x[0-9a-fA-F]{40}$", description: The token on this chain; the zero address for the native token. }
+        decimals: { type: integer, description: The token's decimals on this chain. }
+        mode: { type: string, examples: [lock, erc7802, xerc20, fiat-token, reserve], description: How the contract takes and pays the token. }
+        needsApproval: { type: boolean, description: Whether a sender must give `address` an ERC-20 allowance. }
+        issuer: { $ref: "#/components/schemas/Address" }
+        guardian: { $ref: "#/components/schemas/Address" }
+        verifier: { $ref: "#/components/schemas/Address" }
+        destinations:
+          type: array
+          description: The chains of `at` to which this contract can send.
+          items: { type: integer }
+    GasPool:
+      type: object
+      description: A `GasPool` contract, which sells other chains' native tokens. A quote's `gas` has its current offer.
+      required: [chain, address, sponsor, destinations]
+      properties:
+        chain: { type: integer }
+        address: { $ref: "#/components/schemas/Address" }
+        sponsor: { $ref: "#/components/schemas/Address" }
+        destinations:
+          type: array
+          description: The chains with a listed pool that is linked with this one in both directions.
+          items: { type: integer }
     Quote:
       type: object
       required: [warnings]
@@ -738,11 +793,35 @@ components:
         balance: { type: string, description: The token balance of `account` on the source chain. For ALGO it excludes the minimum balance. }
         allowance:
           type: string
-          description: The bridge's ERC-20 allowance. Absent if no approval is needed, as for the native token and tokens returning to their origin chain.
+          description: The ERC-20 allowance of the TokenBridge, or of the route. Absent if no approval is needed, as for the native token and tokens returning to their origin chain.
         balanceThere: { type: string, description: The recipient's token balance on the destination chain. Absent if it has not opted in. }
+        route: { $ref: "#/components/schemas/RouteTerms" }
+        gas: { $ref: "#/components/schemas/GasOffer" }
         warnings:
           type: array
           items: { $ref: "#/components/schemas/Warning" }
+    RouteTerms:
+      type: object
+      description: Present if the request names a `route` that can carry the token. Call its `send(to, recipient, amount, deadline, refundTo)` with `value`.
+      required: [address, awaitsVerifier, trust, refund]
+      properties:
+        address: { $ref: "#/components/schemas/Address" }
+        awaitsVerifier: { type: boolean, description: "Whether the payout would wait for the route's verifier. That wait has no known length, and is not in `limitSeconds`." }
+        trust: { type: string, description: A sentence that says whom the token's holders trust. }
+        refund: { type: string, description: A sentence that says how a failed transfer is refunded. }
+    GasOffer:
+      type: object
+      description: |
+        Present with the warning `recipient-without-gas` if a listed gas pool can sell. The purchase is a transaction of its own on the
+        source chain: call the pool's `buy(to, recipient, amount, price)` with `value`. Except for `amount`, all amounts are in the source's wei.
+      required: [pool, amount, price, fee, value, total]
+      properties:
+        pool: { $ref: "#/components/schemas/Address" }
+        amount: { type: string, description: "The destination's native tokens, in wei: enough to send the tokens back at current prices, with a margin." }
+        price: { type: string, description: The sponsor's price. It is refunded if the purchase fails. }
+        fee: { type: string, description: The fee of the purchase's message. }
+        value: { type: string, description: "The value to send: the price, the fee, and a margin for a rising fee; the excess is refunded." }
+        total: { type: string, description: "The full cost: the price, the fee, and an estimate of the transaction's gas." }
     Warning:
       type: object
       required: [code, text, remedy, isFatal]
@@ -782,6 +861,12 @@ components:
             - recipient-frozen
             - recipient-below-minimum
             - route-untracked
+            - recipient-without-gas
+            - awaits-verifier
+            - limit-exceeded
+            - refund-limit
+            - token-limit
+            - token-refuses
         text: { type: string, description: A human-readable sentence. }
         remedy: { type: string, description: How to fix the problem. }
         isFatal: { type: boolean, description: "Whether the transaction must not be sent: it would fail or, with `stream-halted`, may never arrive." }
