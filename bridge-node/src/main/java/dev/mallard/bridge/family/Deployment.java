@@ -56,6 +56,11 @@ public interface Deployment extends AutoCloseable {
     return List.of();
   }
 
+  /** Returns the gas pools that the chain file lists, without a request. */
+  default List<GasPoolPort> gasPools() {
+    return List.of();
+  }
+
   History history();
 
   /** Pins the newest block, and reads the streams to and from a chain there. */

@@ -16,12 +16,14 @@ import dev.mallard.bridge.evm.deploy.ChainPreflight;
 import dev.mallard.bridge.evm.deploy.DeploymentCheck;
 import dev.mallard.bridge.evm.node.PolledChain;
 import dev.mallard.bridge.evm.price.PriceFeed;
+import dev.mallard.bridge.evm.route.GasPoolContract;
 import dev.mallard.bridge.evm.route.RouteContract;
 import dev.mallard.bridge.evm.runbook.FactsReader;
 import dev.mallard.bridge.evm.transfer.EvmTransferTerms;
 import dev.mallard.bridge.evm.transfer.TokenList;
 import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.GasPoolPort;
 import dev.mallard.bridge.family.History;
 import dev.mallard.bridge.family.InboxPort;
 import dev.mallard.bridge.family.OutboxPort;
@@ -60,6 +62,7 @@ public final class EvmDeployment implements OpenedChain {
   private final TokenList tokens;
   private final PolledChain polled;
   private final List<RoutePort> routes;
+  private final List<GasPoolPort> gasPools;
   private final Map<BridgeAddress, Wallet> wallets = new HashMap<>();
 
   public EvmDeployment(DeployedChain chain) {
@@ -72,6 +75,7 @@ public final class EvmDeployment implements OpenedChain {
     this.polled = new PolledChain(chain);
     this.tokens = new TokenList(chain);
     this.routes = List.copyOf(RouteContract.listed(chain));
+    this.gasPools = List.copyOf(GasPoolContract.listed(chain, access));
   }
 
   /** Opens a chain with the client that suits the access. */
@@ -129,6 +133,11 @@ public final class EvmDeployment implements OpenedChain {
   @Override
   public List<RoutePort> routes() {
     return routes;
+  }
+
+  @Override
+  public List<GasPoolPort> gasPools() {
+    return gasPools;
   }
 
   @Override

@@ -20,7 +20,9 @@ import java.util.Optional;
  * are cached.
  */
 public final class EvmTransferTerms {
-  private static final Duration TTL = Duration.ofSeconds(5);
+  /** How long terms are cached for third parties. */
+  public static final Duration TTL = Duration.ofSeconds(5);
+
   private static final int ENTRIES_MAX = 256;
 
   private final DeployedChain chain;

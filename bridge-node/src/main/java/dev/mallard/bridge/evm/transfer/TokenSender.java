@@ -53,7 +53,7 @@ public record TokenSender(DeployedChain source) {
    * Returns the transaction's value in wei: twice the fee, plus the native tokens that are
    * transferred.
    */
-  static BigInteger value(BigInteger fee, BigInteger sentWei) {
+  public static BigInteger value(BigInteger fee, BigInteger sentWei) {
     return fee.multiply(FEE_MULTIPLIER).add(sentWei);
   }
 

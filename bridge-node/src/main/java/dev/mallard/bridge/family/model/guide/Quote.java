@@ -111,6 +111,32 @@ public record Quote(
       Optional<Call> call) {}
 
   /**
+   * The terms of a transfer over a token route. The components are JSON fields.
+   *
+   * @param awaitsVerifier whether the payout would wait for the route's verifier
+   * @param trust a sentence that says whom the token's holders trust
+   * @param refund a sentence that says how a failed transfer is refunded
+   */
+  public record Route(BridgeAddress address, boolean awaitsVerifier, String trust, String refund) {}
+
+  /**
+   * A gas pool's offer of the destination's native token. The components are JSON fields.
+   *
+   * @param amount in the destination's wei; the other amounts are in the source's
+   * @param price the sponsor's price, which is refunded if the purchase fails
+   * @param fee the fee of the purchase's message
+   * @param value the value to send: the price, the fee, and a reserve that is refunded if unused
+   * @param total the price, the fee, and an estimate of the transaction's gas
+   */
+  public record GasOffer(
+      BridgeAddress pool,
+      BigInteger amount,
+      BigInteger price,
+      BigInteger fee,
+      BigInteger value,
+      BigInteger total) {}
+
+  /**
    * The arguments of {@code TokenBridge.send} that carry a longer address ([AVM-7]), with the data
    * in hex.
    */

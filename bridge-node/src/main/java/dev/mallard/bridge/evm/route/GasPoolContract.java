@@ -1,0 +1,141 @@
+package dev.mallard.bridge.evm.route;
+
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
+
+import dev.mallard.bridge.evm.client.ChainTime;
+import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.client.RefusedException;
+import dev.mallard.bridge.evm.code.ContractBuild;
+import dev.mallard.bridge.evm.transfer.TokenSender;
+import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.GasPoolPort;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.Refusal;
+import dev.mallard.bridge.family.model.account.AccountAddress;
+import dev.mallard.bridge.family.model.guide.Quote;
+import dev.mallard.bridge.family.model.route.GasPoolTerms;
+import dev.mallard.bridge.family.model.transfer.ContractCall;
+import dev.mallard.contracts.GasPool;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads a {@code GasPool}. Thread-safe. */
+public final class GasPoolContract implements GasPoolPort {
+  private static final long BUY_GAS = 250_000;
+
+  private final DeployedChain chain;
+  private final BridgeAddress address;
+  private final GasPool contract;
+  private final CachedReads reads;
+  private volatile boolean isVerified;
+
+  /** Creates the reader for a command, without sending a request. */
+  public GasPoolContract(DeployedChain chain, BridgeAddress address) {
+    this(chain, address, Access.COMMAND);
+  }
+
+  private GasPoolContract(DeployedChain chain, BridgeAddress address, Access access) {
+    this.chain = chain;
+    this.address = address;
+    this.contract = chain.load(GasPool::load, address);
+    this.reads = new CachedReads(access);
+  }
+
+  /** Returns the gas pools that a chain's file lists. */
+  public static List<GasPoolContract> listed(DeployedChain chain, Access access) {
+    return chain.file().applications().gasPools().stream()
+        .map(address -> new GasPoolContract(chain, address, access))
+        .toList();
+  }
+
+  public GasPool wrapper() {
+    return contract;
+  }
+
+  @Override
+  public BridgeAddress address() {
+    return address;
+  }
+
+  @Override
+  public boolean isGenuine() throws IOException {
+    if (!isVerified) {
+      isVerified = reads.get("code", this::hasKnownCode);
+    }
+    return isVerified;
+  }
+
+  private boolean hasKnownCode() throws IOException {
+    return ContractBuild.identify(chain.chain().code(address.toHex()), "GasPool").stream()
+        .filter(code -> code.address("outbox").equals(chain.file().outbox()))
+        .anyMatch(code -> code.address("inbox").equals(chain.file().inbox()));
+  }
+
+  @Override
+  public BridgeAddress sponsor() throws IOException {
+    return BridgeAddress.fromHex(reads.call(contract.sponsor()));
+  }
+
+  @Override
+  public Optional<BridgeAddress> peer(RsmId remote) throws IOException {
+    return Optional.of(BridgeAddress.fromHex(reads.call(contract.peers(number(remote)))))
+        .filter(peer -> !peer.equals(BridgeAddress.ZERO));
+  }
+
+  @Override
+  public GasPoolTerms terms(RsmId remote) throws IOException {
+    BigInteger other = number(remote);
+    var offer = reads.call(contract.offers(other));
+    var caps = reads.call(contract.caps(other));
+    return new GasPoolTerms(
+        reads.call(contract.isPaused()),
+        offer.component1(),
+        ChainTime.instant(offer.component2()),
+        caps.component1(),
+        caps.component2(),
+        reads.call(contract.leftToday(other, false)),
+        reads.call(contract.leftToday(other, true)),
+        reads.call(contract.available()));
+  }
+
+  @Override
+  public Quote.GasOffer quote(RsmId destination, BigInteger amount) throws IOException {
+    try {
+      var cost = callView(contract.quote(number(destination), amount));
+      BigInteger price = cost.component1();
+      BigInteger fee = cost.component2();
+      BigInteger gas = chain.chain().feePerGas().multiply(BigInteger.valueOf(BUY_GAS));
+      return new Quote.GasOffer(
+          address, amount, price, fee, TokenSender.value(fee, price), price.add(fee).add(gas));
+    } catch (RefusedException refused) {
+      throw new Refusal(refused);
+    }
+  }
+
+  @Override
+  public ContractCall purchase(
+      Quote.GasOffer offer, ChainDescriptor destination, AccountAddress recipient) {
+    return new ContractCall(
+        ("buy " + destination.currency().exact(offer.amount()) + " for " + recipient.plain())
+            + (" on " + destination.label() + " from the gas pool " + address.toHex()),
+        address,
+        offer.value(),
+        contract
+            .buy(
+                number(destination.id()),
+                recipient.address().toHex(),
+                offer.amount(),
+                offer.price(),
+                BigInteger.ZERO)
+            .encodeFunctionCall(),
+        BUY_GAS);
+  }
+
+  private static BigInteger number(RsmId chain) {
+    return BigInteger.valueOf(chain.value());
+  }
+}

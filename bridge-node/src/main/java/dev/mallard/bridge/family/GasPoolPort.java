@@ -1,0 +1,45 @@
+package dev.mallard.bridge.family;
+
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.account.AccountAddress;
+import dev.mallard.bridge.family.model.guide.Quote;
+import dev.mallard.bridge.family.model.route.GasPoolTerms;
+import dev.mallard.bridge.family.model.transfer.ContractCall;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.Optional;
+
+/**
+ * Reads a gas pool on the chain of a {@link Deployment}. For third parties, values that depend on
+ * no amount may be a few seconds old.
+ */
+public interface GasPoolPort {
+  BridgeAddress address();
+
+  /**
+   * Returns whether the contract is a release's gas pool on this chain's Outbox. The other methods
+   * may be trusted only if it is.
+   */
+  boolean isGenuine() throws IOException;
+
+  BridgeAddress sponsor() throws IOException;
+
+  /** Returns the pool on another chain with which this one is linked. */
+  Optional<BridgeAddress> peer(RsmId remote) throws IOException;
+
+  GasPoolTerms terms(RsmId remote) throws IOException;
+
+  /**
+   * Prices a purchase of another chain's native token.
+   *
+   * @param amount in that chain's wei
+   * @throws Refusal if this pool would refuse the purchase
+   */
+  Quote.GasOffer quote(RsmId destination, BigInteger amount) throws IOException;
+
+  /** Returns the call that accepts an offer for a recipient, at no higher price. */
+  ContractCall purchase(
+      Quote.GasOffer offer, ChainDescriptor destination, AccountAddress recipient);
+}
