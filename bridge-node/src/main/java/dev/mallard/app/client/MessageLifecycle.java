@@ -24,6 +24,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -65,6 +66,9 @@ public final class MessageLifecycle {
   private static final Unknown REFUND_UNCONFIRMED =
       new Unknown(
           Unknown.REMOTE_SILENT.reason(), "no node of the source chain has confirmed the refund");
+
+  private static final Set<MessageStatus> UNPAID =
+      Set.of(MessageStatus.FAILED, MessageStatus.EXPIRED, MessageStatus.CANCELLED);
 
   private final String id;
   private final Map<Integer, Reached> stages = new TreeMap<>();
@@ -301,6 +305,10 @@ public final class MessageLifecycle {
             .contains(verdict.status());
   }
 
+  private boolean isRouted() {
+    return values.get("transfer") instanceof ObjectNode transfer && transfer.has("route");
+  }
+
   private MessageVerdict verdict() {
     boolean isRefundAutomatic =
         EnumSet.of(MessageStatus.REFUND_PENDING, MessageStatus.REFUNDED)
@@ -374,6 +382,11 @@ public final class MessageLifecycle {
         + (" source chain. If it does not arrive, run `mallard claim " + id + "`");
   }
 
+  /** Returns the line for a route's transfer that is neither paid nor refunded. */
+  public static String unrequestedRefundLine(String id) {
+    return "  refund: a route refunds only on request; run `mallard claim " + id + "`";
+  }
+
   /** Returns the line that shows a status. */
   public static String statusLine(MessageStatus status) {
     return "  status: " + status.word();
@@ -445,6 +458,8 @@ public final class MessageLifecycle {
                 "  it was claimed, and the refund is delayed; see `mallard release " + id + "`";
             case REFUNDED -> "  a claim has refunded the tokens";
           });
+    } else if (isRouted() && UNPAID.contains(verdict.status())) {
+      lines.add(unrequestedRefundLine(id));
     } else if (verdict.status() == MessageStatus.CANCELLED) {
       lines.add("  if it is not refunded yet, see `mallard claim " + id + "`");
     }

@@ -32,7 +32,9 @@ record ReportedMessage(JsonNode json) {
         .with(Flag.TRANSFER, json.has("transfer"))
         .with(Flag.EXPECTS_RECEIPT, json.path("wantsReceipt").asBoolean(false))
         .with(Flag.KEPT, json.path("isRetryable").asBoolean(false))
-        .with(Flag.REPORTED_BY_CLAIM, json.path("isReportedByClaim").asBoolean(false))
+        .with(
+            Flag.REPORTED_BY_CLAIM,
+            json.path("isReportedByClaim").asBoolean(false) || json.path("transfer").has("route"))
         .with(Flag.REFUND_DELAYED, claim.equals(Claim.DELAYED.word()))
         .with(Flag.REFUND_PAID, claim.equals(Claim.REFUNDED.word()))
         .with(Flag.RESPONSE_FAILED, json.has("untakenAnswer"));

@@ -30,6 +30,9 @@ public final class TransferText {
   /** Finds a transfer's token in a node's response to {@code /v1/deployment}. */
   static Optional<TokenMetadata> find(JsonNode transfer, JsonNode deployment) {
     long chain = transfer.at("/token/homeChain").asLong(0);
+    if (transfer.has("route")) {
+      return findRouted(chain, transfer.path("route").asString(""), deployment);
+    }
     String address = transfer.at("/token/homeToken").asString("");
     for (JsonNode token : deployment.path("tokens")) {
       String symbol = token.path("symbol").asString("");
@@ -41,6 +44,22 @@ public final class TransferText {
           && token.at("/home/chain").asLong(-1) == chain
           && token.at("/home/address").asString("").equalsIgnoreCase(address)) {
         return Optional.of(new TokenMetadata("", symbol, OptionalInt.of(decimals)));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<TokenMetadata> findRouted(long chain, String route, JsonNode deployment) {
+    for (JsonNode listed : deployment.path("routes")) {
+      for (JsonNode end : listed.path("at")) {
+        int decimals = end.path("decimals").asInt(-1);
+        if (decimals >= 0
+            && decimals <= TokenMetadata.DECIMALS_MAX
+            && end.path("chain").asLong(-1) == chain
+            && end.path("address").asString("").equalsIgnoreCase(route)) {
+          return Optional.of(
+              new TokenMetadata("", listed.path("symbol").asString(""), OptionalInt.of(decimals)));
+        }
       }
     }
     return Optional.empty();

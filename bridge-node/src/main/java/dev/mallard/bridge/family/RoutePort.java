@@ -6,6 +6,7 @@ import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.route.RouteRoles;
 import dev.mallard.bridge.family.model.route.RouteTransfer;
 import dev.mallard.bridge.family.model.transfer.LimitBucket;
+import dev.mallard.chain.MessageId;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -43,6 +44,14 @@ public interface RoutePort {
 
   /** Returns the hash of the entry that caused a waiting payout, or empty if it no longer waits. */
   Optional<Hash32> causeOf(Payout payout) throws IOException;
+
+  /**
+   * Returns the transfers to a chain that an account has sent with itself as the refund address.
+   */
+  List<RouteTransfer> sentBy(BridgeAddress account, RsmId destination) throws IOException;
+
+  /** Returns the newest message that reports an incoming transfer's rejection to its source. */
+  Optional<MessageId> lastRejection(RouteTransfer transfer) throws IOException;
 
   /** Returns this chain's record of a transfer from or to it. */
   RouteTransfer.Progress progress(RouteTransfer transfer) throws IOException;

@@ -2,8 +2,10 @@ package dev.mallard.bridge.family;
 
 import dev.mallard.bridge.family.model.Change;
 import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.claim.TransferEntry;
+import dev.mallard.bridge.family.model.route.RouteTransfer;
 import dev.mallard.bridge.family.model.token.BridgePeer;
 import dev.mallard.bridge.family.model.token.LocalToken;
 import dev.mallard.bridge.family.model.token.Rate;
@@ -80,6 +82,20 @@ public interface TokenPlanner {
    * #releaseObstacle}.
    */
   Plan release(List<Payout> payouts, Optional<String> to) throws IOException;
+
+  /**
+   * Plans the rejection of a route's transfer to this chain, after which its source refunds it.
+   *
+   * @throws Refusal if this account cannot make the call
+   */
+  default Plan reject(BridgeAddress route, RouteTransfer transfer) throws IOException {
+    throw new Refusal("this chain has no token routes");
+  }
+
+  /** Plans to cancel a route's payout, if it is due and the token or the recipient refuses it. */
+  default Optional<Plan> cancelRefused(Payout payout) throws IOException {
+    return Optional.empty();
+  }
 
   /** Plans the administrator's cancellation of the payout with the given {@link Payout#name}. */
   Plan cancelPayout(String name) throws IOException;

@@ -8,6 +8,7 @@ import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.message.Arrival;
 import dev.mallard.bridge.family.model.message.Lookup;
 import dev.mallard.bridge.family.model.transfer.PayoutStatus;
+import dev.mallard.bridge.flow.route.RoutedTransfer;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TimedWait;
@@ -40,7 +41,7 @@ final class ArrivalWait {
     DELAYED,
     /** The administrator cancelled the delayed payout. */
     CANCELLED,
-    /** The transfer failed or expired, and will be refunded. */
+    /** The transfer failed or expired. Only the TokenBridge refunds it without a request. */
     FAILED
   }
 
@@ -94,7 +95,7 @@ final class ArrivalWait {
           arrival = history.arrival(id, departureTime(chains.getFirst(), id));
         }
         if (arrival instanceof Lookup.Found<Arrival>(Arrival found)) {
-          return reportArrival(chains.getLast(), id, found);
+          return reportArrival(chains, id, found);
         }
         if (arrival instanceof Lookup.Unavailable<Arrival>(String why)) {
           printUnknown(why);
@@ -126,14 +127,23 @@ final class ArrivalWait {
         .map(sent -> sent.at());
   }
 
-  private Result reportArrival(ChainDescriptor destination, MessageId id, Arrival arrival)
+  private Result reportArrival(List<ChainDescriptor> chains, MessageId id, Arrival arrival)
       throws IOException {
+    ChainDescriptor destination = chains.getLast();
+    Optional<RoutedTransfer> routed =
+        chains.getFirst().applications().routes().isEmpty()
+            ? Optional.empty()
+            : RoutedTransfer.find(id, opened.open(chains.getFirst()), opened.open(destination));
     String transaction = arrival.mark().transaction();
-    Optional<PayoutStatus> payout =
-        arrival.outcome() == Outcome.EXECUTED
-            ? Optional.of(opened.open(destination).history().payout(id, arrival.mark()))
-            : Optional.empty();
-    State state = printStatus(arrival, payout, destination, id);
+    Optional<PayoutStatus> payout = Optional.empty();
+    if (arrival.outcome() == Outcome.EXECUTED) {
+      payout =
+          Optional.of(
+              routed.isPresent()
+                  ? routed.get().payoutAt(routed.get().stage())
+                  : opened.open(destination).history().payout(id, arrival.mark()));
+    }
+    State state = printStatus(arrival, payout, destination, id, routed.isPresent());
     TransferReport.printLink(destination, transaction, out);
     return new Result(state, transaction);
   }
@@ -144,7 +154,11 @@ final class ArrivalWait {
   }
 
   private State printStatus(
-      Arrival arrival, Optional<PayoutStatus> payout, ChainDescriptor destination, MessageId id) {
+      Arrival arrival,
+      Optional<PayoutStatus> payout,
+      ChainDescriptor destination,
+      MessageId id,
+      boolean isRouted) {
     String chain = destination.label();
     String why = payout.map(PayoutStatus::why).orElse("");
     return switch (ChainVerdict.ofArrival(arrival, payout).status()) {
@@ -163,8 +177,11 @@ final class ArrivalWait {
       case FAILED, EXPIRED, REFUND_PENDING, REFUND_NEEDS_RETRY, REFUND_DELAYED, REFUNDED -> {
         out.println("  " + arrival.outcome().name().toLowerCase(Locale.ROOT));
         out.println(
-            "  it will be refunded automatically"
+            (isRouted ? "  the recipient was not paid" : "  it will be refunded automatically")
                 + (arrival.reason().isEmpty() ? "" : ": " + arrival.reason()));
+        if (isRouted) {
+          out.println("To get a refund:  mallard claim " + id);
+        }
         yield State.FAILED;
       }
       case PENDING, UNKNOWN -> {
@@ -172,7 +189,10 @@ final class ArrivalWait {
         yield State.SENT;
       }
       case CANCELLED -> {
-        out.println("  cancelled: the administrator of " + chain + " cancelled the payout");
+        out.println(
+            isRouted
+                ? "  cancelled: the route on " + chain + " will not pay it"
+                : "  cancelled: the administrator of " + chain + " cancelled the payout");
         out.println("To get a refund:  mallard claim " + id);
         yield State.CANCELLED;
       }

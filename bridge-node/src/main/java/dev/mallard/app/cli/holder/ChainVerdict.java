@@ -59,9 +59,11 @@ final class ChainVerdict {
                 delay(isExecuted ? payout : tokens.refund()),
                 Set.of())
             .with(Flag.TRANSFER, tokens.transfer().isPresent() || error.isPresent())
+            .with(Flag.REPORTED_BY_CLAIM, tokens.routed().isPresent())
             .with(Flag.PAYOUT_UNSEEN, error.isPresent());
     Optional<Unknown> source =
-        Optional.of(error.orElse(REFUND_UNREAD)).filter(_ -> tokens.refund().isEmpty());
+        Optional.of(error.orElse(REFUND_UNREAD))
+            .filter(_ -> tokens.refund().isEmpty() && tokens.routed().isEmpty());
     return new MessageVerdict(
         facts,
         new MessageGaps(

@@ -25,6 +25,7 @@ import picocli.CommandLine.Parameters;
     name = "claim",
     description = {
       "Claim refunds for cancelled payouts, and release delayed payouts that are ready.",
+      "For a token route, request the refund of a transfer that has failed or was cancelled.",
       "With the ID of a message that Algorand has cancelled, run its sender's callback.",
       "Any account may pay the gas; tokens go only to the transfer's own accounts."
     })

@@ -19,6 +19,7 @@ import dev.mallard.bridge.flow.token.TokenText;
 import dev.mallard.chain.MessageId;
 import dev.mallard.config.input.PastedText;
 import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.Plural;
 import java.io.IOException;
@@ -40,7 +41,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "release",
     description = {
-      "List or pay the payouts that a pause or a rate limit has delayed.",
+      "List or pay the payouts that a pause, a rate limit or a route's verifier has delayed.",
       "On Algorand, a refund also waits while its account cannot receive it.",
       "Any account may pay the gas; tokens go only to each payout's recipient."
     },
@@ -107,7 +108,8 @@ public final class ReleaseCommand extends BaseCommand {
       Optional<Instant> readyAt,
       Optional<String> obstacle,
       String name,
-      String account) {}
+      String account,
+      Optional<BridgeAddress> route) {}
 
   @Override
   public Integer call() throws IOException {
@@ -211,7 +213,7 @@ public final class ReleaseCommand extends BaseCommand {
     if (transfer.isPresent()) {
       return chains.payouts(chain.id(), transfer.get());
     }
-    return chain.tokenBridge().payoutsOf(Payout.Selection.ALL).stream()
+    return chains.allPayouts(chain.id(), Payout.Selection.ALL).stream()
         .filter(payout -> number.isEmpty() || number.equals(payout.number()))
         .toList();
   }
@@ -269,7 +271,8 @@ public final class ReleaseCommand extends BaseCommand {
               + ": "
               + TokenText.amount(chain, payout.token(), payout.amount())
               + " to "
-              + payout.owner());
+              + payout.owner()
+              + payout.route().map(route -> ", by the route " + route.toHex()).orElse(""));
       json.printText("  " + obstacle.map(why -> "waits: " + why).orElse("ready"));
       listed.add(
           new Listed(
@@ -281,10 +284,11 @@ public final class ReleaseCommand extends BaseCommand {
               payout.amount(),
               payout.recipient().toHex(),
               obstacle.isEmpty(),
-              payout.readyAt(),
+              payout.readyAt().filter(_ -> !payout.awaitsVerifier()),
               obstacle,
               payout.name(),
-              payout.owner()));
+              payout.owner(),
+              payout.route()));
     }
   }
 }

@@ -77,7 +77,10 @@ record TraceReport(
     lines.addAll(tokens.lines(id));
     boolean hasFailed =
         trace.arrival().found().filter(found -> found.outcome() != Outcome.EXECUTED).isPresent();
-    if (hasFailed && tokens.transfer().isPresent() && tokens.refund().isEmpty()) {
+    if (hasFailed
+        && tokens.transfer().isPresent()
+        && tokens.refund().isEmpty()
+        && tokens.routed().isEmpty()) {
       lines.add(MessageLifecycle.unconfirmedRefundLine(id.toString()));
     }
     lines.add(MessageLifecycle.statusLine(verdict.status())); // The lines above explain any gap.

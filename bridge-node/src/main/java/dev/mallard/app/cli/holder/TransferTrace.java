@@ -20,6 +20,8 @@ import dev.mallard.bridge.family.model.transfer.TransferAccounts;
 import dev.mallard.bridge.family.model.transfer.TransferRecord;
 import dev.mallard.bridge.flow.claim.ClaimChains;
 import dev.mallard.bridge.flow.message.MessageTrace;
+import dev.mallard.bridge.flow.route.RoutePair;
+import dev.mallard.bridge.flow.route.RoutedTransfer;
 import dev.mallard.bridge.flow.token.TokenCatalog;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
@@ -48,6 +50,7 @@ record TransferTrace(
    *
    * @param transferError why the other fields may be incomplete
    * @param fromBridge whether the message is a system entry
+   * @param routed the stage of a token route's transfer
    */
   record Fields(
       Optional<TransferJson> transfer,
@@ -55,7 +58,8 @@ record TransferTrace(
       Optional<State> refund,
       Optional<String> transferError,
       @JsonIgnore TokenMetadata token,
-      @JsonIgnore boolean fromBridge) {
+      @JsonIgnore boolean fromBridge,
+      @JsonIgnore Optional<RoutedTransfer.Stage> routed) {
     static final Fields NONE = withoutTokens(false);
 
     Fields(
@@ -64,7 +68,7 @@ record TransferTrace(
         Optional<State> refund,
         Optional<String> transferError,
         TokenMetadata token) {
-      this(transfer, payout, refund, transferError, token, false);
+      this(transfer, payout, refund, transferError, token, false, Optional.empty());
     }
 
     static Fields withoutTokens(boolean fromBridge) {
@@ -74,7 +78,15 @@ record TransferTrace(
           Optional.empty(),
           Optional.empty(),
           TokenMetadata.UNKNOWN,
-          fromBridge);
+          fromBridge,
+          Optional.empty());
+    }
+
+    private boolean awaitsRejection() {
+      return routed
+          .filter(stage ->
+              stage instanceof RoutedTransfer.Unpaid || stage instanceof RoutedTransfer.Rejected)
+          .isPresent();
     }
 
     List<String> lines(MessageId id) {
@@ -87,8 +99,18 @@ record TransferTrace(
               "  transfer: "
                   + TransferText.of(JsonMapper.shared().readTree(Json.write(sent)), token)));
       payout.ifPresent(state ->
-          lines.add("  payout: " + word(state) + (refund.isEmpty() ? advice(state, id) : "")));
+          lines.add(
+              "  payout: "
+                  + word(state)
+                  + (refund.isEmpty() && !awaitsRejection() ? advice(state, id) : "")));
       refund.ifPresent(state -> lines.add("  refund: " + word(state) + advice(state, id)));
+      switch (routed.orElse(null)) {
+        case RoutedTransfer.Unpaid _ ->
+            lines.add(MessageLifecycle.unrequestedRefundLine(id.toString()));
+        case RoutedTransfer.Rejected sent ->
+            lines.add("  refund: requested; the rejection " + sent.rejection() + " is in flight");
+        case null, default -> {}
+      }
       transferError.ifPresent(error -> lines.add("  " + error));
       return lines;
     }
@@ -112,6 +134,12 @@ record TransferTrace(
     ClaimChains chains = new ClaimChains(opened, List.of(source, destination), Optional.empty());
     try {
       LoggedEntry entry = chains.log(id.stream()).at(id.index());
+      Optional<RoutedTransfer> routed =
+          RoutedTransfer.in(entry, chains.get(source.id()), chains.get(destination.id()));
+      if (routed.isPresent()) {
+        transfer = Optional.of(describe(entry.entry()));
+        return ofRoute(transfer, routed.get());
+      }
       Optional<TransferEntry> sent = chains.get(source.id()).tokenBridge().transferIn(entry);
       if (sent.isEmpty()) {
         return entry.entry().has(OutboxEntry.SYSTEM) ? Fields.withoutTokens(true) : Fields.NONE;
@@ -131,6 +159,22 @@ record TransferTrace(
                   + unreadable.getMessage()),
           token);
     }
+  }
+
+  private Fields ofRoute(Optional<TransferJson> transfer, RoutedTransfer routed)
+      throws IOException {
+    RoutePair.End from = routed.pair().source();
+    RoutedTransfer.Stage stage = routed.stage();
+    Optional<State> payout =
+        execution().isPresent() ? Optional.of(routed.payoutAt(stage).state()) : Optional.empty();
+    Optional<State> refund =
+        switch (stage) {
+          case RoutedTransfer.RefundWaits _ -> Optional.of(State.DELAYED);
+          case RoutedTransfer.Refunded _ -> Optional.of(State.PAID);
+          default -> Optional.empty();
+        };
+    TokenMetadata token = from.chain().tokenBridge().metadata(from.custody().token());
+    return new Fields(transfer, payout, refund, Optional.empty(), token, false, Optional.of(stage));
   }
 
   private TokenMetadata metadata(TokenTransfer transfer) {

@@ -8,6 +8,7 @@ import dev.mallard.bridge.evm.admin.CouncilCall;
 import dev.mallard.bridge.evm.admin.EvmFirstLimit;
 import dev.mallard.bridge.evm.client.ContractViews;
 import dev.mallard.bridge.evm.client.WritableChain;
+import dev.mallard.bridge.evm.route.RouteRefunds;
 import dev.mallard.bridge.evm.transfer.DelayedPayouts;
 import dev.mallard.bridge.evm.transfer.TokenSender;
 import dev.mallard.bridge.family.TokenPlanner;
@@ -16,6 +17,7 @@ import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.claim.ClaimText;
 import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.bridge.family.model.route.RouteTransfer;
 import dev.mallard.bridge.family.model.token.LocalToken;
 import dev.mallard.bridge.family.model.token.Rate;
 import dev.mallard.bridge.family.model.token.TokenId;
@@ -133,6 +135,18 @@ record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
               .steps());
     }
     return chain.plan(steps);
+  }
+
+  @Override
+  public Plan reject(BridgeAddress route, RouteTransfer transfer) throws IOException {
+    return new RouteRefunds(chain, route).reject(transfer);
+  }
+
+  @Override
+  public Optional<Plan> cancelRefused(Payout payout) throws IOException {
+    return payout.route().isEmpty()
+        ? Optional.empty()
+        : new RouteRefunds(chain, payout.route().get()).cancelRefused(payout);
   }
 
   @Override

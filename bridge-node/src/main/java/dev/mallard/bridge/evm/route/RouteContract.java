@@ -16,10 +16,12 @@ import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.bridge.family.model.route.RouteRoles;
 import dev.mallard.bridge.family.model.route.RouteTransfer;
 import dev.mallard.bridge.family.model.transfer.LimitBucket;
+import dev.mallard.chain.MessageId;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 import org.web3j.crypto.Hash;
+import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.utils.Numeric;
 
 /** Reads a {@code TokenRoute}. Thread-safe. */
@@ -147,6 +150,40 @@ public final class RouteContract implements RoutePort {
   public Optional<Hash32> causeOf(Payout payout) throws IOException {
     return Optional.of(Hash32.of(callView(contract.causeOf(payout.key()))))
         .filter(cause -> !cause.equals(Hash32.ZERO));
+  }
+
+  /** The event omits the refund address, but the record's key covers it. */
+  @Override
+  public List<RouteTransfer> sentBy(BridgeAddress account, RsmId destination) throws IOException {
+    List<RouteTransfer> transfers = new ArrayList<>();
+    BigInteger to = BigInteger.valueOf(destination.value());
+    for (Log log : chain.events(contract, TokenRoute.TRANSFERSENT_EVENT, to).all()) {
+      var sent = TokenRoute.getTransferSentEventFromLog(log);
+      if (BridgeAddress.fromHex(sent.sender).equals(account)) {
+        MessageId id = new MessageId(new StreamId(chain.id(), destination), sent.index.longValue());
+        RouteTransfer transfer =
+            new RouteTransfer(id, sent.amount, account, BridgeAddress.fromHex(sent.recipient));
+        if (progress(transfer).state() != RouteTransfer.State.UNKNOWN) {
+          transfers.add(transfer);
+        }
+      }
+    }
+    return transfers;
+  }
+
+  @Override
+  public Optional<MessageId> lastRejection(RouteTransfer transfer) throws IOException {
+    StreamId stream = transfer.id().stream();
+    return chain
+        .events(
+            contract,
+            TokenRoute.TRANSFERREJECTED_EVENT,
+            BigInteger.valueOf(stream.source().value()),
+            BigInteger.valueOf(transfer.id().index()),
+            Numeric.toBigInt(keyOf(transfer)))
+        .newest()
+        .map(TokenRoute::getTransferRejectedEventFromLog)
+        .map(rejected -> new MessageId(stream.reverse(), rejected.message.longValue()));
   }
 
   @Override

@@ -6,21 +6,26 @@ import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.Planner;
+import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.TokenBridgePort;
+import dev.mallard.bridge.family.TokenPlanner;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.account.AccountAddress;
+import dev.mallard.bridge.family.model.claim.Claimable;
 import dev.mallard.bridge.family.model.claim.EntryLog;
 import dev.mallard.bridge.family.model.claim.LoggedEntry;
 import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.claim.TransferEntry;
 import dev.mallard.bridge.family.model.stream.InboxStream;
 import dev.mallard.bridge.family.model.traits.Capabilities;
+import dev.mallard.bridge.flow.route.RoutedTransfer;
 import dev.mallard.chain.MessageId;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -54,10 +59,46 @@ public final class ClaimChains {
    * alone does not identify them.
    */
   public List<Payout> payouts(RsmId chain, MessageId id) throws IOException {
+    Optional<RoutedTransfer> routed = findRouted(id);
+    if (routed.isPresent()) {
+      return routed.get().stage().waiting().filter(payout -> payout.chain().equals(chain)).stream()
+          .toList();
+    }
     TokenBridgePort bridge = get(chain).tokenBridge();
     return capabilities(chain).numbersPayouts()
         ? payouts(chain, transfer(id))
         : bridge.payoutsOf(Payout.Selection.of(chain, id));
+  }
+
+  /** Returns the waiting payouts of a chain's TokenBridge, and then those of its listed routes. */
+  public List<Payout> allPayouts(RsmId chain, Payout.Selection selection) throws IOException {
+    List<Payout> payouts = new ArrayList<>(get(chain).tokenBridge().payoutsOf(selection));
+    for (RoutePort route : get(chain).routes()) {
+      if (route.custody().isPresent()) {
+        payouts.addAll(route.payoutsOf(selection));
+      }
+    }
+    return payouts;
+  }
+
+  /** Returns a transfer, if a listed route has sent it. */
+  Optional<RoutedTransfer> findRouted(MessageId id) throws IOException {
+    StreamId stream = id.stream();
+    if (file(stream.source()).applications().routes().isEmpty()) {
+      return Optional.empty();
+    }
+    requireSent(id);
+    return RoutedTransfer.find(id, get(stream.source()), get(stream.destination()));
+  }
+
+  /** Returns the payer's plan to release a payout, or why it cannot. */
+  Claimable release(Payout payout) throws IOException {
+    TokenPlanner chain = planner(payout.chain()).tokenBridge();
+    Optional<String> obstacle = chain.releaseObstacle(payout, Optional.empty());
+    return obstacle.isPresent()
+        ? new Claimable.Blocked(
+            payout.describeObstacle(file(payout.chain()).label(), obstacle.get()))
+        : new Claimable.Due(chain.release(List.of(payout), Optional.empty()), List::of);
   }
 
   /** Returns a transfer's waiting refunds if the chain is its source, and otherwise its arrival. */
@@ -88,7 +129,9 @@ public final class ClaimChains {
   }
 
   static IOException noTransfer(MessageId id) {
-    return new IOException("message " + id + " is not a token transfer: give the transfer's ID");
+    return new IOException(
+        ("message " + id + " is not a token transfer: give the transfer's ID")
+            + ". For a route's transfer, use chain files that list the route");
   }
 
   /** Returns a transfer, or empty if the ID names another kind of entry. */

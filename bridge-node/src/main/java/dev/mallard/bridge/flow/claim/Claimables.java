@@ -1,8 +1,6 @@
 package dev.mallard.bridge.flow.claim;
 
 import dev.mallard.bridge.family.Planner;
-import dev.mallard.bridge.family.TokenBridgePort;
-import dev.mallard.bridge.family.TokenPlanner;
 import dev.mallard.bridge.family.model.account.AccountAddress;
 import dev.mallard.bridge.family.model.claim.ClaimStreams;
 import dev.mallard.bridge.family.model.claim.Claimable;
@@ -11,6 +9,7 @@ import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.claim.TransferEntry;
 import dev.mallard.bridge.family.model.stream.InboxStream;
 import dev.mallard.bridge.family.model.traits.Capabilities;
+import dev.mallard.bridge.flow.route.RoutedTransfer;
 import dev.mallard.chain.MessageId;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -26,7 +25,7 @@ import java.util.Set;
 public record Claimables(ClaimChains chains) {
   /**
    * Returns all open claims, all deferred cancellations of genuine transfers, and the payer's own
-   * waiting payouts. An unreachable chain does not affect the others.
+   * waiting payouts and unpaid route transfers. An unreachable chain does not affect the others.
    */
   public List<Claimable> all() throws IOException {
     List<Claimable> found = new ArrayList<>();
@@ -45,9 +44,10 @@ public record Claimables(ClaimChains chains) {
     for (StreamId outgoing : streams(reachable)) {
       found.addAll(claims(outgoing, Optional.empty()));
       for (Payout payout : ownPayouts(outgoing)) {
-        found.add(release(payout));
+        found.add(chains.release(payout));
       }
       found.addAll(deferredCancellations(outgoing.reverse()));
+      found.addAll(new RouteClaims(chains).own(outgoing));
     }
     return found;
   }
@@ -55,6 +55,10 @@ public record Claimables(ClaimChains chains) {
   /** Returns what is owed to any account for one transfer, or the claim of a cancelled message. */
   public List<Claimable> of(MessageId id) throws IOException {
     StreamId stream = id.stream();
+    Optional<RoutedTransfer> routed = chains.findRouted(id);
+    if (routed.isPresent()) {
+      return List.of(new RouteClaims(chains).of(routed.get()));
+    }
     Optional<TransferEntry> transfer = chains.findTransfer(id);
     if (transfer.isEmpty()) {
       Capabilities destination = chains.capabilities(stream.destination());
@@ -70,7 +74,7 @@ public record Claimables(ClaimChains chains) {
       for (Payout payout : chains.payouts(outgoing.source(), transfer.get())) {
         boolean isRefund = outgoing.equals(stream);
         boolean paysRecipient = transfer.get().recipient().equals(Optional.of(payout.recipient()));
-        found.add(isRefund || paysRecipient ? release(payout) : unconfirmed(payout, id));
+        found.add(isRefund || paysRecipient ? chains.release(payout) : unconfirmed(payout, id));
       }
     }
     chains
@@ -121,19 +125,11 @@ public record Claimables(ClaimChains chains) {
     if (payer.isEmpty()) {
       return List.of();
     }
-    TokenBridgePort bridge = chains.get(outgoing.source()).tokenBridge();
-    return bridge.payoutsOf(Payout.Selection.from(outgoing.destination())).stream()
+    return chains
+        .allPayouts(outgoing.source(), Payout.Selection.from(outgoing.destination()))
+        .stream()
         .filter(payout -> payout.owner().equalsIgnoreCase(payer.get().text()))
         .toList();
-  }
-
-  private Claimable release(Payout payout) throws IOException {
-    TokenPlanner chain = chains.planner(payout.chain()).tokenBridge();
-    Optional<String> obstacle = chain.releaseObstacle(payout, Optional.empty());
-    return obstacle.isPresent()
-        ? new Claimable.Blocked(
-            payout.describeObstacle(chains.file(payout.chain()).label(), obstacle.get()))
-        : new Claimable.Due(chain.release(List.of(payout), Optional.empty()), List::of);
   }
 
   /** A forged transfer has the index of a genuine one. */

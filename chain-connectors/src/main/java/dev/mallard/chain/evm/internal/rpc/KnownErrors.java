@@ -94,7 +94,7 @@ public final class KnownErrors {
     add(Inbox.WRONGENTRYHASHES_ERROR);
     add(
         Inbox.ISPAUSED_ERROR,
-        "the bridge is paused: try again later; a pause expires unless it is prolonged");
+        "the bridge is paused, or the token route or gas pool is: try again later");
     add(Inbox.NOTPAUSED_ERROR, "there is no pause to extend");
     add(
         Inbox.PAUSEDTOORECENTLY_ERROR,
@@ -412,7 +412,7 @@ public final class KnownErrors {
   private static void applications() {
     add(
         Gateway.NOTLINKED_ERROR,
-        "the gateway is not linked with chain {0}: see `mallard gateway status`");
+        "the contract is not linked with chain {0}: see `mallard gateway status` or `mallard route status`");
     add(Gateway.ALREADYLINKED_ERROR, "the gateway's link with chain {0} is permanent");
     add(Gateway.ISSEALED_ERROR, "the gateway is sealed: no further chains can be linked");
     add(

@@ -1,0 +1,175 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.testnet.app.TestCli.assertContains;
+import static java.math.BigInteger.ONE;
+import static java.math.BigInteger.TEN;
+import static java.math.BigInteger.ZERO;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.mallard.bridge.family.model.route.RouteMode;
+import dev.mallard.contracts.TokenRoute;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs {@code message}, {@code release} and {@code claim} on a route's transfers. The nodes only
+ * relay, and do not list the routes.
+ */
+@Tag("system")
+final class RouteClaimsTest {
+  private static final long A = 7_311;
+  private static final long B = 7_312;
+  private static final BridgeAddress BOB = BridgeAddress.fromHex("0x" + "b0".repeat(20));
+  private static final BigInteger AMOUNT = TEN.pow(18);
+  private static final BigInteger CAPACITY = TEN.pow(20);
+
+  private static ChainNetwork network;
+  private static ChainNetwork.Node node;
+
+  @AutoClose private TestRoute source;
+  @AutoClose private TestRoute destination;
+
+  @BeforeAll
+  static void start(@TempDir Path folder) throws Exception {
+    network = new ChainNetwork(folder);
+    network.deploy(A, B);
+    node = network.join(A, B);
+    ChainNetwork.Node other = network.join(B, A);
+    network.asAdmin("connect", network.file(A), network.file(B));
+    node.start();
+    other.start();
+  }
+
+  @AfterAll
+  static void stop() {
+    network.close();
+  }
+
+  @Test
+  void aFailedTransferIsRefundedOnceOnRequest() throws IOException {
+    link(RouteMode.ERC7802, ZERO);
+    String id = send();
+    assertContains(awaitStatus(id, "failed"), "rate limit", "refunds only on request");
+
+    assertContains(asHolder("claim", id), "reject " + id, "which pays the refund");
+    assertContains(awaitStatus(id, "refunded"), "refund: paid");
+    assertEquals(ZERO, locked());
+
+    String repeated = asHolder("claim", id);
+    assertContains(repeated, id + " is refunded to");
+    assertFalse(repeated.contains("reject"), repeated);
+  }
+
+  @Test
+  void aPausedPayoutIsListedAndReleased() throws IOException {
+    link(RouteMode.ERC7802, CAPACITY);
+    setPaused(destination, source, true);
+    String id = send();
+    awaitStatus(id, "payout-delayed");
+    String route = destination.contract().address().toHex();
+    assertContains(read("release", "--list"), "Payout " + id, "1 RT", "to " + BOB.toHex(), route);
+    assertContains(asHolder("claim", id), "cannot be released");
+
+    setPaused(destination, source, false);
+    asHolder("release", id);
+    assertContains(read("message", id), "status: delivered", "payout: paid");
+    assertEquals(TEN.pow(6), destination.chain().balance(destination.custody().token(), BOB));
+  }
+
+  @Test
+  void aCancelledPayoutAndItsCancelledRefundAreClaimedWithoutAnId() throws IOException {
+    link(RouteMode.ERC7802, CAPACITY);
+    setPaused(destination, source, true);
+    String id = send();
+    setPaused(source, destination, true);
+    awaitStatus(id, "payout-delayed");
+    destination.send(ZERO, destination.wrapper().cancel(ONE));
+    assertContains(read("message", id), "status: cancelled", "refunds only on request");
+
+    asHolder("claim");
+    await(id, "refund: delayed");
+    source.send(ZERO, source.wrapper().cancel(ONE));
+    assertContains(asHolder("claim"), "reject " + id);
+    await(id, "refund: delayed");
+
+    setPaused(source, destination, false);
+    asHolder("claim");
+    assertContains(read("message", id), "refund: paid");
+    assertEquals(ZERO, locked());
+  }
+
+  @Test
+  void aDuePayoutThatAnEmptyReserveRefusesIsRefunded() throws IOException {
+    link(RouteMode.RESERVE, CAPACITY);
+    setPaused(destination, source, true);
+    String id = send();
+    awaitStatus(id, "payout-delayed");
+    setPaused(destination, source, false);
+
+    assertContains(asHolder("claim", id), "cancel the payout of " + id, "reject " + id);
+    await(id, "refund: paid");
+    assertEquals(ZERO, locked());
+  }
+
+  private void link(RouteMode mode, BigInteger capacity) throws IOException {
+    source = TestRoute.deploy(network.file(A), RouteMode.LOCK, BridgeAddress.ZERO, 0);
+    destination = TestRoute.deploy(network.file(B), mode, BridgeAddress.ZERO, 6);
+    source.link(destination, CAPACITY, ONE);
+    destination.link(source, capacity, ONE);
+  }
+
+  private static void setPaused(TestRoute route, TestRoute other, boolean isPaused)
+      throws IOException {
+    route.send(ZERO, route.wrapper().setPaused(other.chain().number(), isPaused));
+  }
+
+  private String send() throws IOException {
+    BigInteger to = destination.chain().number();
+    BigInteger value = AMOUNT.add(callView(source.wrapper().quote(to)));
+    String sender = source.chain().wallet().address();
+    var call = source.wrapper().send(to, BOB.toHex(), AMOUNT, ZERO, sender, ZERO);
+    return A
+        + "-"
+        + B
+        + "-"
+        + TokenRoute.getTransferSentEvents(source.send(value, call)).getFirst().index;
+  }
+
+  private BigInteger locked() throws IOException {
+    return source.chain().balance(BridgeAddress.ZERO, source.contract().address());
+  }
+
+  private static String awaitStatus(String id, String status) {
+    return await(id, "status: " + status);
+  }
+
+  private static String await(String id, String line) {
+    node.await(id + " to show " + line, () -> read("message", id).contains(line));
+    return read("message", id);
+  }
+
+  private static String read(Object... arguments) {
+    return TestCli.run(ChainNetwork.words(withChains(arguments)));
+  }
+
+  private static String asHolder(Object... arguments) {
+    return network.asAdmin(withChains(arguments));
+  }
+
+  private static Object[] withChains(Object... arguments) {
+    return Stream.concat(
+            Stream.of(arguments), Stream.of("--chain", network.file(A), "--chain", network.file(B)))
+        .toArray();
+  }
+}
