@@ -70,14 +70,10 @@ final class TarballIT {
     }
   }
 
-  private Process start(Path output, String... arguments) throws IOException {
+  private ProcessBuilder command(String... arguments) {
     List<String> command = new ArrayList<>(List.of(mallard.toString()));
     command.addAll(List.of(arguments));
-    ProcessBuilder builder =
-        new ProcessBuilder(command)
-            .directory(folder.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile());
+    ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
     builder.environment().clear();
     builder.environment().put("MALLARD_STATE_DIR", folder.resolve("state").toString());
     builder.environment().put("PATH", folder.resolve("path").toString());
@@ -87,12 +83,20 @@ final class TarballIT {
             "MALLARD_JAVA_OPTIONS",
             "-Xlog:class+load:file=classes::filecount=0 -Djava.io.tmpdir="
                 + folder.resolve("temporary"));
-    return builder.start();
+    return builder;
+  }
+
+  private static Process start(Path output, ProcessBuilder command) throws IOException {
+    return command.redirectErrorStream(true).redirectOutput(output.toFile()).start();
   }
 
   private String run(String... arguments) throws Exception {
+    return outputOf(command(arguments));
+  }
+
+  private String outputOf(ProcessBuilder command) throws Exception {
     Path output = folder.resolve("output");
-    Process process = start(output, arguments);
+    Process process = start(output, command);
     boolean isDone = process.waitFor(SECONDS_MAX, TimeUnit.SECONDS);
     process.destroyForcibly();
     String printed = Files.readString(output);
@@ -176,7 +180,7 @@ final class TarballIT {
     run("check", "--config=etc/node.toml");
 
     Path log = folder.resolve("log");
-    Process node = start(log, "run", "--config=etc/node.toml");
+    Process node = start(log, command("run", "--config=etc/node.toml"));
     try {
       waitFor(
           "a start",
@@ -191,12 +195,34 @@ final class TarballIT {
             unpacked.filter(Files::isRegularFile).toList(),
             "nothing is unpacked, so the node starts even if /tmp is mounted noexec");
       }
+      String reloaded = runExecReload();
+      assertTrue(reloaded.startsWith("The node has reloaded its configuration.\n"), reloaded);
     } finally {
       node.destroy();
       assertTrue(node.waitFor(SECONDS_MAX, TimeUnit.SECONDS));
     }
     assertEquals(SIGTERM_EXIT, node.exitValue(), text(log));
     assertFewClassesCameFromJars();
+  }
+
+  /** Runs the unit's {@code ExecReload} as systemd does: in the root folder, without a shell. */
+  private String runExecReload() throws Exception {
+    Path home = folder.resolve("with a space");
+    String line =
+        text(home.resolve("mallard.service"))
+            .lines()
+            .filter(setting -> setting.startsWith("ExecReload="))
+            .findFirst()
+            .orElseThrow();
+    List<String> command =
+        Stream.of(line.substring(line.indexOf('=') + 1).split(" "))
+            .map(word -> word.replace("/etc/mallard", folder.resolve("etc").toString()))
+            .map(word -> word.replace("/opt/mallard", home.toString()))
+            .toList();
+    ProcessBuilder builder = new ProcessBuilder(command).directory(folder.getRoot().toFile());
+    builder.environment().clear();
+    builder.environment().put("PATH", folder.resolve("path").toString());
+    return outputOf(builder);
   }
 
   /** Fails if the last process used no AOT cache, or one whose class list is far out of date. */

@@ -3,6 +3,9 @@ package dev.mallard.testnet.abci;
 import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
 import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
@@ -10,6 +13,7 @@ import dev.mallard.node.MallardNode;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -42,6 +46,7 @@ final class AbciBridgeTest {
       startNodes(one, other, 0, 1, 2);
       startNodes(other, one, 0, 1);
       exchange(one, other, "all are up");
+      retireRpc(other);
 
       one.kill(2);
       nodes.remove(one.home(2)).close();
@@ -61,6 +66,39 @@ final class AbciBridgeTest {
     } finally {
       nodes.values().forEach(MallardNode::close);
     }
+  }
+
+  /**
+   * Moves validator 0, whose signature each certificate needs, to a proxy and from there to the
+   * chain node of validator 1.
+   */
+  private void retireRpc(AbciChain chain) throws IOException {
+    URI retired;
+    try (TamperingRpcProxy proxy = new TamperingRpcProxy(chain.url(0))) {
+      retired = proxy.url();
+      reload(chain.home(0), retired);
+    }
+    reload(chain.home(0), chain.url(1));
+    IOException refused = assertThrows(IOException.class, () -> reload(chain.home(0), retired));
+    assertTrue(refused.getMessage().contains("cannot be read"), refused::getMessage);
+  }
+
+  private void reload(Path home, URI rpc) throws IOException {
+    Path file = home.resolve("node.toml");
+    ConfigResult.Valid before = read(file);
+    Files.writeString(
+        file,
+        Files.readString(file).replaceFirst("abci-urls = .*", "abci-urls = [\"" + rpc + "\"]"));
+    ConfigResult.Valid after = read(file);
+    assertEquals(List.of(), before.fixed().changedIn(after.fixed()));
+    assertEquals(
+        List.of("the node uses the new settings of its own chain"),
+        nodes.get(home).reload(after.config()));
+  }
+
+  private static ConfigResult.Valid read(Path file) {
+    ConfigResult result = ConfigFile.read(file, Map.of(), Map.of());
+    return assertInstanceOf(ConfigResult.Valid.class, result, result::toString);
   }
 
   private static void vote(AbciChain chain, String... arguments) {
@@ -132,11 +170,7 @@ final class AbciBridgeTest {
               chain.port(node) + 2,
               chain.port(node) + 3);
       Path file = Files.writeString(chain.home(node).resolve("node.toml"), text);
-      switch (ConfigFile.read(file, Map.of(), Map.of())) {
-        case ConfigResult.Valid(var config, _, _) ->
-            nodes.put(chain.home(node), MallardNode.start(config));
-        case ConfigResult.Invalid(var errors) -> throw new AssertionError(errors);
-      }
+      nodes.put(chain.home(node), MallardNode.start(read(file).config()));
     }
   }
 }
