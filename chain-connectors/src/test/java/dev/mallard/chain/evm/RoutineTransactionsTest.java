@@ -243,6 +243,27 @@ final class RoutineTransactionsTest {
   }
 
   @Test
+  void aRefusalNamesTheContractsError() throws Exception {
+    // This code reverts with the selector of PaymentFailed(address).
+    anvil.rpc("anvil_setCode", TestBridge.OTHER_ADDRESS.toHex(), "0x6336899e486000526004601cfd");
+    assertEquals(
+        new RoutineWork.Refused("its simulation fails: PaymentFailed"),
+        call(new Allowance(PLENTY)));
+  }
+
+  @Test
+  void aRefusalKeepsTheTextOfARequire() throws Exception {
+    // This code reverts with Error("no").
+    anvil.rpc(
+        "anvil_setCode",
+        TestBridge.OTHER_ADDRESS.toHex(),
+        "0x6308c379a060005260206020526002604052616e6f60f01b6060526064601cfd");
+    String reason =
+        assertInstanceOf(RoutineWork.Refused.class, call(new Allowance(PLENTY))).reason();
+    assertTrue(reason.endsWith(": no"), reason);
+  }
+
+  @Test
   void aCallAboveItsGasBoundIsNotSent() throws Exception {
     anvil.rpc("anvil_setCode", TestBridge.OTHER_ADDRESS.toHex(), "0x5b600056"); // An endless loop.
     assertInstanceOf(RoutineWork.Refused.class, call(new Allowance(PLENTY)));

@@ -7,6 +7,7 @@ import dev.mallard.chain.RoutineWork.Budget;
 import dev.mallard.chain.RoutineWork.Progress;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.KnownErrors;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
@@ -60,7 +61,7 @@ public final class RoutineSender {
       throws ChainUnavailableException {
     RpcResponse estimate = estimate(to, data, gasMax);
     if (estimate instanceof RpcResponse.Failure failure) {
-      return new RoutineWork.Refused("its simulation fails: " + failure);
+      return new RoutineWork.Refused("its simulation fails: " + reason(failure));
     }
     long needed = gasIn(estimate);
     if (needed > gasMax) {
@@ -80,6 +81,14 @@ public final class RoutineSender {
     } catch (Withheld withheld) {
       return withheld.result;
     }
+  }
+
+  /** Names a custom error. The endpoint's message has the text of any other failure. */
+  private static String reason(RpcResponse.Failure failure) {
+    boolean isCustom =
+        failure.data().length() > "0x".length()
+            && !failure.data().startsWith("0x" + KnownErrors.ERROR_STRING_SELECTOR);
+    return isCustom ? failure.errorName() : failure.toString();
   }
 
   /** The estimate fails only if the call does, and not if the endpoint is at fault. */
