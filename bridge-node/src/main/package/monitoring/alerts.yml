@@ -120,11 +120,11 @@ groups:
           remedy: "Run `mallard doctor`, and check the data folder's disk. The log gives the cause at level DEBUG."
 
       - alert: MallardKeyRunningOut
-        expr: mallard_submitter_days_left < 14
+        expr: mallard_submitter_time_left_seconds < 14 * 86400
         for: 1h
         labels: { severity: ticket }
         annotations:
-          summary: "The account of {{ $labels.instance }} will be empty in {{ $value | humanize }} days."
+          summary: "The account of {{ $labels.instance }} will be empty in {{ $value | humanizeDuration }}."
           remedy: "Send native tokens to the bridge key's account, from any account."
 
       # It needs remote.coin-value or remote.price-feed for each chain that pays fees.

@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tracks the local TokenBridge's delayed payouts and, with a budget, releases those that are due,
- * one at a time. Only {@link #reports} may be called from other threads.
+ * one at a time. Only {@link #reports} and {@link #hasReportedAll} may be called from other
+ * threads.
  */
 final class Releases {
   /**
@@ -76,6 +77,7 @@ final class Releases {
   private Instant blockAskedAt = Instant.EPOCH;
   private @Nullable Pending pending;
   private volatile Map<RsmId, Report> reports = Map.of();
+  private volatile boolean hasReportedAll;
 
   /** Returns why no payout from a chain may be released now. */
   interface Verifier {
@@ -116,6 +118,11 @@ final class Releases {
     return reports;
   }
 
+  /** Returns whether all payouts have been read once. Until then, the reports count too few. */
+  boolean hasReportedAll() {
+    return hasReportedAll;
+  }
+
   /** Takes the next step, and returns whether another may be possible at the next block. */
   boolean poll(Round round) throws IOException {
     if (pending != null && !tryFinish(pending, round)) {
@@ -123,7 +130,7 @@ final class Releases {
     }
     list(round);
     if (listed.waiting().isEmpty()) {
-      reports = Map.of();
+      publish(Map.of());
       return !listed.isComplete();
     }
     releasedAt.values().removeIf(time -> round.isPast(time, FINALITY));
@@ -338,6 +345,13 @@ final class Releases {
             Report::plus);
       }
     }
+    publish(found);
+  }
+
+  private void publish(Map<RsmId, Report> found) {
     reports = Map.copyOf(found);
+    if (listed.isComplete()) {
+      hasReportedAll = true;
+    }
   }
 }

@@ -84,9 +84,9 @@ final class RoutineReport {
     Accounts.daysLeft(state, balance)
         .ifPresent(days ->
             samples.gauge(
-                "mallard_submitter_days_left",
-                "The days until the bridge key's account is empty, at its recent spending.",
-                days));
+                "mallard_submitter_time_left_seconds",
+                "The time until the bridge key's account is empty, at its recent spending.",
+                days * DailyBudget.DAY.toSeconds()));
   }
 
   static void fees(Samples samples, RsmId remote, Accounts.Fees fees, RoutineRecords.State state) {

@@ -242,10 +242,12 @@ public final class RoutineService implements MetricSource, AutoCloseable {
       return;
     }
     RsmId own = config.chain().id();
-    Map<RsmId, Releases.Report> reports = new HashMap<>(payouts());
-    config.remotes().forEach(remote -> reports.putIfAbsent(remote.id(), Releases.Report.NONE));
-    reports.forEach(
-        (remote, report) -> RoutineReport.payouts(samples, new StreamId(remote, own), report));
+    if (releases.get().hasReportedAll()) {
+      Map<RsmId, Releases.Report> reports = new HashMap<>(payouts());
+      config.remotes().forEach(remote -> reports.putIfAbsent(remote.id(), Releases.Report.NONE));
+      reports.forEach(
+          (remote, report) -> RoutineReport.payouts(samples, new StreamId(remote, own), report));
+    }
     followers.forEach((remote, follower) ->
         RoutineReport.price(samples, new StreamId(own, remote), follower.report()));
     chains.coinValues().forEach((remote, value) -> RoutineReport.coinValue(samples, remote, value));

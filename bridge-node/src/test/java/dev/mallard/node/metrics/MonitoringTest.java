@@ -48,22 +48,25 @@ final class MonitoringTest {
   }
 
   private Set<String> published() throws IOException {
+    return metrics(scrape());
+  }
+
+  private String scrape() throws IOException {
     MetricSource store = new StoreSamples(new StoreMetrics());
     PeerTraffic traffic = new PeerTraffic(Map.of("ack", 1L), 0, 0, 0, 0);
     FakeNodeView view = new FakeNodeView();
     view.setOverdue(true);
     view.setGaps(IndexStatus.StreamIndex.unread(new StreamId(new RsmId(1), new RsmId(2))));
-    return metrics(
-        new NodeMetrics(
-                view,
-                List.of(
-                    store,
-                    Rounds.allMetrics(data),
-                    new RebuildsMetric(() -> Map.of("follower", 0L)),
-                    new EmptyBlocksMetric(() -> true),
-                    new TrafficMetrics(() -> traffic)),
-                () -> 0)
-            .scrape());
+    return new NodeMetrics(
+            view,
+            List.of(
+                store,
+                Rounds.allMetrics(data),
+                new RebuildsMetric(() -> Map.of("follower", 0L)),
+                new EmptyBlocksMetric(() -> true),
+                new TrafficMetrics(() -> traffic)),
+            () -> 0)
+        .scrape();
   }
 
   /** Returns the section of MONITORING.md that lists the metrics worth an alert. */
@@ -92,6 +95,13 @@ final class MonitoringTest {
 
   @Test
   @Tag("system")
+  void promtoolAcceptsTheMetrics() throws IOException, InterruptedException {
+    Path metrics = Files.writeString(data.resolve("metrics.txt"), scrape());
+    assertPasses(promtool("check", "metrics").redirectInput(metrics.toFile()));
+  }
+
+  @Test
+  @Tag("system")
   void governanceNoticesFireTheirAlerts(@TempDir Path folder)
       throws IOException, InterruptedException {
     Files.copy(ALERTS, folder.resolve("alerts.yml"));
@@ -114,7 +124,12 @@ final class MonitoringTest {
         "rule_files: [alerts.yml]\ntests:\n"
             + steadyCase("mallard_payouts_due_seconds=4000", "MallardPayoutsUnpaid")
             + steadyCase("mallard_payouts_due_seconds=60", "")
-            + steadyCase("mallard_submitter_days_left=6", "MallardKeyRunningOut")
+            + steadyCase("mallard_payouts_current=0", "MallardPayoutsUnread")
+            + steadyCase("mallard_submitter_time_left_seconds=1200000", "MallardKeyRunningOut")
+            + steadyCase("mallard_submitter_time_left_seconds=1300000", "")
+            + steadyCase("mallard_fees_loss=1", "MallardDeliveriesAtALoss")
+            + steadyCase("mallard_price_following_blocked=1", "MallardPriceNotFollowing")
+            + steadyCase("mallard_configuration_outdated=1", "MallardConfigurationOutdated")
             + steadyCase(
                 spent + "mallard_fees_week_earned_coins=1", "MallardSpendingExceedsEarnings")
             + steadyCase(spent + "mallard_fees_week_earned_coins=2", "")
@@ -171,10 +186,18 @@ final class MonitoringTest {
 
   private static void assertPromtoolPasses(String command, String subject, String file)
       throws IOException, InterruptedException {
-    Process check =
-        new ProcessBuilder(InstalledPrograms.find("promtool").toString(), command, subject, file)
-            .redirectErrorStream(true)
-            .start();
+    assertPasses(promtool(command, subject, file));
+  }
+
+  private static ProcessBuilder promtool(String... arguments) throws IOException {
+    ProcessBuilder promtool = new ProcessBuilder(InstalledPrograms.find("promtool").toString());
+    promtool.command().addAll(List.of(arguments));
+    return promtool;
+  }
+
+  private static void assertPasses(ProcessBuilder command)
+      throws IOException, InterruptedException {
+    Process check = command.redirectErrorStream(true).start();
     String output = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertEquals(0, check.waitFor(), output);
   }

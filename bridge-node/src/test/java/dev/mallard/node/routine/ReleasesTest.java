@@ -1,7 +1,9 @@
 package dev.mallard.node.routine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.client.SentSearch.Sent;
 import dev.mallard.chain.ChainHeads;
@@ -54,11 +56,12 @@ final class ReleasesTest {
     private int listings;
     private int emptyCalls;
     private boolean isClosed;
+    private boolean isComplete = true;
 
     @Override
     public Payouts payouts(ChainHeads heads) {
       listings++;
-      return new Payouts(List.copyOf(waiting.values()), Set.copyOf(paused), true);
+      return new Payouts(List.copyOf(waiting.values()), Set.copyOf(paused), isComplete);
     }
 
     @Override
@@ -135,6 +138,22 @@ final class ReleasesTest {
 
   private static Releases.Report report(Releases node) {
     return Objects.requireNonNull(node.reports().get(REMOTE));
+  }
+
+  @Test
+  void reportsCountOnlyAfterTheFirstCompleteListing() throws IOException {
+    Releases node = node("a", 0);
+    bridge.isComplete = false;
+    run(node, 1);
+    assertFalse(node.hasReportedAll());
+
+    bridge.isComplete = true;
+    run(node, 1);
+    assertTrue(node.hasReportedAll());
+
+    bridge.isComplete = false;
+    run(node, 20);
+    assertTrue(node.hasReportedAll());
   }
 
   @Test

@@ -1,0 +1,48 @@
+package dev.mallard.node.routine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.config.ConfigFile;
+import dev.mallard.config.ConfigFolder;
+import dev.mallard.config.ConfigResult;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.node.Connectors;
+import dev.mallard.node.metrics.Samples;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the metrics of routine work that has not read its chain. */
+final class RoutineServiceTest {
+  /** A false 0 would resolve one alert, and the later rise would fire another. */
+  @Test
+  void payoutsAreNotCountedBeforeTheyAreRead(@TempDir Path folder) throws IOException {
+    ConfigResult read =
+        ConfigFile.read(
+            ConfigFolder.withApiPort(folder, 8_001),
+            Map.of(),
+            Map.of("chain.rpc-urls", "http://127.0.0.1:1"));
+    NodeConfig config = assertInstanceOf(ConfigResult.Valid.class, read, read::toString).config();
+    BridgeKey key = BridgeKey.generate(SignatureSchemes.fastest(), new SecureRandom());
+    Samples samples = new Samples();
+
+    try (ChainConnector chain = Connectors.open(config, key);
+        RoutineService service =
+            new RoutineService(config, List.of(), chain, key.address(), InstantSource.system())) {
+      service.writeTo(samples);
+    }
+
+    assertEquals(
+        List.of("mallard_payouts_current 0.0"),
+        samples.toString().lines().filter(line -> line.startsWith("mallard_payouts")).toList());
+  }
+}
