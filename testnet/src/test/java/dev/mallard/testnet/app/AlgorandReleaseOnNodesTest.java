@@ -3,6 +3,8 @@ package dev.mallard.testnet.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
@@ -11,16 +13,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that a node with a new configuration releases a due payout on a real algod. */
 @Tag("clients")
 final class AlgorandReleaseOnNodesTest {
-  @Test
-  void aPayoutIsReleasedOnceItsDelayHasPassed(@TempDir Path temp) throws Exception {
-    try (AlgorandTokenBridge bridge = new AlgorandTokenBridge(temp)) {
+  static Stream<Named<Generation>> generations() {
+    return Generation.ALL.stream().map(generation -> Named.of(generation.name(), generation));
+  }
+
+  @ParameterizedTest
+  @MethodSource("generations")
+  void aPayoutIsReleasedOnceItsDelayHasPassed(Generation generation, @TempDir Path temp)
+      throws Exception {
+    DevAlgod algod = AlgorandSetupChain.startAlgod(temp.resolve("algod"));
+    try (AlgorandTokenBridge bridge = new AlgorandTokenBridge(temp, algod, generation)) {
       String key = " --yes --key " + bridge.evm.key;
       long asset = bridge.wrappedAsset(bridge.erc20);
       Address holder = bridge.algorand.admin.address();

@@ -11,6 +11,7 @@ import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.Deployer;
+import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.app.OutboxClient;
 import dev.mallard.chain.algorand.internal.app.RegistryClient;
 import dev.mallard.chain.algorand.internal.app.RegistryRules;
@@ -45,6 +46,11 @@ final class AlgorandSetupChain {
 
   /** Deploys with a test account as the administrator, and a stake floor of 2 ALGO. */
   AlgorandSetupChain(DevAlgod node, Path folder, long id, int account) throws IOException {
+    this(node, folder, id, account, Generation.CURRENT);
+  }
+
+  AlgorandSetupChain(DevAlgod node, Path folder, long id, int account, Generation generation)
+      throws IOException {
     Algod algod = node.client();
     admin =
         AlgorandWallet.of(
@@ -56,7 +62,8 @@ final class AlgorandSetupChain {
     RegistryRules rules = new RegistryRules(ALGO, PLACES, 10, DAY, 30 * DAY, DAY, 0, 2 * ALGO);
     BridgeApps apps =
         new Deployer(algod, admin.signer())
-            .deploy(new Deployer.Settings(new RsmId(id), admin.address(), DAY, 20, rules));
+            .deploy(
+                generation, new Deployer.Settings(new RsmId(id), admin.address(), DAY, 20, rules));
     AlgorandChainFile file =
         new AlgorandChainFile(
             new RsmId(id),

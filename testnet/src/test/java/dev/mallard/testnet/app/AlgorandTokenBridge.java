@@ -2,6 +2,7 @@ package dev.mallard.testnet.app;
 
 import dev.mallard.app.client.NodeApi;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.token.Origin;
 import dev.mallard.chain.algorand.internal.token.TestAsset;
@@ -55,6 +56,11 @@ final class AlgorandTokenBridge implements AutoCloseable {
 
   /** Uses the given algod, and closes it at the end. */
   AlgorandTokenBridge(Path folder, DevAlgod algod, String... options) throws IOException {
+    this(folder, algod, Generation.CURRENT, options);
+  }
+
+  AlgorandTokenBridge(Path folder, DevAlgod algod, Generation generation, String... options)
+      throws IOException {
     this.algod = algod;
     this.folder = folder;
     boolean isReady = false;
@@ -62,7 +68,7 @@ final class AlgorandTokenBridge implements AutoCloseable {
       closers.add(algod::close);
       evm = new SetupChain(folder, EVM.value(), 0);
       closers.add(evm::close);
-      algorand = new AlgorandSetupChain(algod, folder, ALGORAND.value(), 0);
+      algorand = new AlgorandSetupChain(algod, folder, ALGORAND.value(), 0, generation);
       asset = TestAsset.create(algod.client(), algorand.admin.signer(), "GOLD");
       TestCli.run(deployOnAlgorand("--token=" + asset.id()));
       erc20 = newErc20("Duck", "DUCK", BigInteger.TEN.pow(24));

@@ -3,6 +3,7 @@ package dev.mallard.testnet.app;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
@@ -13,6 +14,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.localnet.ReleasedContracts;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -49,6 +51,12 @@ final class AuditedBridge implements AutoCloseable {
 
   AuditedBridge(Path folder, int version, List<String> connectOptions, String... deployOptions)
       throws Exception {
+    this(folder, ReleasedContracts.versionOf(version), connectOptions, deployOptions);
+  }
+
+  AuditedBridge(
+      Path folder, ContractsVersion version, List<String> connectOptions, String... deployOptions)
+      throws Exception {
     a = new SetupChain(folder, 31451, 0);
     b = new SetupChain(folder, 31452, 1);
     try {
@@ -71,6 +79,11 @@ final class AuditedBridge implements AutoCloseable {
 
   /** Deploys the contracts, and begins the first epoch. */
   static void activate(SetupChain chain, int version, String... deployOptions) throws Exception {
+    activate(chain, ReleasedContracts.versionOf(version), deployOptions);
+  }
+
+  private static void activate(SetupChain chain, ContractsVersion version, String... deployOptions)
+      throws Exception {
     chain.deploy(version, deployOptions);
     chain.send(chain.registry(), chain.registry().activate(BigInteger.ONE, BigInteger.TEN.pow(18)));
   }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.app.setup.NodeFolder;
 import dev.mallard.bridge.evm.admin.CouncilClient;
 import dev.mallard.bridge.evm.price.PriceHistory;
+import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
@@ -20,6 +21,7 @@ import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.localnet.ReleasedContracts;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -45,7 +47,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.web3j.abi.datatypes.Address;
 import org.web3j.utils.Numeric;
 
 /** Tests the routine work of one real node on each of two EVM chains. */
@@ -72,7 +76,19 @@ final class RoutineWorkTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void aDuePayoutIsReleasedUnlessTheInboxHasAcceptedAForgery(int version) throws Exception {
-    bridge = new AuditedBridge(folder, version);
+    releasesOnlyGenuinePayouts(ReleasedContracts.versionOf(version));
+  }
+
+  static List<ContractsVersion> earlierMinorVersions() {
+    return List.of(ReleasedContracts.VERSION_2_0, ReleasedContracts.VERSION_2_1);
+  }
+
+  @Tag("daily")
+  @ParameterizedTest
+  @MethodSource("earlierMinorVersions")
+  void releasesOnlyGenuinePayouts(ContractsVersion version) throws Exception {
+    bridge = new AuditedBridge(folder, version, List.of());
+    assertEquals(version, bridge.b.deployed().version());
     SetupChain b = bridge.b;
     bridge.limitPayouts(b);
     start(bridge.a, "", Map.of());
@@ -89,7 +105,7 @@ final class RoutineWorkTest {
     assertEquals(List.of(), Objects.requireNonNull(nodes.get(b)).reload(asNew));
     await(() -> received() == 1_000 && metric(b, "mallard_payouts_waiting") == 0);
     await(() -> metric(b, "mallard_routine_spent_coins{kind=\"release\"") > 0);
-    await(() -> metric(b, "mallard_submitter_days_left") > 0);
+    await(() -> metric(b, "mallard_submitter_time_left_seconds") > 0);
     await(() -> metric(b, "mallard_fees_unclaimed_coins") > 0);
 
     bridge.transfer(bridge.a, 2_000, HOLDER);
@@ -107,6 +123,29 @@ final class RoutineWorkTest {
   @Test
   void theCouncilFollowsGasPricesOnlyWithFreshData() throws Exception {
     bridge = new AuditedBridge(folder, 2);
+    followGasPrices();
+  }
+
+  @Tag("daily")
+  @ParameterizedTest
+  @MethodSource("earlierMinorVersions")
+  void aReleasedCouncilFollowsGasPrices(ContractsVersion version) throws Exception {
+    bridge = new AuditedBridge(folder, version, List.of());
+    SetupChain a = bridge.a;
+    String council =
+        a.client.deploy(
+            a.admin(),
+            ReleasedContracts.binary(version, Council.class),
+            List.of(new Address(a.file().registry().toHex())));
+    // The hand-over gives the other contracts to the same Council.
+    a.send(a.outbox(), a.outbox().setAdmin(council));
+
+    followGasPrices();
+
+    assertEquals(council, a.outbox().admin().send());
+  }
+
+  private void followGasPrices() throws Exception {
     SetupChain a = bridge.a;
     CouncilClient.handOver(a.chainEnd()).remaining().execute();
     Council council = a.deployed().council(a.outbox().admin().send()).orElseThrow();

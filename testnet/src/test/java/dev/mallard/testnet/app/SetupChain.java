@@ -8,6 +8,7 @@ import dev.mallard.bridge.evm.client.WritableChain;
 import dev.mallard.bridge.evm.deploy.ContractDeployment;
 import dev.mallard.bridge.evm.deploy.RegistryRules;
 import dev.mallard.bridge.evm.validator.Registration;
+import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
@@ -77,8 +78,14 @@ final class SetupChain implements AutoCloseable {
 
   /** Deploys contracts of a major version, and registers one validator. */
   void deploy(int version, String... options) throws Exception {
-    if (version == 1) {
-      beginVersion1(4);
+    deploy(ReleasedContracts.versionOf(version), options);
+  }
+
+  /** Deploys released or current contracts, and registers one validator. */
+  void deploy(ContractsVersion version, String... options) throws Exception {
+    if (version.isOutdated()) {
+      RegistryRules rules = RegistryRules.defaults(BigInteger.ONE);
+      ReleasedContracts.deploy(version, plan(), client, admin(), rules, 4);
     }
     TestCli.run(deployCommand(options));
     new Registration(file().registry(), admin(), validator.address())
