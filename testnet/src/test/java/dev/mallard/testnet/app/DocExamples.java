@@ -183,7 +183,18 @@ final class DocExamples {
     String fee =
         bridge
             .quote(
-                chain, remote.getId(), null, null, null, contract, null, null, 100_000L, null, 5L)
+                chain,
+                remote.getId(),
+                null,
+                null,
+                null,
+                contract,
+                null,
+                null,
+                100_000L,
+                null,
+                5L,
+                null)
             .getFee();
     assertTrue(fee.matches("[1-9][0-9]*"), fee);
     assertTrue(new OperationsApi(client).live().getLive());
