@@ -910,15 +910,16 @@ components:
         * `pending`: in flight, without an outcome.
         * `delivered`: its recipient ran and returned, and any tokens were paid out. If the recipient is the ERC-7786 gateway,
           the details show whether the application ran.
-        * `payout-delayed`: executed, but a rate limit or a pause holds the tokens (`transfer.waits`).
-        * `failed`, `expired`: it has that outcome, and no automatic refund follows: it has no tokens, or `isReportedByClaim`.
-          A failed message with `isRetryable` can still become `delivered`.
+        * `payout-delayed`: executed, but a rate limit, a pause or a route's verifier holds the tokens (`transfer.waits`).
+        * `failed`, `expired`: it has that outcome, and no automatic refund follows: it has no tokens, `isReportedByClaim`, or
+          `transfer.route`. A failed message with `isRetryable` can still become `delivered`. A route's transfer becomes `refund-delayed` or
+          `refunded` only after `mallard claim` has rejected it on its destination.
         * `refund-pending`: the transfer failed or expired, and the source chain has not reported its refund.
         * `refund-needs-retry`: the source's TokenBridge could not process the refund (`untakenAnswer`). Destination nodes report
           `refund-pending` instead while too few source nodes are newer than 0.3.0.
-        * `refund-delayed`: the source's TokenBridge holds the refund (`transfer.waits`).
+        * `refund-delayed`: the source's TokenBridge or route holds the refund (`transfer.waits`).
         * `refunded`: the refund was paid.
-        * `cancelled`: the administrator cancelled the delayed payout or refund. `mallard claim` refunds it. The status then stays,
+        * `cancelled`: the delayed payout or refund was cancelled. `mallard claim` refunds it. The status then stays,
           and `transfer.claim` shows the refund; only a cancelled refund can instead become `refund-delayed` or `refunded`.
         * `unknown`: this node lacks a fact that decides the status; see `unknown`. It is never final.
       enum: [pending, delivered, payout-delayed, failed, expired, refund-pending, refund-needs-retry, refund-delayed, refunded, cancelled, unknown]
@@ -935,7 +936,7 @@ components:
             * `not-read`: the node is still reading it, from its chain or from other nodes.
             * `pruned`: neither the node's RPC endpoints nor its peers have it.
             * `not-kept`: it is older than the history that this node keeps.
-            * `remote`: the other chain's nodes do not report it, or this node does not serve the stream at all.
+            * `remote`: the other chain's nodes do not report it, or this node does not serve the stream or list the token route.
           enum: [not-read, pruned, not-kept, remote]
         detail: { type: string, description: The explanation for a user. }
     Wait:
@@ -947,8 +948,9 @@ components:
           type: string
           description: |
             `bundle` is an announced bundle's arrival, `release` the release of delayed tokens, `remote-status` the response of
-            the other chain's nodes to a status request, and `node` this node's start or its connection to the other chain.
-          enum: [finality, attestations, acks, bundle, submission, execution, receipt, release, remote-status, node]
+            the other chain's nodes to a status request, `node` this node's start or its connection to the other chain, and
+            `claim` the request for the refund of a route's transfer, which no node makes.
+          enum: [finality, attestations, acks, bundle, submission, execution, receipt, release, remote-status, node, claim]
         bundle: { type: integer, description: "The bundle at which the stream waits, which may precede the message's own." }
         replicas: { type: string, description: "The replicas that must act, for display. A public API omits their network addresses." }
         error: { type: string, description: This node's last error. A public API omits it. }
@@ -1122,14 +1124,14 @@ components:
         messages: { type: integer, description: The number of messages that the transaction sent or delivered. }
     Transfer:
       type: object
-      description: The token transfer in a TokenBridge message.
+      description: The token transfer in a message of the TokenBridge, or of a token route that this node lists.
       required: [token, amount, sender, recipient, refundTo, hasCall]
       properties:
         token:
           type: object
           required: [homeChain, homeToken]
           properties:
-            homeChain: { type: integer, description: The token's origin chain. }
+            homeChain: { type: integer, description: "The token's origin chain; for a route, the source chain." }
             homeToken: { type: string, description: The token's address on its origin chain; the zero address for the native token. }
             asset: { type: string, pattern: "^[0-9]{1,20}$", description: "If its origin is Algorand, the asset id; 0 for ALGO." }
         amount: { type: string, description: In the token's smallest unit on its origin chain. }
@@ -1141,6 +1143,10 @@ components:
         recipient: { type: string }
         refundTo: { type: string, description: The account that is refunded if the transfer fails. }
         hasCall: { type: boolean, description: Whether the recipient contract is called when the tokens arrive. }
+        route:
+          type: string
+          pattern: "^0x[0-9a-fA-F]{40}$"
+          description: The address, on the source chain, of the token route that sent the transfer. Absent for the TokenBridge. Since 0.5.0.
         ticket:
           type: string
           pattern: "^0x[0-9a-fA-F]{40}$"
@@ -1156,14 +1162,19 @@ components:
         waits:
           type: object
           description: |
-            Present while the payout or refund is delayed by a rate limit or a pause.
+            Present while the payout or refund is delayed by a rate limit, a pause or a route's verifier.
           required: [chain, why, id]
           properties:
             chain: { type: integer, description: "The chain on which the tokens are delayed: the destination, or the source for a refund." }
-            why: { type: string, enum: [limit, pause] }
+            why: { type: string, enum: [limit, pause, verifier] }
+            isConfirmed: { type: boolean, description: "Present if `why` is `verifier`, and the verifier has confirmed the payout, so that it can be released." }
+            route:
+              type: string
+              pattern: "^0x[0-9a-fA-F]{40}$"
+              description: The token route on `chain` that holds the tokens. Absent for the TokenBridge.
             until: { type: string, description: "ISO 8601 UTC, by the chain's clock. Absent if no time is set." }
             untilMillis: { type: integer }
-            id: { type: string, description: The decimal number to pass to an EVM TokenBridge's `release`. }
+            id: { type: string, description: "The decimal number to pass to `release` of `route`, or else of an EVM TokenBridge." }
             payout: { type: string, pattern: "^0x[0-9a-fA-F]{40}$", description: "On Algorand, the name to pass to `release`." }
             isUnpayable:
               type: boolean
@@ -1180,6 +1191,7 @@ components:
             The finalized result of `mallard claim`, if `status` is `cancelled`, `failed` or `expired`. With `delayed`, the source's
             TokenBridge holds the refund until `mallard release ID`. Absent if the node knows of no claim, or if the claim's refund
             was cancelled too. It changes after `isFinal`, when event streams have ended, so read the message again.
+            A route's transfer also has it with the status `refund-delayed` or `refunded`.
     TransferPage:
       type: object
       required: [transfers]
