@@ -126,10 +126,16 @@ final class ValidatorSetupTest {
         TestCli.runFailing(home.setup("--chain=" + withWrongBridge(alpha))), "another deployment");
     assertContains(
         TestCli.runFailing(home.setup("--rpc=" + beta.file().rpc())), "serves chain 31452");
-    TestCli.run(home.setup(moved, "--dry-run"));
+    String rpc = beta.file().rpc() + "/?key=1";
+    String ownRpc = "--rpc=" + alpha.file().rpc() + "/?key=1";
+    assertContains(
+        TestCli.run(home.setup(ownRpc, "--remote-rpc=31452=" + rpc, "--dry-run")),
+        "from --remote-rpc. `mallard reload` applies that to a running node.");
+    assertContains(
+        TestCli.run(home.setup(ownRpc, moved, "--dry-run")),
+        "A running node needs a restart, because of net.endpoint, net.port.");
     assertEquals(before, Files.readString(config));
 
-    String rpc = beta.file().rpc() + "/?key=1";
     assertContains(
         TestCli.run(home.setup(moved, "--bond=39", "--remote-rpc=31452=" + rpc)),
         "done: set the node's endpoint",

@@ -155,7 +155,8 @@ final class ValidatorSetupCommand extends BaseCommand {
               + path
               + ": "
               + String.join(", ", update.get().changes())
-              + ". A running node needs a restart.");
+              + ". "
+              + howToApply(path, update.get().text()));
     }
     warnOfUnused("on " + path + ": give it to `mallard run` too", "--set");
     for (String variable : ConfigFile.variables(System.getenv())) {
@@ -174,6 +175,20 @@ final class ValidatorSetupCommand extends BaseCommand {
         path,
         CheckCommand.withFolderWarning(
             ConfigFile.readDraft(path, text, System.getenv(), overrides)));
+  }
+
+  /** Says whether a reload applies the file's new text. {@code --set} does not reach the node. */
+  private static String howToApply(Path path, String text) {
+    Map<String, String> environment = System.getenv();
+    if (ConfigFile.read(path, environment, Map.of()) instanceof ConfigResult.Valid before
+        && ConfigFile.readDraft(path, text, environment, Map.of())
+            instanceof ConfigResult.Valid after) {
+      List<String> keys = before.fixed().changedIn(after.fixed());
+      return keys.isEmpty()
+          ? "`mallard reload` applies that to a running node."
+          : "A running node needs a restart, because of " + String.join(", ", keys) + ".";
+    }
+    return "If the node is running, `mallard reload` says whether it needs a restart.";
   }
 
   private void save(InitOptions.NodeFiles files, Optional<ConfigUpdate> update) throws IOException {
