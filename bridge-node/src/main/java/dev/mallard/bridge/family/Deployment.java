@@ -56,6 +56,11 @@ public interface Deployment extends AutoCloseable {
     return List.of();
   }
 
+  /** Returns the carrier of one of the {@link #routes}, without a request. */
+  default TokenCarrier carrier(RoutePort route) {
+    throw new IllegalArgumentException(label() + " has no token routes");
+  }
+
   /** Returns the gas pools that the chain file lists, without a request. */
   default List<GasPoolPort> gasPools() {
     return List.of();

@@ -104,6 +104,11 @@ public interface History {
    */
   Lookup<List<SentTransfer>> transfers(String reference) throws IOException;
 
+  /** Returns the messages of a mined transaction's purchases from listed gas pools. */
+  default List<SentTransfer> gasPurchases(String transaction) throws IOException {
+    return List.of();
+  }
+
   /** Reads the payout of an incoming transfer that this chain has executed. */
   PayoutStatus payout(MessageId id, ChainLocation executed) throws IOException;
 

@@ -5,6 +5,7 @@ import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.route.RouteRoles;
 import dev.mallard.bridge.family.model.route.RouteTransfer;
+import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.bridge.family.model.transfer.LimitBucket;
 import dev.mallard.chain.MessageId;
 import dev.mallard.stake.BridgeAddress;
@@ -23,6 +24,9 @@ public interface RoutePort {
    * Outbox. The other methods may be trusted only if it is present.
    */
   Optional<RouteCustody> custody() throws IOException;
+
+  /** Returns the name and symbol that the route's token reports, with the route's decimals. */
+  TokenMetadata metadata() throws IOException;
 
   RouteRoles roles() throws IOException;
 

@@ -1,11 +1,8 @@
 package dev.mallard.bridge.family;
 
-import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.claim.LoggedEntry;
 import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.claim.TransferEntry;
-import dev.mallard.bridge.family.model.guide.Quote;
-import dev.mallard.bridge.family.model.guide.TransferRequest;
 import dev.mallard.bridge.family.model.token.BridgePeer;
 import dev.mallard.bridge.family.model.token.LocalToken;
 import dev.mallard.bridge.family.model.token.RateLimit;
@@ -13,9 +10,6 @@ import dev.mallard.bridge.family.model.token.TokenId;
 import dev.mallard.bridge.family.model.token.TokenInspection;
 import dev.mallard.bridge.family.model.token.TokenListing;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
-import dev.mallard.bridge.family.model.transfer.Inbound;
-import dev.mallard.bridge.family.model.transfer.Outbound;
-import dev.mallard.bridge.family.model.transfer.TransferPlan;
 import dev.mallard.bridge.family.model.transfer.TransferRecord;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TransferDelay;
@@ -33,7 +27,7 @@ import java.util.Optional;
  * Reads the TokenBridge of a {@link Deployment}. Tokens have their 20-byte addresses on this chain,
  * where zero is the native token. Amounts are in the token's smallest unit on this chain.
  */
-public interface TokenBridgePort {
+public interface TokenBridgePort extends TokenCarrier {
   BridgeAddress address() throws IOException;
 
   /** Returns the token bridge that this chain has bound for another. */
@@ -73,26 +67,6 @@ public interface TokenBridgePort {
    * node cannot tell.
    */
   boolean wasLimitSet(TokenId token, RsmId from) throws IOException;
-
-  /**
-   * Prices a transfer from this chain, and checks its sender. Returns empty if the token cannot be
-   * sent to that chain. For third parties, terms that depend on no account or amount may be a few
-   * seconds old.
-   *
-   * @param accountBytes the length of an account's address on the destination
-   */
-  Optional<Outbound> quoteSending(TransferRequest request, int accountBytes) throws IOException;
-
-  /**
-   * Checks that this chain can pay a transfer, and that its recipient, if known, can receive it.
-   * Returns empty if the token is not registered for its source. It may cache like {@link
-   * #quoteSending}.
-   */
-  Optional<Inbound> quoteArrival(TransferRequest request, Outbound sent) throws IOException;
-
-  /** Prepares a transfer from this chain, without a key. The amount must have no dust. */
-  TransferPlan planTransfer(TransferRequest request, ChainDescriptor destination, Quote.Price price)
-      throws IOException;
 
   /**
    * Lists the tokens that this chain can enumerate, for display. It returns within seconds, also if

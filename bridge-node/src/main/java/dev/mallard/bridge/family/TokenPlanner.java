@@ -11,6 +11,7 @@ import dev.mallard.bridge.family.model.token.LocalToken;
 import dev.mallard.bridge.family.model.token.Rate;
 import dev.mallard.bridge.family.model.token.TokenId;
 import dev.mallard.bridge.family.model.token.Wrapping;
+import dev.mallard.bridge.family.model.transfer.ContractCall;
 import dev.mallard.bridge.family.model.transfer.SentTransfer;
 import dev.mallard.bridge.family.model.transfer.TransferPlan;
 import dev.mallard.chain.MessageId;
@@ -66,6 +67,15 @@ public interface TokenPlanner {
    */
   Plan transfer(TransferPlan transfer, Consumer<String> progress, Consumer<SentTransfer> onSent)
       throws IOException;
+
+  /**
+   * Returns the step that makes a {@link GasPoolPort#purchase}.
+   *
+   * @param onBought receives the purchase's message
+   */
+  default Plan buyGas(ContractCall purchase, Consumer<SentTransfer> onBought) throws IOException {
+    throw new IOException("this chain has no gas pools");
+  }
 
   /** Returns the plan that lets the account hold a token. It has no step if none is needed. */
   Plan optIn(BridgeAddress token) throws IOException;

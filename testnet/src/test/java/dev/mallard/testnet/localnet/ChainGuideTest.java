@@ -159,7 +159,7 @@ final class ChainGuideTest {
   private static void checkPrice(ChainGuide service, List<ChainFile> files, ChainClient source)
       throws IOException {
     Quote nativeQuote = service.quote(transfer(BridgeAddress.ZERO, UNITS, UNUSED_ADDRESS, 0));
-    assertEquals(List.of(), nativeQuote.warnings());
+    assertEquals(List.of("recipient-without-gas"), codes(nativeQuote));
     TokenSender sender = new TokenSender(new DeployedChain(files.getFirst(), source));
     Quote.Price price = nativeQuote.price().orElseThrow();
     assertEquals(sender.fee(B, 0, 0), price.fee());
@@ -168,12 +168,13 @@ final class ChainGuideTest {
     assertEquals(Optional.empty(), nativeQuote.allowance());
     BridgeAddress token = files.getFirst().tokens().getFirst();
     Quote tokenQuote = service.quote(transfer(token, UNITS, UNUSED_ADDRESS, 0));
-    assertEquals(List.of(), tokenQuote.warnings());
+    assertEquals(List.of("recipient-without-gas"), codes(tokenQuote));
+    assertEquals(Optional.empty(), tokenQuote.gas());
     assertEquals(Optional.of(BigInteger.ZERO), tokenQuote.allowance());
     assertEquals(Optional.of(BigInteger.TEN.pow(24)), tokenQuote.balance());
     assertEquals(
         List.of("balance"),
-        codes(service.quote(transfer(token, BigInteger.TEN.pow(25), UNUSED_ADDRESS, 0))));
+        codes(service.quote(transfer(token, BigInteger.TEN.pow(25), FUNDED_ACCOUNT, 0))));
     assertEquals(
         List.of("Send less."),
         remedies(service, transfer(token, BigInteger.TEN.pow(25), UNUSED_ADDRESS, 0)));
@@ -249,7 +250,7 @@ final class ChainGuideTest {
     try (Chains fresh = new Chains(Access.THIRD_PARTIES)) {
       Quote quote =
           TransferQuote.read(
-              transfer(BridgeAddress.ZERO, UNITS, UNUSED_ADDRESS, 0),
+              transfer(BridgeAddress.ZERO, UNITS, FUNDED_ACCOUNT, 0),
               fresh.open(files.getFirst()),
               fresh.open(files.getLast()));
       assertEquals(List.of("paused"), codes(quote));

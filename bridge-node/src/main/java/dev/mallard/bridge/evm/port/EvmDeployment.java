@@ -17,6 +17,7 @@ import dev.mallard.bridge.evm.deploy.DeploymentCheck;
 import dev.mallard.bridge.evm.node.PolledChain;
 import dev.mallard.bridge.evm.price.PriceFeed;
 import dev.mallard.bridge.evm.route.GasPoolContract;
+import dev.mallard.bridge.evm.route.RouteCarrier;
 import dev.mallard.bridge.evm.route.RouteContract;
 import dev.mallard.bridge.evm.runbook.FactsReader;
 import dev.mallard.bridge.evm.transfer.EvmTransferTerms;
@@ -31,6 +32,7 @@ import dev.mallard.bridge.family.RegistryPort;
 import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.Snapshot;
 import dev.mallard.bridge.family.TokenBridgePort;
+import dev.mallard.bridge.family.TokenCarrier;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.Refusal;
@@ -74,7 +76,7 @@ public final class EvmDeployment implements OpenedChain {
     this.terms = new EvmTransferTerms(chain, new EvmInbox(chain), access);
     this.polled = new PolledChain(chain);
     this.tokens = new TokenList(chain);
-    this.routes = List.copyOf(RouteContract.listed(chain));
+    this.routes = List.copyOf(RouteContract.listed(chain, access));
     this.gasPools = List.copyOf(GasPoolContract.listed(chain, access));
   }
 
@@ -133,6 +135,11 @@ public final class EvmDeployment implements OpenedChain {
   @Override
   public List<RoutePort> routes() {
     return routes;
+  }
+
+  @Override
+  public TokenCarrier carrier(RoutePort route) {
+    return new RouteCarrier((RouteContract) route, terms);
   }
 
   @Override

@@ -162,6 +162,13 @@ record EvmHistory(DeployedChain chain, PolledChain polled) implements History {
   }
 
   @Override
+  public List<SentTransfer> gasPurchases(String transaction) throws IOException {
+    return chain.file().applications().gasPools().isEmpty()
+        ? List.of()
+        : new TokenSender(chain).findPurchases(transaction.toLowerCase(Locale.ROOT));
+  }
+
+  @Override
   public PayoutStatus payout(MessageId id, ChainLocation executed) throws IOException {
     return TransferPayout.read(chain, id, executed.transaction());
   }

@@ -23,6 +23,7 @@ import dev.mallard.bridge.family.model.token.Rate;
 import dev.mallard.bridge.family.model.token.TokenId;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.bridge.family.model.token.Wrapping;
+import dev.mallard.bridge.family.model.transfer.ContractCall;
 import dev.mallard.bridge.family.model.transfer.SentTransfer;
 import dev.mallard.bridge.family.model.transfer.TransferPlan;
 import dev.mallard.bridge.flow.register.PermanentEffects;
@@ -109,6 +110,11 @@ record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
       TransferPlan transfer, Consumer<String> progress, Consumer<SentTransfer> onSent)
       throws IOException {
     return new TokenSender(chain).send(chain.wallet(), transfer, onSent);
+  }
+
+  @Override
+  public Plan buyGas(ContractCall purchase, Consumer<SentTransfer> onBought) throws IOException {
+    return new TokenSender(chain).buyGas(chain.wallet(), purchase, onBought);
   }
 
   @Override

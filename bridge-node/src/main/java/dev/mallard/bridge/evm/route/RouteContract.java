@@ -1,13 +1,14 @@
 package dev.mallard.bridge.evm.route;
 
-import static dev.mallard.bridge.evm.client.ContractViews.callAddressView;
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
 
 import dev.mallard.bridge.evm.client.ChainTime;
 import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.client.Erc20Metadata;
 import dev.mallard.bridge.evm.code.ContractBuild;
 import dev.mallard.bridge.evm.code.DeployedCode;
 import dev.mallard.bridge.evm.transfer.DelayedPayouts;
+import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.route.RouteCustody;
@@ -15,6 +16,7 @@ import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.bridge.family.model.route.RouteRoles;
 import dev.mallard.bridge.family.model.route.RouteTransfer;
+import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.bridge.family.model.transfer.LimitBucket;
 import dev.mallard.chain.MessageId;
 import dev.mallard.contracts.TokenRoute;
@@ -24,9 +26,11 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.apache.tuweni.bytes.Bytes;
 import org.web3j.crypto.Hash;
 import org.web3j.protocol.core.methods.response.Log;
@@ -35,23 +39,37 @@ import org.web3j.utils.Numeric;
 /** Reads a {@code TokenRoute}. Thread-safe. */
 public final class RouteContract implements RoutePort {
   private static final int AMOUNT_BYTES = 32;
+  private static final Duration NAME_TTL = Duration.ofMinutes(10);
 
   private final DeployedChain chain;
   private final BridgeAddress address;
   private final TokenRoute contract;
+  private final CachedReads reads;
+  private final CachedReads names;
   private volatile Optional<RouteCustody> verified = Optional.empty();
 
   /** Creates the reader without sending a request. */
   public RouteContract(DeployedChain chain, BridgeAddress address) {
+    this(chain, address, Access.COMMAND);
+  }
+
+  private RouteContract(DeployedChain chain, BridgeAddress address, Access access) {
     this.chain = chain;
     this.address = address;
     this.contract = chain.load(TokenRoute::load, address);
+    this.reads = new CachedReads(access);
+    this.names = new CachedReads(access, NAME_TTL);
   }
 
   /** Returns the routes that a chain's file lists. */
   public static List<RouteContract> listed(DeployedChain chain) {
+    return listed(chain, Access.COMMAND);
+  }
+
+  /** For third parties, the routes' roles, links and limits may be a few seconds old. */
+  public static List<RouteContract> listed(DeployedChain chain, Access access) {
     return chain.file().applications().routes().stream()
-        .map(address -> new RouteContract(chain, address))
+        .map(address -> new RouteContract(chain, address, access))
         .toList();
   }
 
@@ -63,6 +81,10 @@ public final class RouteContract implements RoutePort {
     return contract;
   }
 
+  CachedReads reads() {
+    return reads;
+  }
+
   @Override
   public BridgeAddress address() {
     return address;
@@ -72,7 +94,9 @@ public final class RouteContract implements RoutePort {
   public Optional<RouteCustody> custody() throws IOException {
     if (verified.isEmpty()) {
       verified =
-          ContractBuild.identify(chain.chain().code(address.toHex()), "TokenRoute").stream()
+          ContractBuild.identify(
+                  reads.get("code", () -> chain.chain().code(address.toHex())), "TokenRoute")
+              .stream()
               .filter(code -> code.address("outbox").equals(chain.file().outbox()))
               .filter(code -> code.address("inbox").equals(chain.file().inbox()))
               .findFirst()
@@ -92,17 +116,25 @@ public final class RouteContract implements RoutePort {
   }
 
   @Override
+  public TokenMetadata metadata() throws IOException {
+    RouteCustody custody = custody().orElseThrow();
+    TokenMetadata reported = names.get("token", () -> Erc20Metadata.read(chain, custody.token()));
+    return new TokenMetadata(
+        reported.name(), reported.symbol(), OptionalInt.of(custody.decimals()));
+  }
+
+  @Override
   public RouteRoles roles() throws IOException {
     return new RouteRoles(
-        callAddressView(contract.issuer()),
-        unlessZero(callAddressView(contract.guardian())),
-        unlessZero(callAddressView(contract.verifier())));
+        BridgeAddress.fromHex(reads.call(contract.issuer())),
+        unlessZero(BridgeAddress.fromHex(reads.call(contract.guardian()))),
+        unlessZero(BridgeAddress.fromHex(reads.call(contract.verifier()))));
   }
 
   @Override
   public List<RsmId> linkedChains() throws IOException {
     List<RsmId> chains = new ArrayList<>();
-    for (Object id : callView(contract.linkedChains())) {
+    for (Object id : reads.call(contract.linkedChains())) {
       if (id instanceof BigInteger number
           && number.signum() > 0
           && number.bitLength() < Long.SIZE) {
@@ -114,7 +146,7 @@ public final class RouteContract implements RoutePort {
 
   @Override
   public Optional<RouteLink> link(RsmId remote) throws IOException {
-    var values = callView(contract.links(BigInteger.valueOf(remote.value())));
+    var values = reads.call(contract.links(BigInteger.valueOf(remote.value())));
     return unlessZero(BridgeAddress.fromHex(values.component1()))
         .map(peer ->
             new RouteLink(
@@ -127,11 +159,11 @@ public final class RouteContract implements RoutePort {
 
   @Override
   public Optional<LimitBucket> limit(RsmId remote) throws IOException {
-    TokenRoute.Limit limit = callView(contract.limitOf(BigInteger.valueOf(remote.value())));
+    TokenRoute.Limit limit = reads.call(contract.limitOf(BigInteger.valueOf(remote.value())));
     if (limit.capacity.signum() == 0) {
       return Optional.empty();
     }
-    BigInteger now = ChainTime.now(chain.chain());
+    BigInteger now = reads.get("now", () -> ChainTime.now(chain.chain()));
     return Optional.of(
         new LimitBucket(
             limit.capacity,

@@ -2,11 +2,9 @@ package dev.mallard.bridge.evm.transfer;
 
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static dev.mallard.bridge.evm.client.ContractViews.startView;
-import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.family.model.IoFuture;
-import dev.mallard.bridge.family.model.account.AccountAddress;
 import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.bridge.family.model.guide.StreamWarning;
 import dev.mallard.bridge.family.model.guide.TransferRequest;
@@ -16,11 +14,11 @@ import dev.mallard.bridge.family.model.transfer.Inbound.Payment;
 import dev.mallard.bridge.family.model.transfer.LimitBucket;
 import dev.mallard.bridge.family.model.transfer.Outbound;
 import dev.mallard.bridge.family.model.trust.SetTrust;
+import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.util.Locale;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
@@ -60,9 +58,13 @@ record EvmInbound(
             destination, source, token.get(), isBridgePaused.get() || isInboxPaused.get(), limit));
   }
 
-  Inbound quote(TransferRequest request, Outbound sent, IoFuture<SetTrust> trust)
+  Inbound quote(
+      TransferRequest request,
+      Outbound sent,
+      IoFuture<SetTrust> trust,
+      ReadLimit.Read<BigInteger> returnFee)
       throws IOException {
-    Payment payment = check(request, sent);
+    Payment payment = check(request, sent, returnFee);
     return new Inbound(
         token,
         Optional.empty(),
@@ -79,22 +81,17 @@ record EvmInbound(
     return sent.family().equals(destination.file().family());
   }
 
-  private Payment check(TransferRequest request, Outbound sent) throws IOException {
-    Optional<BridgeAddress> recipient = request.recipient().map(AccountAddress::address);
-    var balance = IoFuture.start(recipient, holder -> destination.balance(token, holder));
-    QuoteWarnings warnings = new QuoteWarnings(request.stream());
+  private Payment check(
+      TransferRequest request, Outbound sent, ReadLimit.Read<BigInteger> returnFee)
+      throws IOException {
+    boolean isOrigin = sent.origin().chain().equals(destination.id());
     // Between EVM chains, a recovery can restore the escrow before the transfer arrives.
-    if (!isFromEvm(sent) && sent.origin().chain().equals(destination.id())) {
-      checkEscrow(new StreamWarning(request.stream()), sent.originUnits())
-          .ifPresent(warnings.found()::add);
-    }
-    if (recipient.isPresent() && !request.isCall()) {
-      checkRecipient(recipient.get(), sent, warnings);
-    } else if (recipient.isPresent() && !destination.chain().hasCode(recipient.get().toHex())) {
-      // An EOA with delegated code (EIP-7702) counts as a contract only if the transfer calls it.
-      warnings.noContract(recipient.get());
-    }
-    return new Payment(balance.get(), warnings.found());
+    Optional<Warning> escrow =
+        !isFromEvm(sent) && isOrigin
+            ? checkEscrow(new StreamWarning(request.stream()), sent.originUnits())
+            : Optional.empty();
+    return new EvmRecipient(destination, token, /* needsApproval= */ isOrigin, returnFee)
+        .check(request, sent, escrow.stream().toList(), recipient -> refusal(recipient, sent));
   }
 
   private Optional<Warning> checkEscrow(StreamWarning stream, BigInteger amount)
@@ -105,38 +102,6 @@ record EvmInbound(
     return destination.balance(token, destination.file().bridge()).compareTo(amount) < 0
         ? Optional.of(stream.escrowCannotPay())
         : Optional.empty();
-  }
-
-  private void checkRecipient(BridgeAddress recipient, Outbound sent, QuoteWarnings warnings)
-      throws IOException {
-    IoFuture<Boolean> isContract =
-        IoFuture.start(() -> destination.chain().isContract(recipient.toHex()));
-
-    Optional<String> refusal = refusal(recipient, sent);
-    if (refusal.isPresent()) {
-      warnings.add(
-          "recipient-not-allowed",
-          QuoteWarnings.sentence(refusal.get()),
-          "Choose another recipient.",
-          true);
-    } else if (isContract.get()) {
-      warnings.add(
-          "recipient-is-a-contract",
-          recipient.toHex() + " is a contract, and is not notified when tokens arrive.",
-          "Make sure that it can transfer them.",
-          false);
-    } else if (sent.isRecipientContract().get()) {
-      warnings.add(
-          "recipient-is-a-contract",
-          String.format(
-              Locale.ROOT,
-              "%s is a contract on %s, but not on %s: tokens sent to it there may be lost.",
-              recipient.toHex(),
-              chainLabel(source),
-              chainLabel(destination.id())),
-          "Choose an account that you control on " + chainLabel(destination.id()) + ".",
-          false);
-    }
   }
 
   /** Returns why the recipient must not be paid, or why the TokenBridge would refuse it. */

@@ -6,6 +6,7 @@ import static dev.mallard.bridge.evm.client.ContractViews.startView;
 import dev.mallard.bridge.evm.client.ContractState;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.RefusedException;
+import dev.mallard.bridge.family.model.IoFunction;
 import dev.mallard.bridge.family.model.IoFuture;
 import dev.mallard.bridge.family.model.account.AccountAddress;
 import dev.mallard.bridge.family.model.guide.Quote;
@@ -17,12 +18,20 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
 import org.web3j.crypto.Hash;
 import org.web3j.utils.Numeric;
 
-/** The terms under which an EVM chain sends one token to one chain. */
-record EvmOutbound(DeployedChain source, TokenId origin, BigInteger arrivalGas, boolean isPaused) {
+/**
+ * The terms under which an EVM chain sends one token to one chain, over the TokenBridge or a route.
+ */
+public record EvmOutbound(
+    DeployedChain source,
+    TokenId origin,
+    boolean needsApproval,
+    BigInteger arrivalGas,
+    boolean isPaused) {
   private static final String GAS_LIMIT_OUTSIDE =
       Hash.sha3String("GasLimitOutside(uint256,uint256,uint256)").substring(0, 10);
 
@@ -42,12 +51,23 @@ record EvmOutbound(DeployedChain source, TokenId origin, BigInteger arrivalGas, 
         new EvmOutbound(
             source,
             new TokenId(isReturn ? to : source.id(), BridgeAddress.fromHex(origin.token())),
+            // The bridge pulls only a token that leaves its origin chain; it burns a wrapped token.
+            !isReturn && !token.equals(BridgeAddress.ZERO),
             arrivalGas.get(),
             isOutboxPaused.get()
                 || (isBridgePaused.get() && !passesPause(source, destination, token))));
   }
 
-  Outbound quote(TransferRequest request, int accountBytes, IoFuture<SetTrust> trust) {
+  /**
+   * Starts the reads of a quote.
+   *
+   * @param obstacles finds the carrier's own warnings, given the sender's funds
+   */
+  public Outbound quote(
+      TransferRequest request,
+      int accountBytes,
+      IoFuture<SetTrust> trust,
+      IoFunction<Outbound.Cost, List<Quote.Warning>> obstacles) {
     Optional<AccountAddress> recipient =
         request
             .recipient()
@@ -56,29 +76,31 @@ record EvmOutbound(DeployedChain source, TokenId origin, BigInteger arrivalGas, 
         source.file().family(),
         origin,
         request.amount(),
-        source.file().bridge(),
+        new TokenSender(source).carrier(request),
         arrivalGas,
         isPaused,
         IoFuture.start(() ->
             recipient.isPresent() && source.chain().isContract(recipient.get().address().toHex())),
         trust,
-        IoFuture.start(() -> cost(request, accountBytes)));
+        IoFuture.start(() -> {
+          Outbound.Cost cost = cost(request, accountBytes);
+          return cost.after(obstacles.apply(cost));
+        }));
   }
 
   private Outbound.Cost cost(TransferRequest request, int accountBytes) throws IOException {
     boolean carriesAccount = accountBytes > BridgeAddress.ADDRESS_BYTES;
     long callGas = carriesAccount ? TokenSender.CALL_GAS_MIN : request.callGas();
     long dataBytes = carriesAccount ? accountBytes : request.data().size();
-    IoFuture<BigInteger> fee =
-        IoFuture.start(() -> new TokenSender(source).fee(request.to(), callGas, dataBytes));
+    TokenSender calls = new TokenSender(source);
+    IoFuture<BigInteger> fee = IoFuture.start(() -> calls.fee(request, callGas, dataBytes));
     Optional<BridgeAddress> sender = request.sender().map(AccountAddress::address);
     var wei = IoFuture.start(sender, account -> source.balance(BridgeAddress.ZERO, account));
     var balance =
         request.isNativeToken()
             ? wei
             : IoFuture.start(sender, holder -> source.balance(request.token(), holder));
-    // The bridge pulls only a token that leaves its origin chain; it burns a wrapped token.
-    boolean needsApproval = !request.isNativeToken() && origin.chain().equals(source.id());
+
     var allowance =
         IoFuture.start(
             sender.filter(_ -> needsApproval),
@@ -86,7 +108,7 @@ record EvmOutbound(DeployedChain source, TokenId origin, BigInteger arrivalGas, 
                 callView(
                     source
                         .token(request.token())
-                        .allowance(owner.toHex(), source.file().bridge().toHex())));
+                        .allowance(owner.toHex(), calls.carrier(request).toHex())));
 
     QuoteWarnings warnings = new QuoteWarnings(request.stream());
 

@@ -10,9 +10,12 @@ import dev.mallard.bridge.family.model.token.TokenId;
 import dev.mallard.bridge.family.model.transfer.Inbound;
 import dev.mallard.bridge.family.model.transfer.Outbound;
 import dev.mallard.bridge.family.model.trust.SetTrust;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -28,6 +31,7 @@ public final class EvmTransferTerms {
   private final DeployedChain chain;
   private final InboxPort inbox;
   private final ExpiringCache<RsmId, SetTrust> sets;
+  private final ExpiringCache<RsmId, BigInteger> returnFees;
   private final ExpiringCache<Key, Optional<EvmOutbound>> outbound;
   private final ExpiringCache<Key, Optional<EvmInbound>> inbound;
 
@@ -38,6 +42,7 @@ public final class EvmTransferTerms {
     this.chain = chain;
     this.inbox = inbox;
     this.sets = new ExpiringCache<>(ttl, ENTRIES_MAX, System::nanoTime);
+    this.returnFees = new ExpiringCache<>(ttl, ENTRIES_MAX, System::nanoTime);
     this.outbound = new ExpiringCache<>(ttl, ENTRIES_MAX, System::nanoTime);
     this.inbound = new ExpiringCache<>(ttl, ENTRIES_MAX, System::nanoTime);
   }
@@ -51,7 +56,7 @@ public final class EvmTransferTerms {
             () -> EvmOutbound.read(chain, request.to(), request.token()));
     return terms.isEmpty()
         ? Optional.empty()
-        : Optional.of(terms.get().quote(request, accountBytes, trust));
+        : Optional.of(terms.get().quote(request, accountBytes, trust, _ -> List.of()));
   }
 
   /** Returns the destination's part of a quote, or empty if the token is not registered here. */
@@ -63,10 +68,22 @@ public final class EvmTransferTerms {
             () -> EvmInbound.read(chain, request.from(), sent.origin()));
     return terms.isEmpty()
         ? Optional.empty()
-        : Optional.of(terms.get().quote(request, sent, trust));
+        : Optional.of(
+            terms.get().quote(request, sent, trust, () -> returnFee(request.from(), sent)));
   }
 
-  private IoFuture<SetTrust> trust(RsmId remote) {
+  /** An account of another family travels as the data of a call ([AVM-7]). */
+  private BigInteger returnFee(RsmId remote, Outbound sent) throws IOException {
+    boolean isEvm = sent.family().equals(chain.file().family());
+    return returnFees.get(
+        remote,
+        () ->
+            new TokenSender(chain)
+                .fee(remote, isEvm ? 0 : TokenSender.CALL_GAS_MIN, isEvm ? 0 : Hash32.HASH_BYTES));
+  }
+
+  /** Starts to read this chain's trust in another chain's validator set. */
+  public IoFuture<SetTrust> trust(RsmId remote) {
     return IoFuture.start(() -> sets.get(remote, () -> inbox.trust(remote)));
   }
 }

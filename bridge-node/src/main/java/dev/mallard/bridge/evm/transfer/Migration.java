@@ -125,7 +125,10 @@ public final class Migration {
 
   private static List<Quote.Warning> quote(
       Chains chains, ChainFile from, ChainFile to, TransferRequest leg) throws IOException {
-    return TransferQuote.read(leg, chains.open(from), chains.open(to)).warnings();
+    // The holder pays for the migration on the chain where its tokens arrive.
+    return TransferQuote.read(leg, chains.open(from), chains.open(to)).warnings().stream()
+        .filter(warning -> !warning.code().equals(Quote.Warning.WITHOUT_GAS))
+        .toList();
   }
 
   private static Quote.Warning withPrefix(String prefix, Quote.Warning warning) {

@@ -18,7 +18,9 @@ import dev.mallard.bridge.family.model.transfer.SentTransfer;
 import dev.mallard.bridge.family.model.transfer.TransferPlan;
 import dev.mallard.chain.MessageId;
 import dev.mallard.contracts.BridgedToken;
+import dev.mallard.contracts.GasPool;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -28,7 +30,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
+import org.web3j.abi.datatypes.Event;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 import org.web3j.utils.Numeric;
 
@@ -40,8 +46,8 @@ public record TokenSender(DeployedChain source) {
   /** The least gas that the TokenBridge accepts for a transfer with data. */
   static final long CALL_GAS_MIN = 20_000;
 
-  private static final long APPROVE_GAS = 60_000;
-  private static final long SEND_GAS = 325_000;
+  static final long APPROVE_GAS = 60_000;
+  static final long SEND_GAS = 325_000;
 
   /**
    * The factor by which the quoted fee is overpaid. The price may rise before the transaction is
@@ -68,21 +74,48 @@ public record TokenSender(DeployedChain source) {
                 BigInteger.valueOf(dataBytes)));
   }
 
+  /** Returns the current fee of a transfer's TokenBridge or route, in wei. */
+  BigInteger fee(TransferRequest request, long callGas, long dataBytes) throws IOException {
+    return request.route().isEmpty()
+        ? fee(request.to(), callGas, dataBytes)
+        : callView(route(request).quote(BigInteger.valueOf(request.to().value())));
+  }
+
+  private TokenRoute route(TransferRequest request) {
+    return source.load(TokenRoute::load, request.route().orElseThrow());
+  }
+
+  /** Returns the contract that takes a transfer's tokens. */
+  BridgeAddress carrier(TransferRequest request) {
+    return request.route().orElse(source.file().bridge());
+  }
+
   /**
    * Lists any approvals that the current allowance requires, then the transfer at the current fee.
    */
   public TransferPlan plan(TransferRequest request, ChainDescriptor destination)
+      throws IOException {
+    // Only a token that leaves its origin chain is locked in escrow. A wrapped token is burnt.
+    boolean needsApproval =
+        !request.isNativeToken()
+            && ContractState.homeOf(source.bridge(), request.token().toHex())
+                .chain()
+                .equals(source.number());
+    return plan(request, destination, needsApproval);
+  }
+
+  /**
+   * Plans a transfer over the TokenBridge or a route, which may take the token without an approval.
+   */
+  public TransferPlan plan(
+      TransferRequest request, ChainDescriptor destination, boolean needsApproval)
       throws IOException {
     String amount =
         request.isNativeToken()
             ? source.currency().exact(request.amount())
             : Erc20Metadata.read(source, request.token()).format(request.amount());
     List<ContractCall> calls = new ArrayList<>();
-    // Only a token that leaves its origin chain is locked in escrow. A wrapped token is burnt.
-    if (!request.isNativeToken()
-        && ContractState.homeOf(source.bridge(), request.token().toHex())
-            .chain()
-            .equals(source.number())) {
+    if (needsApproval) {
       calls.addAll(approvals(request, amount));
     }
     // An address of more than 20 bytes travels as the data of a call ([AVM-7]).
@@ -116,6 +149,16 @@ public record TokenSender(DeployedChain source) {
     return new Plan(wallet, last.value(), steps);
   }
 
+  /** Returns a plan that makes a gas pool's purchase, and passes on its message. */
+  public Plan buyGas(Wallet wallet, ContractCall purchase, Consumer<SentTransfer> onBought) {
+    Step step =
+        new Step(
+            purchase.what(),
+            purchase.gas(),
+            () -> boughtIn(submit(wallet, purchase)).forEach(onBought));
+    return new Plan(wallet, purchase.value(), List.of(step));
+  }
+
   private TransactionReceipt submit(Wallet wallet, ContractCall call) throws IOException {
     return source.chain().transact(wallet, call.to().toHex(), call.value(), call.data());
   }
@@ -129,42 +172,68 @@ public record TokenSender(DeployedChain source) {
             "give the hash that a block explorer shows, not that of a Safe transaction or a user operation");
   }
 
+  /** Returns the purchases from listed gas pools in a mined transaction. */
+  public List<SentTransfer> findPurchases(String transaction) throws IOException {
+    return source.chain().receipt(transaction).map(this::boughtIn).orElse(List.of());
+  }
+
+  /** A route's {@code TransferSent} has the signature of the TokenBridge's. */
   private List<SentTransfer> sentIn(TransactionReceipt receipt) {
-    return EventLogs.of(receipt.getLogs(), source.file().bridge(), TokenBridge.TRANSFERSENT_EVENT)
-        .stream()
+    List<BridgeAddress> carriers = new ArrayList<>(source.file().applications().routes());
+    carriers.add(source.file().bridge());
+    return logs(receipt, carriers, TokenBridge.TRANSFERSENT_EVENT)
         .map(TokenBridge::getTransferSentEventFromLog)
-        .map(event ->
-            new SentTransfer(
-                new MessageId(
-                    new StreamId(source.id(), new RsmId(event.destination.longValueExact())),
-                    event.index.longValueExact()),
-                BridgeAddress.fromHex(event.sender),
-                receipt.getTransactionHash(),
-                Optional.empty()))
+        .map(event -> sent(receipt, event.destination, event.index, event.sender))
         .toList();
+  }
+
+  private List<SentTransfer> boughtIn(TransactionReceipt receipt) {
+    return logs(receipt, source.file().applications().gasPools(), GasPool.GASBOUGHT_EVENT)
+        .map(GasPool::getGasBoughtEventFromLog)
+        .map(event -> sent(receipt, event.destination, event.index, event.buyer))
+        .toList();
+  }
+
+  private static Stream<Log> logs(
+      TransactionReceipt receipt, List<BridgeAddress> contracts, Event event) {
+    return receipt.getLogs().stream()
+        .filter(
+            log -> contracts.stream().anyMatch(contract -> EventLogs.isOf(log, contract, event)));
+  }
+
+  private SentTransfer sent(
+      TransactionReceipt receipt, BigInteger destination, BigInteger index, String sender) {
+    return new SentTransfer(
+        new MessageId(
+            new StreamId(source.id(), new RsmId(destination.longValueExact())),
+            index.longValueExact()),
+        BridgeAddress.fromHex(sender),
+        receipt.getTransactionHash(),
+        Optional.empty());
   }
 
   private List<ContractCall> approvals(TransferRequest request, String amount) throws IOException {
     BridgeAddress sender = request.sender().orElseThrow().address();
     BridgedToken token = source.token(request.token());
-    String bridge = source.file().bridge().toHex();
-    BigInteger allowance = callView(token.allowance(sender.toHex(), bridge));
+    String spender = carrier(request).toHex();
+    String name = request.route().isEmpty() ? "TokenBridge" : "route";
+    BigInteger allowance = callView(token.allowance(sender.toHex(), spender));
     if (allowance.compareTo(request.amount()) >= 0) {
       return List.of();
     }
     ContractCall exact =
         approval(
             request.token(),
-            "approve exactly " + amount + " for the TokenBridge " + bridge,
-            token.approve(bridge, request.amount()).encodeFunctionCall());
+            "approve exactly " + amount + " for the " + name + " " + spender,
+            token.approve(spender, request.amount()).encodeFunctionCall());
     if (allowance.signum() == 0 || isAccepted(sender, exact)) {
       return List.of(exact);
     }
     return List.of(
         approval(
             request.token(),
-            "reset the TokenBridge's allowance to 0, as this token requires",
-            token.approve(bridge, BigInteger.ZERO).encodeFunctionCall()),
+            "reset the " + name + "'s allowance to 0, as this token requires",
+            token.approve(spender, BigInteger.ZERO).encodeFunctionCall()),
         exact);
   }
 
@@ -188,30 +257,36 @@ public record TokenSender(DeployedChain source) {
   }
 
   /**
-   * Returns the call of {@code TokenBridge.send}. It names the sender explicitly as the refund
-   * address. Without an explicit address, the TokenBridge uses its caller only if that caller
-   * signed the transaction or has no code, which excludes contract wallets.
+   * Returns the call of {@code send}. It names the sender explicitly as the refund address. Without
+   * an explicit address, the TokenBridge uses its caller only if that caller signed the transaction
+   * or has no code, which excludes contract wallets.
    */
   private ContractCall sendCall(TransferRequest request, String description) throws IOException {
-    String data =
-        source
-            .bridge()
-            .send(
-                request.token().toHex(),
-                BigInteger.valueOf(request.to().value()),
-                request.recipient().orElseThrow().address().toHex(),
-                request.amount(),
-                BigInteger.valueOf(request.deadlineSeconds()),
-                BigInteger.valueOf(request.callGas()),
-                request.data().toArray(),
-                request.sender().orElseThrow().address().toHex(),
-                BigInteger.ZERO)
-            .encodeFunctionCall();
+    BigInteger destination = BigInteger.valueOf(request.to().value());
+    String recipient = request.recipient().orElseThrow().address().toHex();
+    BigInteger deadline = BigInteger.valueOf(request.deadlineSeconds());
+    String refundTo = request.sender().orElseThrow().address().toHex();
+    RemoteFunctionCall<?> call =
+        request.route().isPresent()
+            ? route(request)
+                .send(destination, recipient, request.amount(), deadline, refundTo, BigInteger.ZERO)
+            : source
+                .bridge()
+                .send(
+                    request.token().toHex(),
+                    destination,
+                    recipient,
+                    request.amount(),
+                    deadline,
+                    BigInteger.valueOf(request.callGas()),
+                    request.data().toArray(),
+                    refundTo,
+                    BigInteger.ZERO);
     return new ContractCall(
         description,
-        source.file().bridge(),
-        value(fee(request.to(), request.callGas(), request.data().size()), request.nativeAmount()),
-        data,
+        carrier(request),
+        value(fee(request, request.callGas(), request.data().size()), request.nativeAmount()),
+        call.encodeFunctionCall(),
         SEND_GAS);
   }
 }

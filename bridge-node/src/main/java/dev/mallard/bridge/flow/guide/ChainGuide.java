@@ -77,12 +77,12 @@ public final class ChainGuide implements BridgeGuide {
 
   @Override
   public BridgeDirectory deployment() {
-    return TokenDirectory.read(chains);
+    return TokenDirectory.readWithRoutes(chains);
   }
 
   @Override
   public EscrowCover.Overview escrow() {
-    return new EscrowList(chains, deployment()).read();
+    return new EscrowList(chains, TokenDirectory.read(chains)).read();
   }
 
   @Override
@@ -100,7 +100,8 @@ public final class ChainGuide implements BridgeGuide {
                   .outbox()
                   .quote(message, destination.file())
                   .withWarnings(destination.inbox().checkDelivery(message, source.file()));
-          case TransferRequest transfer -> TransferQuote.read(transfer, source, destination);
+          case TransferRequest transfer ->
+              TransferQuote.read(transfer, source, destination, this::find);
         };
     return overdue.await(search).map(quote::plus).orElse(quote);
   }
@@ -148,6 +149,10 @@ public final class ChainGuide implements BridgeGuide {
     return isText && chains().contains(destination)
         ? chain(destination).family().explain(data)
         : explain(data);
+  }
+
+  private Optional<Deployment> find(RsmId id) {
+    return chains.stream().filter(chain -> chain.id().equals(id)).findFirst();
   }
 
   private Deployment chain(RsmId id) {

@@ -30,6 +30,8 @@ import java.util.function.Function;
 public final class TokenDirectory {
   private static final Map<String, String> ABIS =
       Map.of("outbox", abi("Outbox"), "inbox", abi("Inbox"), "bridge", abi("TokenBridge"));
+  private static final String ROUTE_ABI = abi("TokenRoute");
+  private static final String GAS_POOL_ABI = abi("GasPool");
 
   /** The chains by family, because the default family's tokens and metadata come first. */
   private final List<Deployment> chains;
@@ -43,6 +45,29 @@ public final class TokenDirectory {
         chains.stream()
             .sorted(Comparator.comparingInt(chain -> Families.all().indexOf(chain.family())))
             .toList();
+  }
+
+  /** Reads the TokenBridge's tokens, and the listed routes and gas pools. */
+  static BridgeDirectory readWithRoutes(List<Deployment> chains) {
+    var listed =
+        CompletableFuture.supplyAsync(
+            () -> RouteDirectory.read(chains), Thread::startVirtualThread);
+    BridgeDirectory tokens = read(chains);
+    RouteDirectory routes = listed.join();
+    Map<String, String> abis = new HashMap<>(tokens.abis());
+    if (chains.stream().anyMatch(chain -> !chain.routes().isEmpty())) {
+      abis.put("route", ROUTE_ABI);
+    }
+    if (chains.stream().anyMatch(chain -> !chain.gasPools().isEmpty())) {
+      abis.put("gasPool", GAS_POOL_ABI);
+    }
+    return new BridgeDirectory(
+        tokens.chains(),
+        tokens.tokens(),
+        tokens.isComplete() && routes.failures().isEmpty(),
+        abis,
+        routes.describeRoutes(),
+        routes.gasPools());
   }
 
   static BridgeDirectory read(List<Deployment> chains) {

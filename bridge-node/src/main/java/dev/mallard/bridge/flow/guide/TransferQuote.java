@@ -4,7 +4,9 @@ import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 import static dev.mallard.bridge.family.chain.ChainNames.chainTitle;
 
 import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.TokenCarrier;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.IoFunction;
 import dev.mallard.bridge.family.model.guide.Quote;
 import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.bridge.family.model.guide.StreamWarning;
@@ -15,6 +17,7 @@ import dev.mallard.bridge.family.model.traits.FamilyTraits;
 import dev.mallard.bridge.family.model.transfer.Inbound;
 import dev.mallard.bridge.family.model.transfer.LimitBucket;
 import dev.mallard.bridge.family.model.transfer.Outbound;
+import dev.mallard.bridge.flow.route.RoutePair;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.Plural;
 import java.io.IOException;
@@ -24,15 +27,23 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /** Joins the terms of two chains of any families into the quote of one transfer. */
 public final class TransferQuote {
   private final TransferRequest request;
   private final Deployment source;
   private final Deployment destination;
+  private final Optional<RoutePair> route;
+  private final IoFunction<RsmId, Optional<Deployment>> chains;
   private final List<Warning> warnings = new ArrayList<>();
 
-  private TransferQuote(TransferRequest request, Deployment source, Deployment destination) {
+  private TransferQuote(
+      TransferRequest request,
+      Deployment source,
+      Deployment destination,
+      Optional<RoutePair> route,
+      IoFunction<RsmId, Optional<Deployment>> chains) {
     // The sender's address means nothing on a chain of another family.
     boolean isToSender =
         request.recipient().isEmpty()
@@ -41,28 +52,58 @@ public final class TransferQuote {
         request.sender().filter(_ -> isToSender).map(request::withRecipient).orElse(request);
     this.source = source;
     this.destination = destination;
+    this.route = route;
+    this.chains = chains;
   }
 
   /** Reads both chains, and returns the quote. */
   public static Quote read(TransferRequest request, Deployment source, Deployment destination)
       throws IOException {
-    return new TransferQuote(request, source, destination).quote();
+    return read(
+        request,
+        source,
+        destination,
+        id -> Stream.of(source, destination).filter(chain -> chain.id().equals(id)).findFirst());
+  }
+
+  /**
+   * Returns the quote of a transfer that may use a token route.
+   *
+   * @param chains opens any chain of the route, or returns empty if it has no file
+   */
+  public static Quote read(
+      TransferRequest request,
+      Deployment source,
+      Deployment destination,
+      IoFunction<RsmId, Optional<Deployment>> chains)
+      throws IOException {
+    Optional<RoutePair> route = Optional.empty();
+    if (request.route().isPresent()) {
+      route = RoutePair.at(request.route().get(), source, destination);
+      if (route.filter(pair -> pair.source().custody().token().equals(request.token())).isEmpty()) {
+        return Quote.refused(RouteQuote.unknown(request, route));
+      }
+    }
+    return new TransferQuote(request, source, destination, route, chains).quote();
   }
 
   /**
    * Returns the price and the trust warnings that the source alone gives, for a destination that
    * cannot be read. Returns empty if the transfer must not be sent without the destination's terms:
-   * between families they change what is sent, and only they show whether a recipient has opted in.
+   * between families they change what is sent, and only they show whether a recipient has opted in,
+   * or a route is linked correctly.
    */
   public static Optional<Quote> readSource(
       TransferRequest request, Deployment source, ChainDescriptor destination) throws IOException {
     Capabilities both = source.family().traits().capabilities();
-    if (!source.family().traits().name().equals(destination.family()) || both.needsOptIn()) {
+    if (!source.family().traits().name().equals(destination.family())
+        || both.needsOptIn()
+        || request.route().isPresent()) {
       return Optional.empty();
     }
     Optional<Outbound> outbound = source.tokenBridge().quoteSending(request, both.accountBytes());
     if (outbound.isEmpty()) {
-      return Optional.of(unknownToken(request, source, destination.label()));
+      return Optional.of(Quote.refused(unknownToken(request, source, destination.label())));
     }
     outbound.get().awaitReads();
     Outbound.Cost cost = outbound.get().cost().get();
@@ -76,12 +117,15 @@ public final class TransferQuote {
 
   private Quote quote() throws IOException {
     if ((request.isCall() || !request.data().isEmpty())
-        && !(source.family().traits().capabilities().supportsCalls()
+        && !(route.isEmpty()
+            && source.family().traits().capabilities().supportsCalls()
             && destination.family().traits().capabilities().supportsCalls())) {
       return Quote.refused(
           new Warning(
               "call-unsupported",
-              ("A transfer from " + source.label() + " to " + destination.label())
+              (route.isPresent()
+                      ? "A transfer over a token route"
+                      : "A transfer from " + source.label() + " to " + destination.label())
                   + " cannot call its recipient.",
               "Send it without a call.",
               true));
@@ -100,13 +144,19 @@ public final class TransferQuote {
       outbound.ifPresent(Outbound::awaitReads);
     }
     return outbound.isEmpty() || inbound.isEmpty()
-        ? unknownToken(request, source, destination.label())
+        ? Quote.refused(
+            RouteQuote.advise(
+                unknownToken(request, source, destination.label()),
+                request.token(),
+                source,
+                destination))
         : join(outbound.get(), inbound.get(), dust);
   }
 
   private Optional<Inbound> arrival(Outbound outbound) throws IOException {
     try {
-      return destination.tokenBridge().quoteArrival(request, outbound);
+      return carrier(destination, route.map(RoutePair::destination))
+          .quoteArrival(request, outbound);
     } finally {
       outbound.awaitReads();
       // The source's failure takes precedence over the destination's result.
@@ -116,19 +166,22 @@ public final class TransferQuote {
   }
 
   private Optional<Outbound> sending(BigInteger amount) throws IOException {
-    return source
-        .tokenBridge()
+    return carrier(source, route.map(RoutePair::source))
         .quoteSending(
             request.withAmount(amount),
             destination.family().traits().capabilities().accountBytes());
+  }
+
+  private static TokenCarrier carrier(Deployment chain, Optional<RoutePair.End> route) {
+    return route.isPresent() ? chain.carrier(route.get().route()) : chain.tokenBridge();
   }
 
   private static boolean isDeposit(TransferRequest request, Outbound outbound) {
     return outbound.origin().chain().equals(request.from());
   }
 
-  private static Quote unknownToken(TransferRequest request, Deployment source, String destination)
-      throws IOException {
+  private static Warning unknownToken(
+      TransferRequest request, Deployment source, String destination) throws IOException {
     FamilyTraits family = source.family().traits();
     String token =
         request.isNativeToken() && family.notation().contractForm().isPresent()
@@ -136,14 +189,13 @@ public final class TransferQuote {
             : family.notation().address(request.token());
     RsmId origin = source.tokenBridge().originOf(request.token()).chain();
     if (!origin.equals(request.from()) && !origin.equals(request.to())) {
-      return Quote.refused(onward("Token " + token, origin, request.to()));
+      return onward("Token " + token, origin, request.to());
     }
-    return Quote.refused(
-        new Warning(
-            "unknown-token",
-            "Token " + token + " cannot be bridged to " + destination + ".",
-            "Choose a token from /v1/deployment or `mallard token list`.",
-            true));
+    return new Warning(
+        "unknown-token",
+        "Token " + token + " cannot be bridged to " + destination + ".",
+        "Choose a token from /v1/deployment or `mallard token list`.",
+        true);
   }
 
   /** Refuses to send a wrapped token to another chain than its origin. */
@@ -164,10 +216,14 @@ public final class TransferQuote {
 
   private Quote join(Outbound outbound, Inbound inbound, BigInteger dust) throws IOException {
     warnings.addAll(
-        TrustWarnings.of(
-            outbound.trust().get(), Optional.of(inbound.trust()), isDeposit(request, outbound)));
+        route.isPresent()
+            ? TrustWarnings.ofRoute(
+                outbound.trust().get(), inbound.trust(), route.get().isDeposit())
+            : TrustWarnings.of(
+                outbound.trust().get(),
+                Optional.of(inbound.trust()),
+                isDeposit(request, outbound)));
     BigInteger sent = request.amount().subtract(dust);
-    BigInteger received = inbound.received();
     if (dust.signum() > 0) {
       warnOfDust(inbound.precision().orElseThrow(), sent, dust);
     }
@@ -188,6 +244,41 @@ public final class TransferQuote {
     if (inbound.isPaused()) {
       warnings.add(stream.destinationPaused(request.isCall()));
     }
+    long delay;
+    Optional<Quote.Route> terms = Optional.empty();
+    List<Warning> obstacles =
+        Stream.concat(cost.warnings().stream(), payment.warnings().stream()).toList();
+    if (route.isPresent()) {
+      RouteQuote rules = RouteQuote.read(route.get(), sent, inbound, chains);
+      // The token's own limits come first, because no wait for the route overcomes them.
+      warnings.addAll(0, obstacles);
+      warnings.addAll(rules.warnings());
+      delay = rules.limitSeconds();
+      terms = Optional.of(rules.terms());
+    } else {
+      delay = checkLimit(inbound);
+      warnings.addAll(obstacles);
+    }
+    Optional<Quote.GasOffer> gas = payment.gasNeeded().flatMap(this::offerGas);
+    return new Quote(
+        cost.price(),
+        Optional.of(inbound.token()),
+        cost.balance(),
+        cost.allowance(),
+        payment.balance(),
+        delay,
+        warnings,
+        Optional.of(
+            new Quote.Transfer(sent, dust, inbound.received(), inbound.tokenText(), cost.call())),
+        terms,
+        gas);
+  }
+
+  /**
+   * Warns of the TokenBridge's rate limit, and returns for how many seconds the payout would wait.
+   */
+  private long checkLimit(Inbound inbound) {
+    BigInteger received = inbound.received();
     long delay = inbound.limit().map(limit -> limit.delaySeconds(received)).orElse(0L);
     if (delay > 0) {
       warnings.add(
@@ -195,17 +286,13 @@ public final class TransferQuote {
               ? overLimit(request.to(), inbound.limit().orElseThrow(), received, request.isCall())
               : noSlot());
     }
-    warnings.addAll(cost.warnings());
-    warnings.addAll(payment.warnings());
-    return new Quote(
-        cost.price(),
-        Optional.of(inbound.token()),
-        cost.balance(),
-        cost.allowance(),
-        payment.balance(),
-        inbound.canDelay() && !request.isCall() ? delay : 0,
-        warnings,
-        Optional.of(new Quote.Transfer(sent, dust, received, inbound.tokenText(), cost.call())));
+    return inbound.canDelay() && !request.isCall() ? delay : 0;
+  }
+
+  private Optional<Quote.GasOffer> offerGas(BigInteger needed) {
+    GasQuote gas = GasQuote.forReturn(source, destination, needed);
+    warnings.add(gas.warning(source.file(), destination.file(), needed));
+    return gas.offer();
   }
 
   private void warnOfDust(Inbound.Precision precision, BigInteger sent, BigInteger dust) {

@@ -74,6 +74,19 @@ public final class TrustWarnings {
     return warnings;
   }
 
+  /**
+   * Like {@link #of}, for a token route. Unlike the TokenBridge, it also refuses to send to the
+   * chain that locks the token while its own chain's validator set has expired there.
+   */
+  static List<Quote.Warning> ofRoute(SetTrust onSource, SetTrust onDestination, boolean isDeposit) {
+    List<Quote.Warning> warnings =
+        new ArrayList<>(of(onSource, Optional.of(onDestination), isDeposit));
+    if (!isDeposit && onSource.ownSetExpiredAt().isPresent()) {
+      warnings.add(unconfirmed(onSource, /* isDeposit= */ true));
+    }
+    return warnings;
+  }
+
   private static Quote.Warning oldContracts(RsmId chain, OldContracts old) {
     return new Quote.Warning(
         OLD_CONTRACTS,

@@ -4,6 +4,7 @@ import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteLink;
+import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,19 @@ public record RoutePair(End source, End destination) {
           .forEach(to -> pairs.add(new RoutePair(from, to)));
     }
     return pairs;
+  }
+
+  /** Returns the pair whose contract on the source has the given address. */
+  public static Optional<RoutePair> at(
+      BridgeAddress route, Deployment source, Deployment destination) throws IOException {
+    return between(source, destination).stream()
+        .filter(pair -> pair.source.route.address().equals(route))
+        .findFirst();
+  }
+
+  /** Returns false if tokens go to the chain that locks them, which holders may always try. */
+  public boolean isDeposit() {
+    return !source.link.isLocking();
   }
 
   public RoutePair reverse() {

@@ -69,11 +69,15 @@ public final class ChainRoutes {
       Optional<BigInteger> balance,
       Optional<BigInteger> allowance,
       Optional<BigInteger> balanceThere,
+      Optional<Quote.Route> route,
+      Optional<Quote.GasOffer> gas,
       List<Quote.Warning> warnings) {}
 
   private record Deployment(
       List<BridgeDirectory.Chain> chains,
       List<BridgeDirectory.Token> tokens,
+      List<BridgeDirectory.Route> routes,
+      List<BridgeDirectory.GasPool> gasPools,
       Map<String, JsonNode> abi,
       boolean isComplete,
       RsmId nodeChain) {}
@@ -117,6 +121,8 @@ public final class ChainRoutes {
         new Deployment(
             directory.chains(),
             directory.tokens(),
+            directory.routes(),
+            directory.gasPools(),
             abi,
             directory.isComplete(),
             view.status().identity().rsm()),
@@ -213,6 +219,8 @@ public final class ChainRoutes {
         quote.balance(),
         quote.allowance(),
         quote.balanceThere(),
+        quote.route(),
+        quote.gas(),
         warnings);
   }
 

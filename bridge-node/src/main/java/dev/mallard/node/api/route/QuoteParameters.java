@@ -28,7 +28,7 @@ import org.apache.tuweni.bytes.Bytes;
 final class QuoteParameters {
   private static final List<String> MESSAGE_PARAMETERS = List.of("gas", "flags", "payloadBytes");
   private static final List<String> TRANSFER_PARAMETERS =
-      List.of("token", "amount", "callGas", "dataBytes");
+      List.of("token", "amount", "callGas", "dataBytes", "route");
 
   /** The names of all query parameters of {@code /v1/quote}. */
   static final Set<String> NAMES =
@@ -43,7 +43,8 @@ final class QuoteParameters {
           "token",
           "amount",
           "callGas",
-          "dataBytes");
+          "dataBytes",
+          "route");
 
   private static final int AMOUNT_BITS = 256;
 
@@ -105,6 +106,13 @@ final class QuoteParameters {
     long gas = isMessage ? number("gas", GAS_MIN, GAS_MAX) : number("callGas", 0, CALL_GAS_MAX);
     long bytes = number(isMessage ? "payloadBytes" : "dataBytes", 0, PAYLOAD_BYTES_MAX);
     long flags = number("flags", 0, FLAGS_MAX);
+    Optional<BridgeAddress> route =
+        isMessage
+            ? Optional.empty()
+            : parameters.optional(
+                "route",
+                "pass a token route's address on the source chain, from /v1/deployment",
+                Eip55::read);
     if (!parameters.errors().isEmpty()) {
       return Optional.empty();
     }
@@ -130,7 +138,8 @@ final class QuoteParameters {
                 receiver,
                 0,
                 gas,
-                Bytes.wrap(new byte[(int) bytes])));
+                Bytes.wrap(new byte[(int) bytes]),
+                route));
   }
 
   private void refuse(List<String> names) {

@@ -13,14 +13,28 @@ import java.util.Optional;
  *
  * @param isComplete false if a request to a chain failed or a chain's logs are still being read, so
  *     that tokens may be missing
- * @param abis the contracts' ABIs as JSON, under the keys outbox, inbox and bridge
+ * @param abis the contracts' ABIs as JSON, under the keys outbox, inbox and bridge, and route and
+ *     gasPool if a chain lists one
  */
 public record BridgeDirectory(
-    List<Chain> chains, List<Token> tokens, boolean isComplete, Map<String, String> abis) {
+    List<Chain> chains,
+    List<Token> tokens,
+    boolean isComplete,
+    Map<String, String> abis,
+    List<Route> routes,
+    List<GasPool> gasPools) {
   public BridgeDirectory {
     chains = List.copyOf(chains);
     tokens = List.copyOf(tokens);
     abis = Map.copyOf(abis);
+    routes = List.copyOf(routes);
+    gasPools = List.copyOf(gasPools);
+  }
+
+  /** Creates a directory without routes or gas pools. */
+  public BridgeDirectory(
+      List<Chain> chains, List<Token> tokens, boolean isComplete, Map<String, String> abis) {
+    this(chains, tokens, isComplete, abis, List.of(), List.of());
   }
 
   /**
@@ -103,6 +117,31 @@ public record BridgeDirectory(
 
   /** A token on a chain that numbers its assets. The native token's id is 0. */
   public record Asset(RsmId chain, String id, int decimals) {}
+
+  /** A token route, whose issuer has chosen its symbol and name. */
+  public record Route(String symbol, String name, List<RouteEnd> at) {}
+
+  /**
+   * A token route's contract on one chain.
+   *
+   * @param token zero for the native token
+   * @param destinations the chains to which it can send
+   */
+  public record RouteEnd(
+      RsmId chain,
+      BridgeAddress address,
+      BridgeAddress token,
+      int decimals,
+      String mode,
+      boolean needsApproval,
+      BridgeAddress issuer,
+      Optional<BridgeAddress> guardian,
+      Optional<BridgeAddress> verifier,
+      List<RsmId> destinations) {}
+
+  /** A gas pool, with the chains whose native token it can sell. */
+  public record GasPool(
+      RsmId chain, BridgeAddress address, BridgeAddress sponsor, List<RsmId> destinations) {}
 
   /** An address on a chain. */
   public record ChainAddress(RsmId chain, BridgeAddress address) {}

@@ -23,12 +23,14 @@ import java.util.stream.Stream;
  *     messages
  * @param balance the sender's balance of the transferred token or, for a message, of the native
  *     token
- * @param allowance the sender's ERC-20 allowance for the TokenBridge; empty if no approval is
- *     needed or no sender is given
+ * @param allowance the sender's ERC-20 allowance for the TokenBridge or the route; empty if no
+ *     approval is needed or no sender is given
  * @param balanceThere the token balance on the destination of the recipient or, if none is given,
  *     of the sender
  * @param limitSeconds how long the destination's rate limit would delay the payout; 0 for no delay
  * @param transfer what to send; empty for a message, and for a token that cannot cross
+ * @param route present for a transfer over a token route
+ * @param gas present if the recipient lacks gas, and a listed gas pool can sell it
  */
 public record Quote(
     Optional<Price> price,
@@ -38,9 +40,34 @@ public record Quote(
     Optional<BigInteger> balanceThere,
     long limitSeconds,
     List<Warning> warnings,
-    Optional<Transfer> transfer) {
+    Optional<Transfer> transfer,
+    Optional<Route> route,
+    Optional<GasOffer> gas) {
   public Quote {
     warnings = List.copyOf(warnings);
+  }
+
+  /** Creates a quote without a route or an offer of gas. */
+  public Quote(
+      Optional<Price> price,
+      Optional<BridgeAddress> arrives,
+      Optional<BigInteger> balance,
+      Optional<BigInteger> allowance,
+      Optional<BigInteger> balanceThere,
+      long limitSeconds,
+      List<Warning> warnings,
+      Optional<Transfer> transfer) {
+    this(
+        price,
+        arrives,
+        balance,
+        allowance,
+        balanceThere,
+        limitSeconds,
+        warnings,
+        transfer,
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Returns the quote of a message, which moves no token. */
@@ -68,7 +95,8 @@ public record Quote(
   }
 
   private Quote with(List<Warning> all) {
-    return new Quote(price, arrives, balance, allowance, balanceThere, limitSeconds, all, transfer);
+    return new Quote(
+        price, arrives, balance, allowance, balanceThere, limitSeconds, all, transfer, route, gas);
   }
 
   /** Returns a copy with further warnings. A pause comes first, and only once. */
@@ -166,6 +194,18 @@ public record Quote(
 
     /** The warning code for a recipient that must first opt in to the token. */
     public static final String NOT_OPTED_IN = "recipient-not-opted-in";
+
+    /** The warning code for a recipient that could not pay for sending the tokens back. */
+    public static final String WITHOUT_GAS = "recipient-without-gas";
+
+    /** The warning code for an amount above a token's own minting or burning limit. */
+    public static final String TOKEN_LIMIT = "token-limit";
+
+    /** The warning code for a token that refuses a route for another reason than a limit. */
+    public static final String TOKEN_REFUSES = "token-refuses";
+
+    /** The warning code for a transfer over a route whose refund would fail or wait. */
+    public static final String REFUND_LIMIT = "refund-limit";
 
     /** The warning code for a recipient whose full address is missing. */
     public static final String RECIPIENT_INCOMPLETE = "recipient-incomplete";

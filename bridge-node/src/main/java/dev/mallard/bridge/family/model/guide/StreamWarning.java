@@ -17,6 +17,18 @@ public record StreamWarning(StreamId stream) {
     return new Warning(PAUSED, "Sending " + route() + " is paused.", PAUSE_REMEDY, true);
   }
 
+  /** Warns of the issuer's or the guardian's pause of a token route's contract on either chain. */
+  public Warning routePaused(boolean isOnSource) {
+    return new Warning(
+        PAUSED,
+        isOnSource
+            ? "The token route is paused " + route() + "."
+            : ("The token route's payouts from " + chainLabel(stream.source()))
+                + (" are paused on " + chainLabel(stream.destination()) + ": yours would wait."),
+        "Try again later; the pause lasts until the route's issuer ends it.",
+        isOnSource);
+  }
+
   public Warning destinationPaused(boolean isFatal) {
     return new Warning(
         PAUSED,

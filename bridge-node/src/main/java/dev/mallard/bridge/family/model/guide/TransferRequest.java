@@ -15,6 +15,7 @@ import org.apache.tuweni.bytes.Bytes;
  * @param amount the amount in the token's smallest unit on the source
  * @param deadlineSeconds the latest time of arrival, in seconds since 1970; 0 for none
  * @param callGas the gas for calling the recipient with {@code data}; 0 for no call
+ * @param route the token route's address on the source; empty for the TokenBridge
  */
 public record TransferRequest(
     RsmId from,
@@ -25,8 +26,34 @@ public record TransferRequest(
     Optional<AccountAddress> recipient,
     long deadlineSeconds,
     long callGas,
-    Bytes data)
+    Bytes data,
+    Optional<BridgeAddress> route)
     implements QuoteRequest {
+
+  /** Creates a request for the TokenBridge. */
+  public TransferRequest(
+      RsmId from,
+      RsmId to,
+      BridgeAddress token,
+      BigInteger amount,
+      Optional<AccountAddress> sender,
+      Optional<AccountAddress> recipient,
+      long deadlineSeconds,
+      long callGas,
+      Bytes data) {
+    this(
+        from,
+        to,
+        token,
+        amount,
+        sender,
+        recipient,
+        deadlineSeconds,
+        callGas,
+        data,
+        Optional.empty());
+  }
+
   /** Returns a request without accounts, a deadline or a call. */
   public static TransferRequest of(RsmId from, RsmId to, BridgeAddress token, BigInteger amount) {
     return new TransferRequest(
@@ -35,22 +62,45 @@ public record TransferRequest(
 
   public TransferRequest withAmount(BigInteger units) {
     return new TransferRequest(
-        from, to, token, units, sender, recipient, deadlineSeconds, callGas, data);
+        from, to, token, units, sender, recipient, deadlineSeconds, callGas, data, route);
   }
 
   public TransferRequest withSender(AccountAddress account) {
     return new TransferRequest(
-        from, to, token, amount, Optional.of(account), recipient, deadlineSeconds, callGas, data);
+        from,
+        to,
+        token,
+        amount,
+        Optional.of(account),
+        recipient,
+        deadlineSeconds,
+        callGas,
+        data,
+        route);
   }
 
   public TransferRequest withRecipient(AccountAddress account) {
     return new TransferRequest(
-        from, to, token, amount, sender, Optional.of(account), deadlineSeconds, callGas, data);
+        from,
+        to,
+        token,
+        amount,
+        sender,
+        Optional.of(account),
+        deadlineSeconds,
+        callGas,
+        data,
+        route);
   }
 
   public TransferRequest withCall(long gas, Bytes callData) {
     return new TransferRequest(
-        from, to, token, amount, sender, recipient, deadlineSeconds, gas, callData);
+        from, to, token, amount, sender, recipient, deadlineSeconds, gas, callData, route);
+  }
+
+  public TransferRequest withRoute(Optional<BridgeAddress> address) {
+    return new TransferRequest(
+        from, to, token, amount, sender, recipient, deadlineSeconds, callGas, data, address);
   }
 
   public boolean isNativeToken() {

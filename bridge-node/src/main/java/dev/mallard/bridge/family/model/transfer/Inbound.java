@@ -31,6 +31,16 @@ public record Inbound(
   /** The decimals of a wrapped token, and how many more it has on its origin chain. */
   public record Precision(int decimals, int dropped, String symbol) {}
 
-  /** The recipient's present balance, and the obstacles to paying it. */
-  public record Payment(Optional<BigInteger> balance, List<Quote.Warning> warnings) {}
+  /**
+   * The recipient's present balance, and the obstacles to paying it.
+   *
+   * @param gasNeeded the native tokens with which the recipient could send the tokens back, if it
+   *     has fewer
+   */
+  public record Payment(
+      Optional<BigInteger> balance, List<Quote.Warning> warnings, Optional<BigInteger> gasNeeded) {
+    public Payment(Optional<BigInteger> balance, List<Quote.Warning> warnings) {
+      this(balance, warnings, Optional.empty());
+    }
+  }
 }

@@ -41,9 +41,9 @@ public record LimitBucket(
   public long delaySeconds(BigInteger amount) {
     BigInteger excess = excess(amount);
     if (queued.isPresent() && excess.compareTo(SHORT_WAIT_SECONDS.multiply(perSecond)) > 0) {
-      BigInteger room = capacity.subtract(used).max(BigInteger.ZERO);
+
       // The contracts cap the queue's level, but only where the wait is at its maximum anyway.
-      excess = queued.get().add(amount).subtract(room);
+      excess = queued.get().add(amount).subtract(room());
     }
     return secondsToDrain(excess);
   }
@@ -55,6 +55,22 @@ public record LimitBucket(
   public Optional<Long> secondsToAvoidQueue(BigInteger amount) {
     return Optional.of(secondsToDrain(excess(amount)))
         .filter(seconds -> amount.compareTo(capacity) <= 0 && seconds < delaySeconds(amount));
+  }
+
+  /** Returns the most that would be paid now without a wait. */
+  public BigInteger room() {
+    return capacity.subtract(used).max(BigInteger.ZERO);
+  }
+
+  /** Returns whether this amount would have the longest delay, which a token route refuses. */
+  public boolean hasLongestDelay(BigInteger amount) {
+    return delaySeconds(amount) >= WAIT_SECONDS_MAX.longValue();
+  }
+
+  /** Returns this limit once it has drained. */
+  public LimitBucket emptied() {
+    return new LimitBucket(
+        capacity, perSecond, BigInteger.ZERO, queued.map(_ -> BigInteger.ZERO), isExact);
   }
 
   private BigInteger excess(BigInteger amount) {

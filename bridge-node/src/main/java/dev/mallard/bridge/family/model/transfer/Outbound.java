@@ -8,6 +8,7 @@ import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The source's part of a transfer's quote. Its slower reads continue while the destination is read.
@@ -15,8 +16,8 @@ import java.util.Optional;
  * @param family the name of the source's family
  * @param origin the token as payloads name it
  * @param originUnits the amount in the unit of the token's origin chain
- * @param bridge the source's TokenBridge
- * @param arrivalGas the gas that the destination's TokenBridge gets for each transfer
+ * @param bridge the source's TokenBridge, or the route's contract there
+ * @param arrivalGas the gas that the destination's contract gets for each transfer
  * @param isPaused whether a pause prevents sending
  * @param isRecipientContract whether the recipient's address is a contract on the source
  * @param trust the source's trust in the destination's validator set
@@ -44,5 +45,15 @@ public record Outbound(
       Optional<BigInteger> balance,
       Optional<BigInteger> allowance,
       Optional<Quote.Call> call,
-      List<Quote.Warning> warnings) {}
+      List<Quote.Warning> warnings) {
+    /** Returns a copy with further warnings before its own. */
+    public Cost after(List<Quote.Warning> first) {
+      return new Cost(
+          price,
+          balance,
+          allowance,
+          call,
+          Stream.concat(first.stream(), warnings.stream()).toList());
+    }
+  }
 }

@@ -24,11 +24,12 @@ public record TransferPlan(
    */
   public String identity() {
     return String.join(
-        " ",
-        request.amount().toString(),
-        request.token().toHex(),
-        Long.toString(request.to().value()),
-        request.recipient().orElseThrow().bytes().toHexString());
+            " ",
+            request.amount().toString(),
+            request.token().toHex(),
+            Long.toString(request.to().value()),
+            request.recipient().orElseThrow().bytes().toHexString())
+        + request.route().map(route -> " " + route.toHex()).orElse("");
   }
 
   /** Returns the description of a transfer, given its formatted amount. */
@@ -39,6 +40,7 @@ public record TransferPlan(
         + " to "
         + request.recipient().orElseThrow().plain()
         + " on "
-        + destination.label();
+        + destination.label()
+        + request.route().map(route -> " over the route " + route.toHex()).orElse("");
   }
 }

@@ -1,0 +1,124 @@
+package dev.mallard.bridge.flow.guide;
+
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.chain.Currency;
+import dev.mallard.bridge.family.model.Refusal;
+import dev.mallard.bridge.family.model.guide.Quote.GasOffer;
+import dev.mallard.bridge.family.model.guide.Quote.Warning;
+import dev.mallard.bridge.family.model.route.GasPoolTerms;
+import dev.mallard.bridge.flow.route.GasPoolPair;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The cheapest offer of the listed gas pools for an amount of a destination's native token.
+ *
+ * @param obstacles why the other pools cannot sell it, each as a clause
+ */
+public record GasQuote(Optional<GasOffer> offer, List<String> obstacles) {
+  /** The factor for prices that rise before the recipient sends the tokens back. */
+  private static final BigDecimal MARGIN = new BigDecimal("1.5");
+
+  private static final MathContext TWO_DIGITS = new MathContext(2, RoundingMode.UP);
+
+  /**
+   * Reads the pools between two chains. It sends no request unless both files list a pool.
+   *
+   * @param amount in the destination's wei
+   */
+  public static GasQuote read(Deployment source, Deployment destination, BigInteger amount)
+      throws IOException {
+    List<GasOffer> offers = new ArrayList<>();
+    List<String> obstacles = new ArrayList<>();
+    for (GasPoolPair pair : GasPoolPair.between(source, destination)) {
+      try {
+        requirePayable(pair.destination().terms(source.id()), destination, amount);
+        offers.add(pair.source().quote(destination.id(), amount));
+      } catch (Refusal refusal) {
+        obstacles.add(
+            "the gas pool "
+                + pair.source().address().toHex()
+                + " cannot sell "
+                + destination.file().currency().exact(amount)
+                + ": "
+                + refusal.getMessage());
+      }
+    }
+    return new GasQuote(offers.stream().min(Comparator.comparing(GasOffer::total)), obstacles);
+  }
+
+  /**
+   * Returns the offer for a recipient that lacks gas. A pool that cannot be read only leaves the
+   * transfer without an offer.
+   *
+   * @param needed the cost of sending the tokens back at current prices
+   */
+  static GasQuote forReturn(Deployment source, Deployment destination, BigInteger needed) {
+    try {
+      return read(
+          source,
+          destination,
+          new BigDecimal(needed).multiply(MARGIN).round(TWO_DIGITS).toBigInteger());
+    } catch (IOException unreadable) {
+      return new GasQuote(Optional.empty(), List.of("the gas pools could not be read"));
+    }
+  }
+
+  private static void requirePayable(GasPoolTerms terms, Deployment destination, BigInteger amount)
+      throws Refusal {
+    Currency unit = destination.file().currency();
+    String there = "on " + destination.label() + " it ";
+    if (terms.isPaused()) {
+      throw new Refusal(there + "is paused");
+    }
+    if (amount.compareTo(terms.purchaseMax()) > 0) {
+      throw new Refusal(
+          there + "pays at most " + unit.exact(terms.purchaseMax()) + " for a purchase");
+    }
+    if (amount.compareTo(terms.leftToday()) > 0) {
+      throw new Refusal(there + "may pay only " + unit.exact(terms.leftToday()) + " more today");
+    }
+    if (amount.compareTo(terms.available()) > 0) {
+      throw new Refusal(there + "has only " + unit.exact(terms.available()));
+    }
+  }
+
+  /** Describes an offer and its full cost, as a sentence. */
+  public static String describe(
+      GasOffer offer, ChainDescriptor source, ChainDescriptor destination) {
+    return ("A gas pool sells "
+            + destination.currency().exact(offer.amount())
+            + " on "
+            + destination.label())
+        + (" for "
+            + source.currency().estimate(offer.total())
+            + " on "
+            + source.label()
+            + ", including all fees.");
+  }
+
+  /** Returns the warning of a recipient that lacks gas. */
+  Warning warning(ChainDescriptor source, ChainDescriptor destination, BigInteger needed) {
+    return new Warning(
+        Warning.WITHOUT_GAS,
+        ("The recipient lacks gas on " + destination.label())
+            + (": sending the tokens back needs "
+                + destination.currency().estimate(needed)
+                + " there."),
+        offer
+            .map(sold -> describe(sold, source, destination))
+            .orElse(
+                "Fund the recipient there before it needs to move the tokens"
+                    + obstacles.stream().findFirst().map(obstacle -> "; " + obstacle).orElse("")
+                    + "."),
+        false);
+  }
+}

@@ -1,0 +1,157 @@
+package dev.mallard.bridge.flow.guide;
+
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.model.IoFunction;
+import dev.mallard.bridge.family.model.guide.Quote;
+import dev.mallard.bridge.family.model.guide.Quote.Warning;
+import dev.mallard.bridge.family.model.guide.StreamWarning;
+import dev.mallard.bridge.family.model.guide.TransferRequest;
+import dev.mallard.bridge.family.model.transfer.Inbound;
+import dev.mallard.bridge.family.model.transfer.LimitBucket;
+import dev.mallard.bridge.flow.route.RoutePair;
+import dev.mallard.bridge.flow.route.RouteTrust;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The part of a transfer's quote in which a token route's rules differ from the TokenBridge's.
+ *
+ * @param limitSeconds how long the rate limit would delay the payout
+ */
+record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) {
+  /**
+   * Reads both contracts' roles, and the source's limit.
+   *
+   * @param sent the amount without its dust, in the source's unit
+   */
+  static RouteQuote read(
+      RoutePair pair,
+      BigInteger sent,
+      Inbound inbound,
+      IoFunction<RsmId, Optional<Deployment>> chains)
+      throws IOException {
+    RoutePair.End from = pair.source();
+    RoutePair.End to = pair.destination();
+    StreamWarning stream = new StreamWarning(new StreamId(from.chain().id(), to.chain().id()));
+    List<Warning> warnings = new ArrayList<>();
+    if (from.link().isPaused()) {
+      warnings.add(stream.routePaused(/* isOnSource= */ true));
+    }
+    if (to.link().isPaused()) {
+      warnings.add(stream.routePaused(/* isOnSource= */ false));
+    }
+    BigInteger received = inbound.received();
+    Optional<LimitBucket> limit = inbound.limit();
+    BigInteger room = limit.map(LimitBucket::room).orElse(BigInteger.ZERO);
+    boolean hasVerifier = to.route().roles().verifier().isPresent();
+    boolean awaitsVerifier = hasVerifier && (received.compareTo(room) > 0 || to.link().isPaused());
+    long delay = 0;
+    if (awaitsVerifier) {
+      warnings.add(awaitsVerifier(to, room));
+    } else if (!hasVerifier && isRefused(limit, received)) {
+      warnings.add(exceeded(to, received, limit));
+    } else if (received.compareTo(room) > 0) {
+      delay = limit.orElseThrow().delaySeconds(received);
+      warnings.add(
+          TransferQuote.overLimit(to.chain().id(), limit.get(), received, /* isCall= */ false));
+    }
+    if (from.route().roles().verifier().isEmpty()
+        && isRefused(from.route().limit(to.chain().id()).map(LimitBucket::emptied), sent)) {
+      warnings.add(
+          new Warning(
+              Warning.REFUND_LIMIT,
+              "The route's rate limit on "
+                  + from.chain().label()
+                  + " is too low to refund this amount.",
+              "Send less: if the transfer fails, the route's issuer must raise that limit first.",
+              false));
+    }
+    String trust = RouteTrust.describe(List.of(from.route(), to.route()), chains);
+    String refund =
+        ("A transfer that fails is refunded only after a transaction on " + to.chain().label())
+            + ", which costs gas and a message fee there.";
+    return new RouteQuote(
+        new Quote.Route(from.route().address(), awaitsVerifier, trust, refund), delay, warnings);
+  }
+
+  /** Returns whether a route without a verifier would revert with {@code AboveLimit}. */
+  private static boolean isRefused(Optional<LimitBucket> limit, BigInteger amount) {
+    return amount.signum() > 0 && limit.map(bucket -> bucket.hasLongestDelay(amount)).orElse(true);
+  }
+
+  private static Warning awaitsVerifier(RoutePair.End to, BigInteger room) throws IOException {
+    return new Warning(
+        "awaits-verifier",
+        "The payout would wait on "
+            + to.chain().label()
+            + " until the route's verifier confirms it.",
+        "The verifier confirms once the source's block is final, unless it is offline."
+            + (room.signum() == 0 || to.link().isPaused()
+                ? ""
+                : " Up to " + to.route().metadata().format(room) + " would not wait."),
+        false);
+  }
+
+  private static Warning exceeded(
+      RoutePair.End to, BigInteger amount, Optional<LimitBucket> limit) {
+    return new Warning(
+        "limit-exceeded",
+        ("The route's rate limit on " + to.chain().label())
+            + (limit.isEmpty() ? " is zero" : " cannot pay this amount within seven days")
+            + ": the transfer would fail there.",
+        limit.isEmpty()
+            ? "Ask the route's issuer to set a limit."
+            : isRefused(limit.map(LimitBucket::emptied), amount)
+                ? "Send less."
+                : "Send less, or later.",
+        true);
+  }
+
+  /**
+   * Refuses a request that names no route between its chains, or another token than the route's.
+   */
+  static Warning unknown(TransferRequest request, Optional<RoutePair> pair) {
+    String route = request.route().orElseThrow().toHex();
+    return new Warning(
+        "unknown-token",
+        pair.isPresent()
+            ? "The route " + route + " carries another token than " + request.token().toHex() + "."
+            : route
+                + " is not a listed token route from "
+                + chainLabel(request.from())
+                + " to "
+                + chainLabel(request.to())
+                + ".",
+        "Choose a route from /v1/deployment or `mallard token list`.",
+        true);
+  }
+
+  /** Replaces the remedy for a token that the TokenBridge cannot carry, if a route can. */
+  static Warning advise(
+      Warning refusal, BridgeAddress token, Deployment source, Deployment destination) {
+    try {
+      return RoutePair.between(source, destination).stream()
+          .filter(pair -> pair.source().custody().token().equals(token))
+          .findFirst()
+          .map(pair ->
+              new Warning(
+                  refusal.code(),
+                  refusal.text(),
+                  "Send it over the token route "
+                      + pair.source().route().address().toHex()
+                      + " instead.",
+                  true))
+          .orElse(refusal);
+    } catch (IOException unreadable) {
+      return refusal;
+    }
+  }
+}
