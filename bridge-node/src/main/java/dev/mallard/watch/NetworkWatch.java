@@ -4,10 +4,13 @@ import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.stake.RsmId;
 import dev.mallard.watch.evidence.Connections;
+import dev.mallard.watch.key.ChainKey;
+import dev.mallard.watch.key.KeyRoles;
 import dev.mallard.watch.view.Link;
 import dev.mallard.watch.view.Link.Fact;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +38,7 @@ final class NetworkWatch {
 
   private final WatchContext context;
   private final Chains chains;
+  private final KeyRoles roles;
 
   private final List<Member> members = new ArrayList<>();
   private final List<StreamWatch> streams = new ArrayList<>();
@@ -52,6 +57,7 @@ final class NetworkWatch {
 
   private final class Member {
     final WatchedEndpoints chain;
+    final Optional<ChainKey> key;
     final Poller<ChainDescriptor, List<Link>> poller;
 
     /** The facts on which a quorum of endpoints agrees; empty while too few respond. */
@@ -62,6 +68,8 @@ final class NetworkWatch {
 
     Member(WatchedEndpoints chain) {
       this.chain = chain;
+      Path records = context.store().folder().resolve("confirmations-" + chain.id());
+      this.key = chain.guardian().map(account -> new ChainKey(account, chain.files(), records));
       this.poller = new Poller<>(context, chain.files(), TIMEOUT);
     }
 
@@ -86,6 +94,14 @@ final class NetworkWatch {
           .filter(other -> !other.equals(this) && !connections.contains(inboxes(this, other)));
     }
 
+    WatchedEndpoints.Shared shared() {
+      return new WatchedEndpoints.Shared(
+          chains,
+          key,
+          roles,
+          members.stream().map(one -> one.chain.id()).collect(Collectors.toSet()));
+    }
+
     BigInteger number() {
       return BigInteger.valueOf(chain.id().value());
     }
@@ -100,6 +116,7 @@ final class NetworkWatch {
       throws IOException {
     this.context = context;
     this.chains = chains;
+    this.roles = new KeyRoles(watched.stream().allMatch(WatchedEndpoints::hasPausePolicy));
 
     this.connections = context.store().connections();
     watched.forEach(chain -> members.add(new Member(chain)));
@@ -148,6 +165,7 @@ final class NetworkWatch {
       context.store().write(Connections.FILE, connections);
     }
     members.forEach(this::report);
+    context.report("key", keyAlert().stream().toList());
     audits.forEach(AuditWatch::poll);
     Optional<Instant> auditedAt =
         audits.stream().allMatch(audit -> audit.auditedAt().isPresent())
@@ -155,6 +173,22 @@ final class NetworkWatch {
             : Optional.empty();
     state = new State(List.copyOf(streams), knowsAllConnections(), auditedAt);
     return state.streams().subList(known, streams.size());
+  }
+
+  private Optional<Alert> keyAlert() {
+    if (roles.lacksPausePolicy()) {
+      return Optional.of(
+          Alert.general(
+              AlertKind.GUARDIAN,
+              "the key is a guardian's, but --pause-unchecked is missing, so it pauses only on proof",
+              "restart the watcher with --pause-unchecked SECONDS or --pause-unchecked never"));
+    }
+    return Optional.of(
+            Alert.general(
+                AlertKind.VERIFIER,
+                "the key is neither a guardian nor the verifier of a listed route",
+                "check the key and the chain files' routes; `mallard audit` shows the roles"))
+        .filter(_ -> knowsAllConnections() && roles.isUnused());
   }
 
   private boolean knowsAllConnections() {
@@ -185,8 +219,8 @@ final class NetworkWatch {
     WatchedEndpoints first = one.chain;
     WatchedEndpoints second = other.chain;
     WatchContext own = context.within(scope(one, other));
-    StreamWatch toSecond = new StreamWatch(own, first.streamTo(second, chains, own));
-    StreamWatch toFirst = new StreamWatch(own, second.streamTo(first, chains, own));
+    StreamWatch toSecond = new StreamWatch(own, first.streamTo(second, other.shared(), own));
+    StreamWatch toFirst = new StreamWatch(own, second.streamTo(first, one.shared(), own));
     audits.add(
         new AuditWatch(
             own,

@@ -6,10 +6,12 @@ import dev.mallard.bridge.family.model.pause.CooldownException;
 import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.chain.Printable;
 import dev.mallard.stake.RsmId;
-import dev.mallard.watch.WatchedStream.Guardian;
+import dev.mallard.watch.key.Guardian;
+import dev.mallard.watch.route.WatchedRoute;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,15 +36,25 @@ final class PauseAttempts {
   private volatile boolean isCoolingDown;
 
   PauseAttempts(WatchContext context, WatchedStream stream) {
+    this(context, stream.id().destination(), stream.destination().size(), stream.guardian());
+  }
+
+  /** Creates the attempts to pause a route's link. */
+  PauseAttempts(WatchContext context, RsmId chain, WatchedRoute route) {
+    this(context, chain, route.destination().size(), route.key().map(Guardian.class::cast));
+  }
+
+  private PauseAttempts(
+      WatchContext context, RsmId chain, int endpoints, Optional<Guardian> guardian) {
     this.context = context;
-    this.chain = stream.id().destination();
-    this.hasGuardian = stream.guardian().isPresent();
+    this.chain = chain;
+    this.hasGuardian = guardian.isPresent();
     this.attempts =
         new Poller<>(
             context,
-            stream.destination().stream().flatMap(_ -> stream.guardian().stream()).toList(),
+            guardian.map(key -> Collections.nCopies(endpoints, key)).orElse(List.of()),
             TIMEOUT);
-    this.checks = new Poller<>(context, stream.guardian().stream().toList(), TIMEOUT);
+    this.checks = new Poller<>(context, guardian.stream().toList(), TIMEOUT);
   }
 
   /**

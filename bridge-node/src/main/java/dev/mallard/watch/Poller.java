@@ -9,8 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,6 +60,18 @@ final class Poller<E, T> {
   /** Starts the task for the endpoint with this index, and returns false if that is busy. */
   boolean startOne(int index, IoFunction<E, T> task) {
     return slots.get(index).start(Duration.ZERO, task);
+  }
+
+  /** Returns whether no task is running. */
+  boolean isIdle() {
+    return slots.stream().allMatch(slot -> slot.running.isDone());
+  }
+
+  /** Returns whether each endpoint has timed out, or is among the given ones and is idle. */
+  boolean isSettled(Set<Integer> endpoints) {
+    return IntStream.range(0, slots.size())
+        .allMatch(i ->
+            slots.get(i).hasTimedOut() || (endpoints.contains(i) && slots.get(i).running.isDone()));
   }
 
   /** Waits briefly for the tasks that each poller's last {@link #start} has begun. */
@@ -124,9 +138,13 @@ final class Poller<E, T> {
       }
     }
 
-    Optional<Result<E, T>> result() {
+    boolean hasTimedOut() {
       return !running.isDone()
-              && Duration.between(started, context.now()).abs().compareTo(timeout) >= 0
+          && Duration.between(started, context.now()).abs().compareTo(timeout) >= 0;
+    }
+
+    Optional<Result<E, T>> result() {
+      return hasTimedOut()
           ? Optional.of(
               new Result<>(endpoint, started, Optional.empty(), "no response since " + started))
           : last;

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Watches one stream, and decides when to pause its payouts. One thread polls it. */
 final class StreamWatch {
@@ -42,6 +43,7 @@ final class StreamWatch {
   private final StandingProofs proofs;
   private final StreamMemory memory;
   private final DeadlineWatch deadlines;
+  private final List<RouteWatch> routes;
   private Optional<Alert> unchecked;
 
   /** The end of a pause that must not run out, as a quorum last showed it. */
@@ -119,11 +121,18 @@ final class StreamWatch {
     this.proofs = new StandingProofs(context, stream, saved.proof());
     this.memory = new StreamMemory(context, stream);
     this.deadlines = new DeadlineWatch(context, stream, texts);
+    this.routes =
+        stream.routes().stream().map(route -> new RouteWatch(context, stream.id(), route)).toList();
   }
 
   /** Returns empty until a quorum has responded. Thread-safe. */
   Optional<Status> status() {
     return status;
+  }
+
+  /** Returns the listed routes that link the stream's source. Thread-safe. */
+  List<RouteWatch.Status> routes() {
+    return routes.stream().flatMap(route -> route.status().stream()).toList();
   }
 
   /** Returns whether a quorum of the destination's endpoints shows a recent block. Thread-safe. */
@@ -159,6 +168,7 @@ final class StreamWatch {
                   stream.guardian().isPresent(),
                   context.now()));
     }
+    routes.forEach(this::poll);
     proofs.save();
     memory.save();
     context
@@ -173,6 +183,25 @@ final class StreamWatch {
                 lastBeforeRecovery,
                 wasPaused));
     context.report(name, alerts(needsPause));
+  }
+
+  /** A route's link has the TokenBridge's reasons for a pause, but payouts of its own. */
+  private void poll(RouteWatch route) {
+    route.read();
+    route.act(
+        inbox.hasQuorum()
+            ? Optional.of(
+                witnesses(() -> route.mayPaySuspectBefore(inbox.time().plus(PAYOUT_LEAD))))
+            : Optional.empty(),
+        !proofs.isEmpty());
+  }
+
+  /** Returns the endpoints that show a forgery, or else entries that are unchecked for too long. */
+  private Witnesses witnesses(BooleanSupplier isSuspectDue) {
+    Witnesses ofProof = inbox.witnessesOf(proofs.causingPauses());
+    return !ofProof.isQuorum() && isUncheckedTooLong(isSuspectDue)
+        ? inbox.witnessesOfUnverified()
+        : ofProof;
   }
 
   private void update(Optional<Proof> proof) {
@@ -203,10 +232,7 @@ final class StreamWatch {
 
   /** Starts an attempt to pause if one is needed, and returns whether it is. */
   private boolean pauseIfNeeded() {
-    Witnesses witnesses = inbox.witnessesOf(proofs.causingPauses());
-    if (!witnesses.isQuorum() && isUncheckedTooLong()) {
-      witnesses = inbox.witnessesOfUnverified();
-    }
+    Witnesses witnesses = witnesses(this::isSuspectDue);
     if (!isExposed(witnesses)) {
       lastProtected = context.now();
       pauses.onNoPauseNeeded();
@@ -250,7 +276,7 @@ final class StreamWatch {
   }
 
   /** After the watcher's own outage, the source first gets the grace period to respond. */
-  private boolean isUncheckedTooLong() {
+  private boolean isUncheckedTooLong(BooleanSupplier isSuspectDue) {
     Duration grace = context.settings().grace();
     Optional<Duration> limit = context.settings().pauseUnchecked();
     Optional<Instant> since = inbox.uncheckedSince().filter(time -> context.hasPassed(grace, time));
@@ -260,9 +286,12 @@ final class StreamWatch {
         || !context.hasPassed(grace, lastBlind)) {
       return false;
     }
+    return context.hasPassed(limit.get(), since.get()) || isSuspectDue.getAsBoolean();
+  }
+
+  private boolean isSuspectDue() {
     Instant now = inbox.time();
-    return context.hasPassed(limit.get(), since.get())
-        || payouts.isUnknown()
+    return payouts.isUnknown()
         || payouts.suspects().stream()
             .anyMatch(payout -> payout.readyAt().minus(PAYOUT_LEAD).isBefore(now));
   }

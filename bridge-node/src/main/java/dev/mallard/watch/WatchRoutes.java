@@ -21,6 +21,7 @@ record WatchRoutes(Supplier<NetworkWatch.State> network, Alerts alerts) {
       boolean ready,
       Optional<Instant> auditedAt,
       List<StreamWatch.Status> streams,
+      List<RouteWatch.Status> routes,
       List<Alert> alerts) {}
 
   List<Operation> operations() {
@@ -45,7 +46,9 @@ record WatchRoutes(Supplier<NetworkWatch.State> network, Alerts alerts) {
         state.isComplete()
             && seen.size() == streams.size()
             && active.stream().noneMatch(alert -> alert.kind().isCritical());
-    return new Status(Release.version(), isReady, state.auditedAt(), seen, active);
+    List<RouteWatch.Status> routes =
+        streams.stream().flatMap(one -> one.routes().stream()).toList();
+    return new Status(Release.version(), isReady, state.auditedAt(), seen, routes, active);
   }
 
   private void sendStatus(Exchange exchange) {
@@ -108,6 +111,31 @@ record WatchRoutes(Supplier<NetworkWatch.State> network, Alerts alerts) {
           stream.checkedAt().getEpochSecond(),
           labels);
     }
+    status.routes().forEach(route -> sample(route, samples));
     return samples.toString();
+  }
+
+  private static void sample(RouteWatch.Status route, Samples samples) {
+    String[] labels = {"stream", route.stream(), "route", route.route()};
+    samples.gauge(
+        "mallard_watch_route_paused",
+        "1 while the route's link with the stream's source is paused.",
+        route.paused() ? 1 : 0,
+        labels);
+    samples.gauge(
+        "mallard_watch_route_waiting_payouts",
+        "Payouts and refunds that wait in the route.",
+        route.waiting(),
+        labels);
+    samples.gauge(
+        "mallard_watch_route_unconfirmed_payouts",
+        "Waiting payouts that await the verifier, and are not refuted.",
+        route.unconfirmed(),
+        labels);
+    samples.gauge(
+        "mallard_watch_route_refuted_payouts",
+        "Waiting payouts whose entries the source has not sent.",
+        route.refuted(),
+        labels);
   }
 }

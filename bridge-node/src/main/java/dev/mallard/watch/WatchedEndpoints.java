@@ -2,17 +2,30 @@ package dev.mallard.watch;
 
 import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.flow.audit.SourceCheck;
+import dev.mallard.bridge.flow.send.StuckNonceCheck;
 import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.watch.evidence.DataFolder;
+import dev.mallard.watch.key.ChainKey;
+import dev.mallard.watch.key.KeyGuardian;
+import dev.mallard.watch.key.KeyRoles;
+import dev.mallard.watch.key.RouteKey;
+import dev.mallard.watch.route.RouteView;
+import dev.mallard.watch.route.RpcRouteView;
+import dev.mallard.watch.route.WatchedRoute;
 import dev.mallard.watch.view.ChainView;
 import dev.mallard.watch.view.RpcView;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -20,11 +33,18 @@ import java.util.stream.Stream;
  * One chain to watch.
  *
  * @param files the chain's file, once for each RPC endpoint
- * @param guardian the key with which to pause this chain
+ * @param guardian the key with which to pause this chain, and to confirm its routes' payouts
+ * @param hasPausePolicy whether the operator has given a guardian's options with that key
  */
-public record WatchedEndpoints(List<ChainDescriptor> files, Optional<AccountKey> guardian) {
+public record WatchedEndpoints(
+    List<ChainDescriptor> files, Optional<AccountKey> guardian, boolean hasPausePolicy) {
   public WatchedEndpoints {
     files = List.copyOf(files);
+  }
+
+  /** Describes a chain whose key, if it has one, is expected to pause. */
+  public WatchedEndpoints(List<ChainDescriptor> files, Optional<AccountKey> guardian) {
+    this(files, guardian, /* hasPausePolicy= */ true);
   }
 
   RsmId id() {
@@ -40,20 +60,63 @@ public record WatchedEndpoints(List<ChainDescriptor> files, Optional<AccountKey>
     return DataFolder.inboxOf(files.getFirst());
   }
 
+  /**
+   * What the streams to a chain share.
+   *
+   * @param key the key on that chain
+   * @param watched all of the watcher's chains
+   */
+  record Shared(Chains chains, Optional<ChainKey> key, KeyRoles roles, Set<RsmId> watched) {}
+
   /** Returns the stream from this chain to another. */
-  WatchedStream streamTo(WatchedEndpoints destination, Chains chains, WatchContext context) {
+  WatchedStream streamTo(WatchedEndpoints destination, Shared shared, WatchContext context) {
     Path records =
         context
             .store()
             .folder()
             .resolve(context.scope().qualify("transactions-" + destination.id()));
+    boolean isEvm =
+        Stream.of(this, destination)
+            .allMatch(one -> one.files.getFirst().family().equals(ChainDescriptor.DEFAULT_FAMILY));
     return new WatchedStream(
         new StreamId(id(), destination.id()),
-        views(chains, destination.id()),
-        destination.views(chains, id()),
-        destination.guardian.map(key -> new KeyGuardian(key, destination.files, id(), records)),
-        Stream.of(this, destination)
-            .allMatch(one -> one.files.getFirst().family().equals(ChainDescriptor.DEFAULT_FAMILY)));
+        views(shared.chains(), destination.id()),
+        destination.views(shared.chains(), id()),
+        shared.key().map(key -> new KeyGuardian(key, id(), records, nonceCheck(), shared.roles())),
+        isEvm,
+        destination.files.getFirst().applications().routes().stream()
+            .map(route ->
+                routeTo(destination, route, shared, records.resolve(route.toHex()), context))
+            .toList());
+  }
+
+  private WatchedRoute routeTo(
+      WatchedEndpoints destination,
+      BridgeAddress route,
+      Shared shared,
+      Path records,
+      WatchContext context) {
+    Chains chains = shared.chains();
+    Duration margin = context.settings().clockMargin();
+    return new WatchedRoute(
+        route,
+        destination.files.stream()
+            .<RouteView>map(file -> new RpcRouteView(chains, file, route, files.getFirst()))
+            .toList(),
+        files.stream()
+            .<RouteView.Source>map(file ->
+                payouts ->
+                    new SourceCheck(chains.open(file), destination.id())
+                        .checkCauses(payouts, margin))
+            .toList(),
+        shared
+            .key()
+            .map(key -> new RouteKey(key, route, id(), records, nonceCheck(), shared.roles())),
+        shared.watched());
+  }
+
+  private static StuckNonceCheck nonceCheck() {
+    return new StuckNonceCheck(InstantSource.system());
   }
 
   List<AuditedEndpoint> audited(WatchContext context, Chains chains, BooleanSupplier isAdvancing)

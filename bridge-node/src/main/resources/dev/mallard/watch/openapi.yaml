@@ -9,7 +9,7 @@ security: [{}, { token: [] }]
 paths:
   /v1/watch:
     get:
-      summary: The streams and the active alerts
+      summary: The streams, the token routes and the active alerts
       responses:
         "200":
           description: The watcher's status.
@@ -43,6 +43,7 @@ components:
         ready: { type: boolean }
         auditedAt: { type: [string, "null"], format: date-time, description: "The start of the last finished audit; of several connections, the oldest." }
         streams: { type: array, items: { $ref: "#/components/schemas/Stream" } }
+        routes: { type: array, items: { $ref: "#/components/schemas/Route" } }
         alerts: { type: array, items: { $ref: "#/components/schemas/Alert" } }
     Stream:
       type: object
@@ -53,6 +54,19 @@ components:
         paused: { type: boolean, description: Whether payouts are paused or held. }
         guarded: { type: boolean, description: Whether the watcher has a signer for the destination. }
         checkedAt: { type: string, format: date-time }
+    Route:
+      type: object
+      description: A listed token route's link with one source.
+      properties:
+        stream: { type: string, description: The IDs of the source and the destination. }
+        route: { type: string, description: The route's address on the destination. }
+        paused: { type: boolean }
+        guardian: { type: boolean, description: Whether the watcher's key can pause the link. }
+        verifier: { type: boolean, description: Whether the watcher's key confirms its payouts. }
+        waiting: { type: integer, description: Payouts and refunds that wait. }
+        unconfirmed: { type: integer, description: "Those that await the verifier, and are not refuted." }
+        refuted: { type: integer, description: Those whose entries the source has not sent. }
+        complete: { type: boolean, description: "False while the counts are lower bounds, as after a start or in a flood." }
     Alert:
       type: object
       properties:

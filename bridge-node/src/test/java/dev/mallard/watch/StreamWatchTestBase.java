@@ -8,7 +8,7 @@ import dev.mallard.bridge.family.model.pause.CooldownException;
 import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
-import dev.mallard.watch.WatchedStream.Guardian;
+import dev.mallard.watch.key.Guardian;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

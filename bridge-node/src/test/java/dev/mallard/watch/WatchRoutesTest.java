@@ -33,6 +33,7 @@ final class WatchRoutesTest extends WatchTestBase {
   void theSchemasHaveTheFieldsOfTheStatus() {
     assertFields("Status", WatchRoutes.Status.class);
     assertFields("Stream", StreamWatch.Status.class);
+    assertFields("Route", RouteWatch.Status.class);
     assertFields("Alert", Alert.class);
   }
 

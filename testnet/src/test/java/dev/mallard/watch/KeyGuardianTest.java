@@ -15,6 +15,9 @@ import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.NodelessNetwork;
+import dev.mallard.watch.key.ChainKey;
+import dev.mallard.watch.key.KeyGuardian;
+import dev.mallard.watch.key.KeyRoles;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -48,10 +51,10 @@ final class KeyGuardianTest {
       BridgeKey key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0));
       try (ChainClient chain = ChainClient.connect(file)) {
         chain.node().order("evm_setIntervalMining", 1);
+        ChainKey shared = new ChainKey(key, List.of(file), temp.resolve("confirmations"));
         List<Callable<Integer>> pauses = new ArrayList<>();
         for (int source = 92; source < 96; source++) {
-          KeyGuardian guardian =
-              new KeyGuardian(key, List.of(file), new RsmId(source), temp.resolve("to" + source));
+          KeyGuardian guardian = guardian(shared, source, temp.resolve("to" + source));
           pauses.add(() -> {
             guardian.pause(Part.TOKEN_BRIDGE, 0);
             return 1;
@@ -76,8 +79,7 @@ final class KeyGuardianTest {
       ChainFile file = ChainFile.read(network.folder().chainFile(91));
       BridgeKey key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0));
       KeyGuardian guardian =
-          new KeyGuardian(
-              key, List.of(file, file), new RsmId(92), temp, new StuckNonceCheck(() -> now));
+          guardian(new ChainKey(key, List.of(file, file), temp.resolve("confirmations")), 92, temp);
       try (ChainClient chain = ChainClient.connect(file)) {
         Wallet other = Wallet.open(chain, new UnrecordedKey(key));
         chain.node().order("evm_setAutomine", false);
@@ -96,5 +98,14 @@ final class KeyGuardianTest {
         guardian.requireReady();
       }
     }
+  }
+
+  private KeyGuardian guardian(ChainKey key, int source, Path records) {
+    return new KeyGuardian(
+        key,
+        new RsmId(source),
+        records,
+        new StuckNonceCheck(() -> now),
+        new KeyRoles(/* hasPausePolicy= */ true));
   }
 }

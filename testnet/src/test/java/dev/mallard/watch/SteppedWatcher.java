@@ -88,6 +88,10 @@ public final class SteppedWatcher implements AutoCloseable {
         .status().streams().stream().map(StreamWatch.Status::stream).collect(Collectors.toSet());
   }
 
+  public String metrics() {
+    return new WatchRoutes(watch::state, context.alerts()).metrics();
+  }
+
   public boolean isReady() {
     return new WatchRoutes(watch::state, context.alerts()).status().ready();
   }

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 
 /** Reads the logs and past blocks of a {@link Deployment}. */
@@ -49,6 +50,17 @@ public interface History {
    */
   boolean readSent(RsmId destination, long last, BiPredicate<OutboxEntry, Long> reader)
       throws IOException;
+
+  /**
+   * Returns those of the hashes that the entries {@code first..last} have, which block {@code
+   * lastBlock} must hold. Fails unless all of these entries can be read. Only chains with token
+   * routes serve it.
+   */
+  default Set<Hash32> sentAmong(
+      RsmId destination, long first, long last, long lastBlock, Set<Hash32> hashes)
+      throws IOException {
+    throw new IOException("token routes need two EVM chains");
+  }
 
   /** Finds the delivery that took the Inbox to a position, if the chain's node still has it. */
   Optional<RawDelivery> delivery(RsmId source, StreamPosition end) throws IOException;

@@ -8,6 +8,7 @@ import dev.mallard.bridge.family.model.connect.GatewayLinks;
 import dev.mallard.bridge.family.model.pause.NotGuardianException;
 import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.bridge.family.model.role.Role;
+import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.family.model.validator.Authorization;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -78,6 +79,20 @@ public interface Planner {
    * @throws IOException if the chain would refuse the pause
    */
   Plan setPaused(Part part, BigInteger remote, boolean pauses) throws IOException;
+
+  /** Plans the pause of a token route's link with a chain, unless it is paused. */
+  default Plan pauseRoute(BridgeAddress route, RsmId remote) throws IOException {
+    throw new IOException(deployment().label() + " has no token routes");
+  }
+
+  /**
+   * Plans one transaction in which a route's verifier confirms those of the payouts that still
+   * await it. The caller must have found their causes on the remote chain.
+   */
+  default Plan confirmPayouts(BridgeAddress route, RsmId remote, List<HeldPayout> payouts)
+      throws IOException {
+    throw new IOException(deployment().label() + " has no token routes");
+  }
 
   /** Plans the first epoch, unless it has begun. The plan fails if the candidates have changed. */
   Plan beginFirstEpoch(Candidates reviewed) throws IOException;

@@ -1,6 +1,7 @@
 package dev.mallard.bridge.family;
 
 import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.route.RouteRoles;
@@ -13,7 +14,9 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads a token route's contract on the chain of a {@link Deployment}. */
 public interface RoutePort {
@@ -59,4 +62,21 @@ public interface RoutePort {
 
   /** Returns this chain's record of a transfer from or to it. */
   RouteTransfer.Progress progress(RouteTransfer transfer) throws IOException;
+
+  /** Returns the id of the newest payout that had to wait. Ids count from 1. */
+  long payoutCount() throws IOException;
+
+  /**
+   * Reads a payout without its delivery. Returns empty unless it waits, and that chain caused it.
+   */
+  Optional<HeldPayout> held(RsmId remote, long id) throws IOException;
+
+  /**
+   * Searches the logs backwards for the deliveries that caused some payouts, and returns those that
+   * it finds, by id.
+   *
+   * @param lastBlock where the search begins, unless the chain is shorter
+   */
+  Map<Long, HeldPayout.Delivery> deliveriesOf(RsmId remote, Set<Long> ids, long lastBlock)
+      throws IOException;
 }

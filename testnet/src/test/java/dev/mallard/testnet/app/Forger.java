@@ -55,7 +55,7 @@ final class Forger {
     BigInteger count = destination.inbox.stream(source.id).send().component1();
     return source.client.logs(source.outbox.getContractAddress(), Outbox.SENT_EVENT, 0).stream()
         .map(Outbox::getSentEventFromLog)
-        .filter(sent -> sent.index.compareTo(count) > 0)
+        .filter(sent -> sent.destination.equals(destination.id) && sent.index.compareTo(count) > 0)
         .map(sent ->
             new Inbox.Entry(
                 sent.index,

@@ -42,6 +42,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Needs no stake and no bridge node. Without the guardian's key it only alerts.",
+      "With the key of a listed token route's verifier, it confirms that route's genuine payouts.",
       "It never resumes and never slashes. docs/operate/WATCHER.md lists the alerts.",
       "Put options with secrets into a file, and give it as @FILE."
     })
@@ -67,7 +68,7 @@ public final class WatchCommand extends BaseCommand {
       paramLabel = "CHAIN",
       converter = ChainName.class,
       description =
-          "Pause only this chain, by name or ID, because the key is not the guardian of all. Repeat it for each chain.")
+          "Use the key only on this chain, by name or ID, because it is not the guardian of all. Repeat it for each chain.")
   private List<Long> at = List.of();
 
   @Option(
@@ -126,7 +127,7 @@ public final class WatchCommand extends BaseCommand {
     if (isTest) {
       return sendTest(receiver.orElseThrow(() -> usageError("--test-alert needs --webhook URL")));
     }
-    WatchSettings timing = times.settings(rpcs.quorum(), guardian.isChosen());
+    WatchSettings timing = times.settings(rpcs.quorum());
     NodeConfig.Api api =
         new NodeConfig.Api(host, port, Optional.ofNullable(tokenFile))
             .withTrustedProxies(trustedProxies());
@@ -136,6 +137,9 @@ public final class WatchCommand extends BaseCommand {
         api.isLoopback() || tokenFile != null,
         "--api-host " + host + " is not a loopback address: add --api-token-file");
     List<ChainDescriptor> chains = chains();
+    if (guardian.isChosen() && chains.stream().noneMatch(WatchCommand::listsRoutes)) {
+      times.requirePausePolicy(); // The key cannot be a verifier's.
+    }
     for (long id : at) {
       require(
           chains.stream().anyMatch(chain -> chain.id().value() == id),
@@ -245,11 +249,17 @@ public final class WatchCommand extends BaseCommand {
         "the key has no account on "
             + chain.label()
             + ": name the chains that it guards with --at");
-    return new WatchedEndpoints(rpcs.endpoints(chain, all), own);
+    return new WatchedEndpoints(
+        rpcs.endpoints(chain, all), own, own.isEmpty() || times.hasPausePolicy());
+  }
+
+  private static boolean listsRoutes(ChainDescriptor chain) {
+    return !chain.applications().routes().isEmpty();
   }
 
   private static String describe(WatchedEndpoints chain) {
+    String role = chain.hasPausePolicy() ? " (as guardian)" : " (as verifier)";
     return chain.files().getFirst().label()
-        + (chain.guardian().isPresent() ? " (as guardian)" : " (alerts only)");
+        + (chain.guardian().isPresent() ? role : " (alerts only)");
   }
 }

@@ -54,10 +54,17 @@ final class WatchTimes extends CommandSupport {
           "The time between checks of escrow, validator sets and governance (default: ${DEFAULT-VALUE}).")
   private int auditInterval = 60;
 
-  WatchSettings settings(int quorum, boolean hasGuardian) {
+  boolean hasPausePolicy() {
+    return pauseUnchecked != null;
+  }
+
+  void requirePausePolicy() {
     require(
-        !hasGuardian || pauseUnchecked != null,
+        hasPausePolicy(),
         "decide whether to pause when an entry cannot be checked: add --pause-unchecked SECONDS or --pause-unchecked never (see docs/operate/WATCHER.md)");
+  }
+
+  WatchSettings settings(int quorum) {
     return new WatchSettings(
         quorum,
         seconds("--poll", poll, 1),

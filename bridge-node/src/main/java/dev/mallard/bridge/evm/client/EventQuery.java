@@ -80,7 +80,7 @@ public record EventQuery(ChainClient chain, LogSearch search, long fromBlock) {
    * lastBlock}. The ranges grow from that one block, because the widest range of a frequent event
    * holds megabytes of logs.
    */
-  Optional<Log> newestNear(long lastBlock, Predicate<Log> filter) throws IOException {
+  public Optional<Log> newestNear(long lastBlock, Predicate<Log> filter) throws IOException {
     TimedWait wait = startWait();
     Optional<Log> found = Optional.empty();
     long last = lastBlock;

@@ -15,8 +15,13 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.web3j.abi.EventEncoder;
 import org.web3j.abi.FunctionEncoder;
@@ -121,6 +126,46 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
         .events(source.outbox(), Outbox.SENT_EVENT, destination)
         .newestNear(start.get().block(), log -> filter.test(read(log)))
         .map(this::read);
+  }
+
+  /**
+   * Returns those of the hashes that the entries {@code first..last} have. The caller must know
+   * that block {@code lastBlock} has these entries.
+   *
+   * @throws IOException if the RPC lacks one of the entries, or serves a match from another fork
+   */
+  public Set<Hash32> among(long first, long last, long lastBlock, Set<Hash32> hashes)
+      throws IOException {
+    AtomicLong missing = new AtomicLong(last);
+    Map<Hash32, Log> matches = new HashMap<>();
+    Optional<Log> end =
+        source
+            .events(source.outbox(), Outbox.SENT_EVENT, destination)
+            .newestNear(
+                Math.min(require(last).block(), lastBlock),
+                log -> {
+                  Sent sent = read(log);
+                  long index = sent.entry().index();
+                  if (missing.compareAndSet(index, index - 1) && hashes.contains(sent.hash())) {
+                    matches.put(sent.hash(), log);
+                  }
+                  return index <= first;
+                });
+    if (end.isEmpty() || missing.get() >= first) {
+      throw new IOException(source.rpcLabel() + " lacks the log of entry " + missing);
+    }
+    Set<Hash32> canonical = new HashSet<>();
+    for (Log log : matches.values()) {
+      long block = log.getBlockNumber().longValueExact();
+      Hash32 hash = Hash32.fromHex(log.getBlockHash());
+      if (block > lastBlock
+          || (canonical.add(hash)
+              && !source.chain().blocks().header(block).ref().hash().equals(hash))) {
+        throw new IOException(
+            source.rpcLabel() + " returned a log of block " + block + " from another fork");
+      }
+    }
+    return Set.copyOf(matches.keySet());
   }
 
   private Sent read(Log log) {

@@ -50,6 +50,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
@@ -72,6 +73,13 @@ record EvmHistory(DeployedChain chain, PolledChain polled) implements History {
     return new SentSearch(chain, number(destination))
         .newestNear(last, sent -> reader.test(sent.entry(), sent.block()))
         .isPresent();
+  }
+
+  @Override
+  public Set<Hash32> sentAmong(
+      RsmId destination, long first, long last, long lastBlock, Set<Hash32> hashes)
+      throws IOException {
+    return new SentSearch(chain, number(destination)).among(first, last, lastBlock, hashes);
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.mallard.bridge.evm.admin.EvmRoles;
 import dev.mallard.bridge.evm.admin.FirstEpoch;
 import dev.mallard.bridge.evm.client.WritableChain;
 import dev.mallard.bridge.evm.gateway.GatewayLink;
+import dev.mallard.bridge.evm.route.RouteGuard;
 import dev.mallard.bridge.evm.validator.AuthorizedOperator;
 import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.bridge.family.InboxPlanner;
@@ -20,8 +21,10 @@ import dev.mallard.bridge.family.model.connect.Candidates;
 import dev.mallard.bridge.family.model.connect.GatewayLinks;
 import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.bridge.family.model.role.Role;
+import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.family.model.validator.Authorization;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
@@ -104,5 +107,16 @@ public record EvmPlanner(EvmDeployment deployment, WritableChain chain) implemen
   @Override
   public Plan setPaused(Part part, BigInteger remote, boolean pauses) throws IOException {
     return new EvmPauseSwitch(chain, part, remote).plan(chain.wallet(), pauses);
+  }
+
+  @Override
+  public Plan pauseRoute(BridgeAddress route, RsmId remote) throws IOException {
+    return new RouteGuard(chain, route, remote).planPause();
+  }
+
+  @Override
+  public Plan confirmPayouts(BridgeAddress route, RsmId remote, List<HeldPayout> payouts)
+      throws IOException {
+    return new RouteGuard(chain, route, remote).planConfirmation(payouts);
   }
 }

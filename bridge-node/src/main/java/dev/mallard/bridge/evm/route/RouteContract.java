@@ -11,6 +11,7 @@ import dev.mallard.bridge.evm.transfer.DelayedPayouts;
 import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.route.RouteMode;
@@ -29,8 +30,10 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import org.apache.tuweni.bytes.Bytes;
 import org.web3j.crypto.Hash;
 import org.web3j.protocol.core.methods.response.Log;
@@ -227,6 +230,22 @@ public final class RouteContract implements RoutePort {
     }
     return new RouteTransfer.Progress(
         List.of(RouteTransfer.State.values()).get(state), values.component2().longValue());
+  }
+
+  @Override
+  public long payoutCount() throws IOException {
+    return callView(contract.delayedCount()).longValueExact();
+  }
+
+  @Override
+  public Optional<HeldPayout> held(RsmId remote, long id) throws IOException {
+    return new HeldPayouts(chain, contract, remote).read(id);
+  }
+
+  @Override
+  public Map<Long, HeldPayout.Delivery> deliveriesOf(RsmId remote, Set<Long> ids, long lastBlock)
+      throws IOException {
+    return new HeldPayouts(chain, contract, remote).deliveriesOf(ids, lastBlock);
   }
 
   /** Returns the value of {@code TokenRoute.transferId}. */

@@ -2,6 +2,7 @@ package dev.mallard.bridge.flow.audit;
 
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.Snapshot;
+import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.family.model.stream.StreamEnds;
 import dev.mallard.bridge.family.model.stream.StreamPosition;
 import dev.mallard.chain.OutboxEntry;
@@ -9,12 +10,18 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 
 /**
  * Compares what an Inbox has accepted with the finalized blocks that one RPC of the source serves.
@@ -22,6 +29,9 @@ import java.util.function.BiConsumer;
 public record SourceCheck(Deployment source, RsmId destination) {
   /** The most entries that one check reads, which bounds its memory. */
   static final int ENTRIES_MAX = 1 << 17;
+
+  /** Reading up to this many unrelated entries costs less than a second search. */
+  private static final int GAP_MAX = 512;
 
   /** How a position relates to a finalized block of the source. */
   public enum Outcome {
@@ -143,6 +153,76 @@ public record SourceCheck(Deployment source, RsmId destination) {
             });
     log.readDownTo(finalized.streams().sent().last() - ENTRIES_MAX);
     return found;
+  }
+
+  /**
+   * Looks for the entries that caused some of a route's payouts, however old they are. Each payout
+   * must have its delivery, which only says where to look: a false one can at most hide an entry.
+   *
+   * @param margin how far the source's clock may be ahead of the destination's
+   * @throws IOException if the RPC fails for every payout
+   */
+  public Map<HeldPayout, Outcome> checkCauses(List<HeldPayout> payouts, Duration margin)
+      throws IOException {
+    Snapshot finalized = source.pinFinalized(destination);
+    long sent = finalized.streams().sent().last();
+    long newest = source.outbox().stream(destination).last();
+    Map<HeldPayout, Outcome> outcomes = new HashMap<>();
+    Optional<IOException> failure = Optional.empty();
+    for (List<HeldPayout> group : neighbours(payouts)) {
+      long first = deliveryOf(group.getFirst()).firstEntry();
+      long last = group.stream().mapToLong(one -> deliveryOf(one).lastEntry()).max().orElseThrow();
+      Set<Hash32> causes = group.stream().map(HeldPayout::cause).collect(Collectors.toSet());
+      try {
+        Set<Hash32> found =
+            first > sent
+                ? Set.of()
+                : source
+                    .history()
+                    .sentAmong(destination, first, Math.min(last, sent), finalized.block(), causes);
+        for (HeldPayout payout : group) {
+          HeldPayout.Delivery delivery = deliveryOf(payout);
+          Outcome outcome = Outcome.PENDING;
+          if (found.contains(payout.cause())) {
+            outcome = Outcome.GENUINE;
+          } else if (delivery.lastEntry() <= sent) {
+            outcome = Outcome.CONFLICT;
+          } else if (delivery.lastEntry() > newest
+              && finalized.time().minus(margin).isAfter(delivery.time())) {
+            outcome = Outcome.ABSENT;
+          }
+          outcomes.put(payout, outcome);
+        }
+      } catch (IOException unread) {
+        failure = Optional.of(unread);
+      }
+    }
+    if (failure.isPresent() && outcomes.isEmpty()) {
+      throw failure.get();
+    }
+    payouts.forEach(payout -> outcomes.putIfAbsent(payout, Outcome.UNREADABLE));
+    return outcomes;
+  }
+
+  /** Groups the payouts whose entries are close enough for one search, in ascending order. */
+  private static List<List<HeldPayout>> neighbours(List<HeldPayout> payouts) {
+    List<List<HeldPayout>> groups = new ArrayList<>();
+    for (HeldPayout payout :
+        payouts.stream()
+            .sorted(Comparator.comparingLong(one -> deliveryOf(one).firstEntry()))
+            .toList()) {
+      if (groups.isEmpty()
+          || deliveryOf(payout).firstEntry() - deliveryOf(groups.getLast().getLast()).lastEntry()
+              > GAP_MAX) {
+        groups.add(new ArrayList<>());
+      }
+      groups.getLast().add(payout);
+    }
+    return groups;
+  }
+
+  private static HeldPayout.Delivery deliveryOf(HeldPayout payout) {
+    return payout.delivery().orElseThrow();
   }
 
   private static SentLog log(

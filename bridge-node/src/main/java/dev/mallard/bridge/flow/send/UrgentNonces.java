@@ -27,6 +27,8 @@ public final class UrgentNonces {
   /** For each account, the nonce below which all pending transactions have had their time. */
   private final Map<Sender, Long> overdue = new HashMap<>();
 
+  private boolean skipsGrace;
+
   /** A nonce, and whether a pending transaction is known to have it. */
   public record Choice(long nonce, boolean isReplacement) {}
 
@@ -36,13 +38,19 @@ public final class UrgentNonces {
     this.currentStep = currentStep;
   }
 
+  /** Makes the next transaction replace a pending one at once, because that can be sent again. */
+  public void skipGrace() {
+    skipsGrace = true;
+  }
+
   /** Waits briefly for transactions that are merely in flight, and returns the nonce to use. */
   public Choice choose(TransactionPort<?> port) throws IOException {
     Sender sender = port.sender();
     Backlog backlog = Backlog.read(port);
     if (!backlog.isEmpty()
         && backlog.first() >= overdue.getOrDefault(sender, 0L)
-        && blockers.supersededSlot(sender).isEmpty()) {
+        && blockers.supersededSlot(sender).isEmpty()
+        && !skipsGrace) {
       String status = backlog + "; waiting up to " + GRACE.toSeconds() + " s for a block";
       tracker.user().tell("  " + status);
       TimedWait wait = new TimedWait(GRACE, _ -> {}, tracker.clock());
@@ -51,6 +59,7 @@ public final class UrgentNonces {
       }
       overdue.put(sender, backlog.end());
     }
+    skipsGrace = false;
     if (!backlog.isEmpty()) {
       tracker
           .user()

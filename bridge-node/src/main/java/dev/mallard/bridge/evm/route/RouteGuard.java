@@ -1,0 +1,79 @@
+package dev.mallard.bridge.evm.route;
+
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.bridge.evm.client.WritableChain;
+import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.Step;
+import dev.mallard.bridge.family.model.route.HeldPayout;
+import dev.mallard.chain.evm.Contention;
+import dev.mallard.contracts.TokenRoute;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import org.web3j.protocol.core.RemoteFunctionCall;
+
+/** Plans the transactions of a route's guardian and verifier, for its link with one chain. */
+public final class RouteGuard {
+  private static final long PAUSE_GAS = 60_000;
+  private static final long CONFIRMATION_GAS = 40_000;
+  private static final long GAS_PER_PAYOUT = 15_000;
+
+  private final WritableChain chain;
+  private final TokenRoute route;
+  private final RsmId remote;
+
+  public RouteGuard(WritableChain chain, BridgeAddress route, RsmId remote) {
+    this.chain = chain;
+    this.route = chain.load(TokenRoute::load, route);
+    this.remote = remote;
+  }
+
+  /** Plans a pause of the link; no step if it is paused. */
+  public Plan planPause() throws IOException {
+    BigInteger other = BigInteger.valueOf(remote.value());
+    Step.Check isPaused = () -> callView(route.isPaused(other));
+    return plan(
+        "pause route " + route.getContractAddress() + " for " + chainLabel(remote),
+        PAUSE_GAS,
+        route.setPaused(other, true),
+        isPaused);
+  }
+
+  /** Plans the confirmation of those payouts that await it; no step if there is none. */
+  public Plan planConfirmation(List<HeldPayout> genuine) throws IOException {
+    List<HeldPayout> open = unconfirmed(genuine);
+    return plan(
+        ("confirm payouts " + open.stream().map(HeldPayout::id).toList())
+            + (" of route " + route.getContractAddress()),
+        CONFIRMATION_GAS + GAS_PER_PAYOUT * open.size(),
+        route.confirm(
+            open.stream().map(payout -> BigInteger.valueOf(payout.id())).toList(),
+            open.stream().map(payout -> payout.cause().toBytes()).toList()),
+        () -> unconfirmed(open).isEmpty());
+  }
+
+  private List<HeldPayout> unconfirmed(List<HeldPayout> payouts) throws IOException {
+    HeldPayouts held = new HeldPayouts(chain, route, remote);
+    List<HeldPayout> open = new ArrayList<>();
+    for (HeldPayout payout : payouts) {
+      if (held.read(payout.id())
+          .filter(now -> now.awaitsVerifier() && now.cause().equals(payout.cause()))
+          .isPresent()) {
+        open.add(payout);
+      }
+    }
+    return open;
+  }
+
+  private Plan plan(String description, long gas, RemoteFunctionCall<?> call, Step.Check isDone)
+      throws IOException {
+    Step.Task task =
+        chain.wallet().confirmedTransaction(route, call, Contention.REPEATABLE, isDone);
+    return chain.plan(List.of(new Step(description, gas, isDone, task))).remaining();
+  }
+}

@@ -1,0 +1,413 @@
+package dev.mallard.watch;
+
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.bridge.family.model.route.HeldPayout;
+import dev.mallard.bridge.family.model.route.RouteRoles;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import dev.mallard.watch.key.KeyRoles.RouteRole;
+import dev.mallard.watch.key.RouteSigner;
+import dev.mallard.watch.route.PayoutBacklog;
+import dev.mallard.watch.route.PayoutBacklog.Purpose;
+import dev.mallard.watch.route.PayoutBacklog.Tracked;
+import dev.mallard.watch.route.PayoutBacklog.Verdict;
+import dev.mallard.watch.route.RouteView;
+import dev.mallard.watch.route.WatchedRoute;
+import dev.mallard.watch.view.Witnesses;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Watches a listed route's link with a stream's source. As its verifier it confirms genuine
+ * payouts, and as its guardian it pauses the link. It never waits. One thread polls it.
+ */
+final class RouteWatch {
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
+  private static final int NAMES_MAX = 10;
+
+  private final WatchContext context;
+  private final StreamId stream;
+  private final WatchedRoute route;
+  private final String subject;
+  private final Poller<RouteView, RouteView.State> states;
+  private final PayoutBacklog backlog;
+  private final RouteLane recent;
+  private final RouteLane old;
+  private final PauseAttempts pauses;
+  private final Poller<RouteSigner, Boolean> confirmations;
+  private final Poller<RouteSigner, Boolean> checks;
+
+  private Purpose lastOld = Purpose.REVIEW;
+  private Optional<RouteRoles> roles = Optional.empty();
+  private boolean wasRead;
+  private boolean isLinked;
+  private boolean namesOutbox;
+  private boolean isPaused;
+  private List<RsmId> linkedChains = List.of();
+  private Instant lastComplete;
+  private Instant lastConfirmation = Instant.EPOCH;
+
+  /** The endpoint through which confirmations are sent. */
+  private int endpoint;
+
+  private volatile Optional<Status> status = Optional.empty();
+
+  /**
+   * The link as a quorum last showed it. The counts are lower bounds unless it is {@code complete}.
+   *
+   * @param unconfirmed the payouts that await the verifier, and are not refuted
+   */
+  record Status(
+      String stream,
+      String route,
+      boolean paused,
+      boolean guardian,
+      boolean verifier,
+      long waiting,
+      long unconfirmed,
+      long refuted,
+      boolean complete) {}
+
+  RouteWatch(WatchContext context, StreamId stream, WatchedRoute route) {
+    this.context = context;
+    this.stream = stream;
+    this.route = route;
+    this.subject = "route-" + route.address().toHex();
+    this.states = new Poller<>(context, route.destination(), TIMEOUT);
+    this.backlog = new PayoutBacklog(context.settings().auditInterval());
+    this.recent = new RouteLane(context, route, backlog);
+    this.old = new RouteLane(context, route, backlog);
+    this.pauses = new PauseAttempts(context, stream.destination(), route);
+    this.confirmations = new Poller<>(context, route.key().stream().toList(), TIMEOUT);
+    this.checks = new Poller<>(context, route.key().stream().toList(), TIMEOUT);
+    this.lastComplete = context.now();
+    route.key().ifPresent(key -> key.onRole(RouteRole.UNREAD));
+  }
+
+  /** Returns empty until a quorum has shown the link. Thread-safe. */
+  Optional<Status> status() {
+    return status;
+  }
+
+  /** Reads the link and its payouts. */
+  void read() {
+    states.start(context.settings().poll(), RouteView::state);
+    List<RouteView.State> seen = states.values();
+    if (seen.size() >= context.quorum()) {
+      adopt(seen);
+      if (isLinked) {
+        recent.poll(() -> backlog.nextRecent(context.now()));
+        old.poll(this::nextOld);
+      }
+    }
+    if (seen.size() >= context.quorum() && (backlog.isComplete() || !isLinked)) {
+      lastComplete = context.now();
+    }
+  }
+
+  private Optional<PayoutBacklog.Task> nextOld() {
+    Optional<PayoutBacklog.Task> next = backlog.nextOld(lastOld, context.now());
+    next.ifPresent(task -> lastOld = task.purpose());
+    return next;
+  }
+
+  private void adopt(List<RouteView.State> seen) {
+    wasRead = true;
+    // A link is permanent, so a lagging quorum does not undo it.
+    isLinked |= shows(seen, RouteView.State::isLinked);
+    namesOutbox |= shows(seen, RouteView.State::namesOutbox);
+    isPaused = shows(seen, RouteView.State::isPaused) && !shows(seen, one -> !one.isPaused());
+    linkedChains = context.agreed(seen.stream().map(RouteView.State::linkedChains).toList());
+    List<RouteRoles> agreed =
+        context.agreed(seen.stream().map(one -> one.roles().stream().toList()).toList());
+    if (!agreed.isEmpty() && roles.filter(agreed::contains).isEmpty()) {
+      roles = Optional.of(agreed.getFirst());
+      backlog.reviewSoon();
+    }
+    RouteRole lesser = isVerifier() ? RouteRole.VERIFIER : RouteRole.NONE;
+    route.key().ifPresent(key -> key.onRole(isGuardian() ? RouteRole.GUARDIAN : lesser));
+    if (shows(seen, RouteView.State::isLinked)) {
+      backlog.onCount(
+          context.reached(seen.stream().map(RouteView.State::payouts)).orElseThrow(),
+          context.now());
+    }
+  }
+
+  private boolean shows(List<RouteView.State> seen, Predicate<RouteView.State> test) {
+    return seen.stream().filter(test).count() >= context.quorum();
+  }
+
+  private boolean isKey(Optional<BridgeAddress> account) {
+    return account.isPresent() && route.key().filter(key -> key.is(account.get())).isPresent();
+  }
+
+  private boolean isVerifier() {
+    return isKey(roles.flatMap(RouteRoles::verifier));
+  }
+
+  /** The issuer can pause too. */
+  private boolean isGuardian() {
+    return isKey(roles.flatMap(RouteRoles::guardian)) || isKey(roles.map(RouteRoles::issuer));
+  }
+
+  /** Returns whether a payout that is not known to be genuine may be due before a time. */
+  boolean mayPaySuspectBefore(Instant time) {
+    return isUnknown()
+        || suspects().anyMatch(one -> one.payout().readyAt().filter(time::isAfter).isPresent());
+  }
+
+  private boolean isUnknown() {
+    return context.hasPassed(context.settings().grace(), lastComplete);
+  }
+
+  private Stream<Tracked> suspects() {
+    return backlog.all().stream().filter(one -> one.verdict() != Verdict.GENUINE);
+  }
+
+  /**
+   * Pauses or confirms, and reports.
+   *
+   * @param witnesses the endpoints that show a reason to pause the stream's payouts; empty while no
+   *     quorum shows the Inbox
+   * @param isProven whether a proof of a forgery stands
+   */
+  void act(Optional<Witnesses> witnesses, boolean isProven) {
+    if (!wasRead) {
+      return; // The alerts from before a restart stand.
+    }
+    boolean needsPause = witnesses.filter(this::isExposed).isPresent();
+    if (needsPause && isGuardian()) {
+      pauses.pause(witnesses.orElseThrow().endpoints(), /* fallsBackToInbox= */ false);
+    }
+    if (isVerifier() && namesOutbox) {
+      confirm();
+    }
+    List<Tracked> payouts = backlog.all();
+    List<Tracked> unconfirmed =
+        payouts.stream()
+            .filter(one -> one.payout().awaitsVerifier() && one.verdict() != Verdict.REFUTED)
+            .toList();
+    List<Alert> alerts = new ArrayList<>();
+    if (needsPause) {
+      alerts.add(notPaused());
+    } else if (witnesses.isEmpty()) {
+      earlier(AlertKind.NOT_PAUSED).ifPresent(alerts::add);
+    }
+    forged(isProven).ifPresent(alerts::add);
+    overdue(unconfirmed).ifPresent(alerts::add);
+    alerts.addAll(keyAlerts());
+    context.report(subject + "-" + stream, alerts);
+    status =
+        Optional.of(
+                new Status(
+                    stream.toString(),
+                    route.address().toHex(),
+                    isPaused,
+                    isGuardian(),
+                    isVerifier(),
+                    payouts.size(),
+                    unconfirmed.size(),
+                    payouts.stream().filter(one -> one.verdict() == Verdict.REFUTED).count(),
+                    backlog.isComplete()))
+            .filter(_ -> isLinked);
+  }
+
+  /**
+   * A route accepts no entry of an expired set. Once its forged payouts are cancelled too, the
+   * issuer can therefore resume, which lets holders leave.
+   */
+  private boolean isExposed(Witnesses witnesses) {
+    return isLinked
+        && !isPaused
+        && witnesses.isQuorum()
+        && (witnesses.isOpen(Duration.ZERO) || isUnknown() || suspects().findAny().isPresent());
+  }
+
+  private void confirm() {
+    List<Tracked> batch = backlog.confirmable(context.now());
+    boolean hasFailed = confirmations.error().isPresent();
+    if (batch.isEmpty()
+        || !confirmations.isIdle()
+        || (hasFailed && !context.hasPassed(RETRY_INTERVAL, lastConfirmation))) {
+      return;
+    }
+    // An endpoint can also report a success that no quorum shows.
+    if (hasFailed || batch.stream().anyMatch(one -> one.sentAt().isAfter(Instant.EPOCH))) {
+      endpoint = (endpoint + 1) % route.destination().size();
+    }
+    int through = endpoint;
+    List<HeldPayout> payouts = batch.stream().map(Tracked::payout).toList();
+    lastConfirmation = context.now();
+    backlog.onSent(batch, lastConfirmation);
+    confirmations.start(Duration.ZERO, key -> key.confirm(payouts, through));
+  }
+
+  private Alert notPaused() {
+    return alert(
+        AlertKind.NOT_PAUSED,
+        (name() + " is not paused for " + source())
+            + (isGuardian()
+                ? pauses.error().map(why -> ": " + why).orElse(" yet")
+                : ", and this watcher does not have its guardian's key"),
+        "the route's issuer or guardian pauses that link with `mallard route pause`");
+  }
+
+  /** Once there is a proof, payouts that the source has not confirmed count too. */
+  private Optional<Alert> forged(boolean isProven) {
+    List<Tracked> forged =
+        suspects().filter(one -> isProven || one.verdict() == Verdict.REFUTED).toList();
+    String remedy =
+        "the route's issuer or guardian cancels them with `mallard route cancel`"
+            + (roles.flatMap(RouteRoles::verifier).isPresent()
+                ? ". A verifier does not confirm them"
+                : ", before they are due or the link is resumed");
+    if (!forged.isEmpty()) {
+      return Optional.of(
+          alert(
+              AlertKind.FORGED_PAYOUTS,
+              ("payouts wait in " + name() + " whose entries were not found on " + source() + ": ")
+                  + names(forged),
+              remedy));
+    }
+    if (isProven && isUnknown()) {
+      return Optional.of(
+          alert(
+              AlertKind.FORGED_PAYOUTS,
+              "forged payouts may wait in " + name() + ", but not all could be listed" + reason(),
+              remedy));
+    }
+    boolean isSettled = backlog.isComplete() && suspects().findAny().isEmpty();
+    return earlier(AlertKind.FORGED_PAYOUTS).filter(_ -> isLinked && !isSettled);
+  }
+
+  private Optional<Alert> overdue(List<Tracked> unconfirmed) {
+    List<Tracked> late =
+        unconfirmed.stream()
+            .filter(one -> context.hasPassed(context.settings().grace(), one.since()))
+            .toList();
+    if (late.isEmpty()) {
+      return isLinked && isUnknown() && roles.flatMap(RouteRoles::verifier).isPresent()
+          ? Optional.of(
+              alert(
+                  AlertKind.UNCONFIRMED,
+                  "not all payouts of " + name() + " could be listed" + reason(),
+                  "repair that chain's RPCs. After a flood, the watcher needs time to read them"))
+          : earlier(AlertKind.UNCONFIRMED).filter(_ -> isLinked && !backlog.isComplete());
+    }
+    boolean isChecked = late.stream().allMatch(one -> one.verdict() == Verdict.GENUINE);
+    String remedy = "the route's verifier must run `mallard watch` with its key";
+    if (roles.flatMap(RouteRoles::verifier).isEmpty()) {
+      remedy = "the route has no verifier now: its issuer names one, or cancels these payouts";
+    } else if (!isChecked) {
+      remedy = "check that chain's finality, and that the RPCs of both chains have these logs";
+    } else if (isVerifier()) {
+      remedy = "see the `verifier` alert and the log";
+    }
+    return Optional.of(
+        alert(
+            AlertKind.UNCONFIRMED,
+            ("payouts from " + source() + " await the verifier of " + name() + " since ")
+                + (late.getFirst().since().truncatedTo(ChronoUnit.SECONDS) + ": " + names(late))
+                + (isChecked
+                    ? ""
+                    : ". No quorum shows all of their entries as finalized" + reason()),
+            remedy));
+  }
+
+  private List<Alert> keyAlerts() {
+    if (!isLinked || (!isVerifier() && !isGuardian())) {
+      return List.of();
+    }
+    checks.start(
+        context.settings().auditInterval(),
+        key -> {
+          key.requireReady();
+          return true;
+        });
+    if (checks.results().isEmpty()) {
+      return Stream.of(AlertKind.GUARDIAN, AlertKind.VERIFIER)
+          .flatMap(kind -> earlier(kind).stream())
+          .toList();
+    }
+    List<Alert> alerts = new ArrayList<>();
+    if (isGuardian() && checks.error().isPresent()) {
+      alerts.add(
+          alert(
+              AlertKind.GUARDIAN,
+              "the watcher could not pause " + name() + " if it had to: " + checks.error().get(),
+              "correct that"));
+    }
+    verifierProblem()
+        .filter(_ -> isVerifier())
+        .map(problem ->
+            alert(
+                AlertKind.VERIFIER,
+                "the watcher cannot confirm payouts of " + name() + ": " + problem,
+                "correct that. The payouts wait meanwhile"))
+        .ifPresent(alerts::add);
+    return alerts;
+  }
+
+  private Optional<String> verifierProblem() {
+    if (!namesOutbox) {
+      return Optional.of("the connection does not name the Outbox in the file of " + source());
+    }
+    boolean isLate =
+        backlog.all().stream()
+            .anyMatch(one ->
+                one.verdict() == Verdict.GENUINE
+                    && one.payout().awaitsVerifier()
+                    && context.hasPassed(context.settings().grace(), one.seenAt()));
+    return checks
+        .error()
+        .or(() -> confirmations.error().filter(_ -> isLate))
+        .or(() ->
+            linkedChains.stream()
+                .filter(chain -> !route.watched().contains(chain))
+                .findFirst()
+                .map(chain -> "it links chain " + chain + ", whose file the watcher lacks"));
+  }
+
+  private String reason() {
+    return states.error().or(recent::error).or(old::error).map(why -> ": " + why).orElse("");
+  }
+
+  private String names(List<Tracked> payouts) {
+    return payouts.stream()
+            .limit(NAMES_MAX)
+            .map(one -> one.payout().describe())
+            .collect(Collectors.joining(", "))
+        + (payouts.size() > NAMES_MAX
+            ? " and "
+                + (backlog.isComplete() ? "" : "at least ")
+                + (payouts.size() - NAMES_MAX)
+                + " more"
+            : "");
+  }
+
+  private Optional<Alert> earlier(AlertKind kind) {
+    return context.findAlert(kind, stream.destination(), subject);
+  }
+
+  private Alert alert(AlertKind kind, String detail, String remedy) {
+    return new Alert(kind, stream.destination().toString(), subject, detail, remedy);
+  }
+
+  private String name() {
+    return "route " + route.address().toHex() + " on " + chainLabel(stream.destination());
+  }
+
+  private String source() {
+    return chainLabel(stream.source());
+  }
+}

@@ -1,0 +1,262 @@
+package dev.mallard.watch.key;
+
+import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.Planner;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.IoFunction;
+import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.Step;
+import dev.mallard.bridge.family.model.pause.CooldownException;
+import dev.mallard.bridge.family.model.pause.Part;
+import dev.mallard.bridge.flow.send.Invocation;
+import dev.mallard.bridge.flow.send.Runner;
+import dev.mallard.bridge.flow.send.StuckNonceCheck;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.keys.RekeyedAccount;
+import dev.mallard.keys.RemoteKey;
+import dev.mallard.keys.WalletAccount;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The watcher's key on one chain, whose nonces the pauses and confirmations of all connections
+ * share. At most one confirmation is in flight, and a pause stops it and takes its nonce. It opens
+ * the chain for each attempt, because the nonce and the fee rules change while a watcher runs.
+ * Thread-safe; calls block.
+ */
+public final class ChainKey {
+  private static final Logger LOG = LoggerFactory.getLogger(ChainKey.class);
+
+  private final AccountKey key;
+  private final List<ChainDescriptor> endpoints;
+  private final Path confirmations;
+
+  /** Is fair, so that a flood in one route does not starve another. */
+  private final Semaphore turn = new Semaphore(1, /* fair= */ true);
+
+  private Optional<Runner> confirming = Optional.empty();
+  private int pausesInFlight;
+
+  /** Whether a pool may hold a confirmation, which can also be an earlier process's. */
+  private boolean mayBeConfirming;
+
+  /**
+   * Creates the key without a request.
+   *
+   * @param endpoints the chain's file, once for each RPC endpoint
+   * @param confirmations the folder of the confirmations' transaction records
+   */
+  public ChainKey(AccountKey key, List<ChainDescriptor> endpoints, Path confirmations) {
+    this.key = key;
+    this.endpoints = List.copyOf(endpoints);
+    this.confirmations = confirmations;
+    this.mayBeConfirming = Files.isDirectory(confirmations);
+  }
+
+  private static final class Unattended implements Invocation.User {
+    @Override
+    public void tell(String line) {
+      LOG.info("{}", line.strip());
+    }
+
+    @Override
+    public void warn(String warning) {
+      LOG.warn("{}", warning);
+    }
+
+    @Override
+    public boolean confirms(String question) {
+      return true;
+    }
+  }
+
+  /** Returns whether an EVM address is this key's. */
+  public boolean is(BridgeAddress account) {
+    try {
+      return key.evmAddress().equals(account);
+    } catch (IOException none) {
+      return false;
+    }
+  }
+
+  /** Sends a pause as {@code mallard pause} does, ahead of any confirmation. */
+  void pause(String request, Path records, int endpoint, IoFunction<Planner, Plan> planning)
+      throws IOException {
+    Runner runner = runner(records.resolve("rpc-" + (endpoint + 1)), request, /* isUrgent= */ true);
+    try (Chains chains = new Chains(Access.COMMAND)) {
+      runner.run(() -> {
+        // A pause that cannot be planned, as in a cooldown, must not hold up confirmations.
+        Plan plan = planning.apply(chains.open(endpoints.get(endpoint)).as(key));
+        if (beginPause(/* takesNonce= */ !plan.steps().isEmpty())) {
+          Runner.urgentNonces().orElseThrow().skipGrace();
+        }
+        try {
+          return execute(runner, plan);
+        } finally {
+          endPause();
+        }
+      });
+    }
+  }
+
+  /** Only the first pause may replace at once, or it would be replaced by the second. */
+  private synchronized boolean beginPause(boolean takesNonce) {
+    pausesInFlight++;
+    if (!takesNonce) {
+      return false;
+    }
+    confirming.ifPresent(Runner::interrupt);
+    boolean replaces = mayBeConfirming;
+    mayBeConfirming = false;
+    return replaces;
+  }
+
+  private synchronized void endPause() {
+    pausesInFlight--;
+  }
+
+  /** Sends a confirmation, and returns false if it had to give way to a pause. */
+  boolean confirm(int endpoint, IoFunction<Planner, Plan> planning) throws IOException {
+    try {
+      turn.acquire();
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted");
+    }
+    Runner runner = runner(confirmations, "mallard watch confirm", /* isUrgent= */ false);
+    boolean isMined = false;
+    try (Chains chains = new Chains(Access.COMMAND)) {
+      if (beginConfirmation(runner)) {
+        runner.run(
+            () -> execute(runner, planning.apply(chains.open(endpoints.get(endpoint)).as(key))));
+        isMined = true;
+      }
+      return isMined;
+    } finally {
+      endConfirmation(isMined);
+      turn.release();
+    }
+  }
+
+  private synchronized boolean beginConfirmation(Runner runner) {
+    if (pausesInFlight == 0) {
+      confirming = Optional.of(runner);
+      mayBeConfirming = true;
+    }
+    return pausesInFlight == 0;
+  }
+
+  private synchronized void endConfirmation(boolean isMined) {
+    confirming = Optional.empty();
+    mayBeConfirming &= !isMined;
+  }
+
+  private static Runner runner(Path records, String request, boolean isUrgent) {
+    Invocation invocation =
+        new Invocation(
+            request,
+            /* isPayment= */ false,
+            isUrgent,
+            Optional.empty(),
+            /* isDryRun= */ false,
+            new Unattended());
+    return new Runner(records, invocation, InstantSource.system());
+  }
+
+  private static int execute(Runner runner, Plan plan) throws IOException {
+    List<Plan> plans = List.of(plan);
+    runner.prepare(plans);
+    runner.announceBlockers(plans);
+    runner.execute(plans, new Unattended()::tell);
+    return 0;
+  }
+
+  /**
+   * Fails with the reason unless an endpoint shows that the account could send a plan now. It signs
+   * nothing.
+   */
+  void requireReady(StuckNonceCheck nonces, IoFunction<Planner, Plan> planning, long furtherGas)
+      throws IOException {
+    requireSigner(key);
+    Set<String> problems = new LinkedHashSet<>();
+    for (ChainDescriptor file : endpoints) {
+      try (Chains chains = new Chains(Access.COMMAND)) {
+        Plan plan = planning.apply(chains.open(file).as(key));
+        Optional<String> stuck = nonces.check(plan.payer());
+        if (stuck.isPresent()) {
+          problems.add(stuck.get() + ", which a pause would have to outbid");
+          break; // Another endpoint may not show it, although the block producers hold it.
+        }
+        requireFunds(plan, furtherGas);
+        return;
+      } catch (IOException refused) {
+        problems.add(String.valueOf(refused.getMessage()));
+      }
+    }
+    throw new IOException(String.join("; ", problems));
+  }
+
+  /** Fails unless the payer can afford a plan, and some further gas. */
+  static void requireFunds(Plan plan, long furtherGas) throws IOException {
+    long cost = plan.steps().stream().mapToLong(Step::cost).sum() + furtherGas;
+    Plan.Estimate estimate =
+        furtherGas == 0
+            ? plan.estimate()
+            : plan.payer().estimate(BigInteger.valueOf(cost), BigInteger.ZERO);
+    if (estimate.balance().compareTo(estimate.cost()) < 0) {
+      throw new IOException(
+          "account "
+              + estimate.payer()
+              + " has "
+              + estimate.currency().balance(estimate.balance())
+              + ", and needs "
+              + estimate.currency().estimate(estimate.cost())
+              + (estimate.mayIncludeDeposits() ? " above its minimum balance" : ""));
+    }
+  }
+
+  /** Returns whether an endpoint shows that the key is the TokenBridge's guardian. */
+  boolean guardsTokenBridge(RsmId source) {
+    for (ChainDescriptor file : endpoints) {
+      try (Chains chains = new Chains(Access.COMMAND)) {
+        Plan _ =
+            chains
+                .open(file)
+                .as(key)
+                .setPaused(
+                    Part.TOKEN_BRIDGE, BigInteger.valueOf(source.value()), /* pauses= */ true);
+        return true;
+      } catch (CooldownException cooldown) {
+        return true;
+      } catch (IOException notShown) {
+        LOG.debug("The key is not known to be the guardian", notShown);
+      }
+    }
+    return false;
+  }
+
+  /** Asks for no signature, which would prompt a wallet's user at every check. */
+  private void requireSigner(AccountKey account) throws IOException {
+    switch (account) {
+      case RemoteKey remote -> remote.requireListed();
+      case WalletAccount wallets ->
+          wallets.on(endpoints.getFirst().id().value()).requireReachable();
+      case RekeyedAccount rekeyed -> requireSigner(rekeyed.authorizer());
+      default -> {}
+    }
+  }
+}

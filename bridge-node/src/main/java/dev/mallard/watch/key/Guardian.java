@@ -1,0 +1,21 @@
+package dev.mallard.watch.key;
+
+import dev.mallard.bridge.family.model.pause.CooldownException;
+import dev.mallard.bridge.family.model.pause.Part;
+import java.io.IOException;
+
+/** The guardian's key on the destination of one stream. It cannot resume. Calls block. */
+public interface Guardian {
+  /**
+   * Pauses a contract for the stream through the endpoint with this index, unless it is paused.
+   *
+   * @throws CooldownException if that contract's last pause is too recent
+   */
+  void pause(Part part, int endpoint) throws IOException;
+
+  /**
+   * Fails with the reason if the chain would refuse a pause now, the account cannot pay, or its
+   * signer is unreachable. It signs nothing.
+   */
+  void requireReady() throws IOException;
+}

@@ -1,0 +1,75 @@
+package dev.mallard.watch.key;
+
+import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.pause.Part;
+import dev.mallard.bridge.family.model.route.HeldPayout;
+import dev.mallard.bridge.flow.send.StuckNonceCheck;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Pauses a route's link with one source, and confirms its payouts.
+ *
+ * @param records the folder of the pauses' transaction records
+ */
+public record RouteKey(
+    ChainKey key,
+    BridgeAddress route,
+    RsmId source,
+    Path records,
+    StuckNonceCheck nonces,
+    KeyRoles roles)
+    implements RouteSigner {
+
+  /** The gas that a guardian's confirmations leave unspent, for several pauses. */
+  private static final long PAUSE_RESERVE_GAS = 1_000_000;
+
+  /** About the gas of a full batch of confirmations. */
+  private static final long READY_GAS = 1_000_000;
+
+  @Override
+  public boolean is(BridgeAddress account) {
+    return key.is(account);
+  }
+
+  @Override
+  public void onRole(KeyRoles.RouteRole role) {
+    roles.onRoute(this, role);
+  }
+
+  @Override
+  public void pause(Part part, int endpoint) throws IOException {
+    key.pause(
+        "mallard watch " + source + " " + route.toHex(),
+        records,
+        endpoint,
+        planner -> planner.pauseRoute(route, source));
+  }
+
+  @Override
+  public boolean confirm(List<HeldPayout> genuine, int endpoint) throws IOException {
+    return key.confirm(
+        endpoint,
+        planner -> {
+          Plan plan = planner.confirmPayouts(route, source, genuine);
+          ChainKey.requireFunds(plan, reserve());
+          return plan;
+        });
+  }
+
+  @Override
+  public void requireReady() throws IOException {
+    key.requireReady(
+        nonces,
+        planner -> new Plan(planner.payer(), BigInteger.ZERO, List.of()),
+        READY_GAS + reserve());
+  }
+
+  private long reserve() {
+    return roles.guards(key) ? PAUSE_RESERVE_GAS : 0;
+  }
+}

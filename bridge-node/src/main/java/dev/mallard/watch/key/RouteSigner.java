@@ -1,0 +1,21 @@
+package dev.mallard.watch.key;
+
+import dev.mallard.bridge.family.model.route.HeldPayout;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * The watcher's key in one link of a token route. A link has a single switch, without a cooldown.
+ * Calls that send or check block.
+ */
+public interface RouteSigner extends Guardian {
+  /** Returns whether an account is the key's. */
+  boolean is(BridgeAddress account);
+
+  /** Notes the key's present role. */
+  void onRole(KeyRoles.RouteRole role);
+
+  /** Confirms genuine payouts in one transaction. Returns false if it gave way to a pause. */
+  boolean confirm(List<HeldPayout> genuine, int endpoint) throws IOException;
+}

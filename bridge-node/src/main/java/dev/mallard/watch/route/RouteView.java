@@ -1,0 +1,53 @@
+package dev.mallard.watch.route;
+
+import dev.mallard.bridge.family.model.route.HeldPayout;
+import dev.mallard.bridge.family.model.route.RouteRoles;
+import dev.mallard.bridge.flow.audit.SourceCheck;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** A route's link with one source, as one RPC endpoint serves it. All reads block. */
+public interface RouteView {
+  /**
+   * The link at the newest block.
+   *
+   * @param isLinked whether the contract has a release's code, and links the source
+   * @param namesOutbox whether the connection names the Outbox in the source's file
+   * @param payouts the id of the route's newest payout, from any chain
+   */
+  record State(
+      boolean isLinked,
+      boolean namesOutbox,
+      boolean isPaused,
+      Optional<RouteRoles> roles,
+      List<RsmId> linkedChains,
+      long payouts) {
+    static final State NO_ROUTE = new State(false, false, false, Optional.empty(), List.of(), 0);
+  }
+
+  /**
+   * A request for payouts.
+   *
+   * @param genuine the causes that are known to be genuine, whose deliveries are not needed
+   * @param lastBlock a block that has all of these payouts
+   */
+  record Query(List<Long> ids, Set<Hash32> genuine, long lastBlock) {}
+
+  /** Those requested payouts that wait. The endpoint knows no id above {@code count}. */
+  record Page(long count, List<HeldPayout> waiting) {}
+
+  State state() throws IOException;
+
+  Page read(Query query) throws IOException;
+
+  /** One RPC endpoint of the source. */
+  interface Source {
+    /** Runs {@link SourceCheck#checkCauses}. */
+    Map<HeldPayout, SourceCheck.Outcome> check(List<HeldPayout> payouts) throws IOException;
+  }
+}

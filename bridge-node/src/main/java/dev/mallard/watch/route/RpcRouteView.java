@@ -1,0 +1,69 @@
+package dev.mallard.watch.route;
+
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.RoutePort;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.route.HeldPayout;
+import dev.mallard.bridge.family.model.route.RouteLink;
+import dev.mallard.chain.algorand.internal.app.Page;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Reads a route's link through one RPC endpoint, which it opens at the first use. */
+public record RpcRouteView(
+    Chains chains, ChainDescriptor file, BridgeAddress address, ChainDescriptor source)
+    implements RouteView {
+
+  @Override
+  public RouteView.State state() throws IOException {
+    RoutePort route = route();
+    if (route.custody().isEmpty()) {
+      return RouteView.State.NO_ROUTE;
+    }
+    Optional<RouteLink> link = route.link(source.id());
+    return new RouteView.State(
+        link.isPresent(),
+        link.isPresent()
+            && chains.open(file).outbox().opening(source.id()).stream()
+                .anyMatch(opening -> opening.remoteOutbox().equals(source.outbox())),
+        link.filter(RouteLink::isPaused).isPresent(),
+        Optional.of(route.roles()),
+        route.linkedChains(),
+        link.isPresent() ? route.payoutCount() : 0);
+  }
+
+  @Override
+  public Page read(Query query) throws IOException {
+    RoutePort route = route();
+    long count = route.payoutCount();
+    List<HeldPayout> waiting = new ArrayList<>();
+    for (long id : query.ids()) {
+      route.held(source.id(), id).ifPresent(waiting::add);
+    }
+    Set<Long> unchecked =
+        waiting.stream()
+            .filter(payout -> !query.genuine().contains(payout.cause()))
+            .map(HeldPayout::id)
+            .collect(Collectors.toSet());
+    Map<Long, HeldPayout.Delivery> deliveries =
+        route.deliveriesOf(source.id(), unchecked, query.lastBlock());
+    return new Page(
+        count,
+        waiting.stream()
+            .map(payout -> payout.with(Optional.ofNullable(deliveries.get(payout.id()))))
+            .toList());
+  }
+
+  private RoutePort route() throws IOException {
+    return chains.open(file).routes().stream()
+        .filter(route -> route.address().equals(address))
+        .findFirst()
+        .orElseThrow();
+  }
+}

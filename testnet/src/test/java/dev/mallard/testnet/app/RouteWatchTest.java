@@ -1,0 +1,372 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.fixture.Waiter.waitForProcess;
+import static dev.mallard.testnet.app.RouteChains.HOLDER;
+import static dev.mallard.testnet.app.RouteChains.address;
+import static dev.mallard.testnet.app.RouteChains.balance;
+import static dev.mallard.testnet.app.RouteChains.id;
+import static dev.mallard.testnet.app.RouteChains.key;
+import static dev.mallard.testnet.app.RouteChains.send;
+import static dev.mallard.testnet.app.RouteChains.setRoles;
+import static java.math.BigInteger.ONE;
+import static java.math.BigInteger.TWO;
+import static java.math.BigInteger.ZERO;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.route.RouteMode;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.demo.forgery.WatcherProcess;
+import dev.mallard.testnet.localnet.process.ChildProcess;
+import dev.mallard.watch.SteppedWatcher;
+import dev.mallard.watch.WatchedEndpoints;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.web3j.utils.Numeric;
+import tools.jackson.databind.JsonNode;
+
+/** The watcher as a route's verifier and guardian, with real contracts and forged certificates. */
+@Tag("system")
+@Tag("daily")
+final class RouteWatchTest {
+  private static final long A = 7_311;
+  private static final long B = 7_312;
+  private static final BigInteger COIN = RecoveryChain.COIN;
+  private static final BridgeKey KEY = key(5);
+  private static final String RECIPIENT = "0x" + "c0".repeat(20);
+
+  private static RouteChains net;
+
+  @TempDir Path folder;
+  private final Chains chains = new Chains(Access.COMMAND);
+  private final Map<Long, String> snapshots = new HashMap<>();
+  private SteppedWatcher watcher;
+  private Instant now;
+  private TestRoute lock;
+  private TestRoute mint;
+
+  @BeforeAll
+  static void connect(@TempDir Path home) throws IOException {
+    net = new RouteChains(home, A, B);
+  }
+
+  @AfterAll
+  static void stop() {
+    net.close();
+  }
+
+  /** Each test forges entries, so each begins with the chains as they were connected. */
+  @BeforeEach
+  void deploy() throws Exception {
+    for (long chain : List.of(A, B)) {
+      snapshots.put(chain, net.network.rpc(chain).ask("evm_snapshot"));
+      fund(chain, "0x" + "1".repeat(17));
+    }
+    net.deliver(A, B);
+    net.deliver(B, A);
+    lock = net.deploy(A, RouteMode.LOCK, 18);
+    mint = net.deploy(B, RouteMode.ERC7802, 18);
+    now = time();
+  }
+
+  @AfterEach
+  void revert() throws IOException {
+    if (watcher != null) {
+      watcher.close();
+    }
+    chains.close();
+    for (long chain : List.of(A, B)) {
+      net.network.rpc(chain).order("evm_revert", snapshots.get(chain));
+    }
+  }
+
+  private static void fund(long chain, String wei) throws IOException {
+    net.network.rpc(chain).order("anvil_setBalance", KEY.address().toHex(), wei);
+  }
+
+  private Instant time() throws IOException {
+    return chains.open(net.file(B)).time();
+  }
+
+  private void useVerifier() throws IOException {
+    for (TestRoute route : List.of(lock, mint)) {
+      route.link(route.equals(lock) ? mint : lock, ZERO, ZERO);
+      setRoles(route, BridgeAddress.ZERO, KEY.address());
+    }
+  }
+
+  private void start(int quorum, List<URI> ofA, List<URI> ofB, boolean hasPausePolicy)
+      throws IOException {
+    if (watcher != null) {
+      watcher.close();
+    }
+    List<WatchedEndpoints> sides = new ArrayList<>();
+    for (long chain : List.of(A, B)) {
+      ChainFile file = net.file(chain, lock, mint);
+      List<URI> rpcs = chain == A ? ofA : ofB;
+      sides.add(
+          new WatchedEndpoints(
+              rpcs.isEmpty()
+                  ? List.of(file)
+                  : rpcs.stream().<ChainDescriptor>map(file::withRpc).toList(),
+              Optional.of(KEY),
+              hasPausePolicy));
+    }
+    watcher = new SteppedWatcher(folder, chains, sides, quorum, Duration.ZERO, now);
+  }
+
+  private void startVerifier() throws IOException {
+    start(1, List.of(), List.of(), /* hasPausePolicy= */ false);
+  }
+
+  /** Finalizes both chains after some time, and polls twice. */
+  private Map<String, String> pollAfter(Duration time) throws IOException {
+    net.chain(A).advanceTime(time);
+    net.chain(B).advanceTime(time);
+    now = Collections.max(List.of(now.plus(time), time()));
+    watcher.poll(now);
+    watcher.poll(now);
+    return watcher.alerts();
+  }
+
+  private static boolean isConfirmed(TestRoute route, long payout) throws IOException {
+    RsmId remote = new RsmId(id(route) == A ? B : A);
+    return !route.contract().held(remote, payout).orElseThrow().awaitsVerifier();
+  }
+
+  private static void release(TestRoute route, long payout) throws IOException {
+    route.send(ZERO, route.wrapper().release(BigInteger.valueOf(payout)));
+  }
+
+  @Test
+  void genuinePayoutsAndRefundsArePaidAndForgedOnesTakeNothing() throws Exception {
+    useVerifier();
+    startVerifier();
+    BigInteger paid = send(lock, mint, RECIPIENT, COIN);
+    BigInteger cancelled = send(lock, mint, RECIPIENT, COIN.multiply(TWO));
+    net.deliver(A, B);
+    mint.send(ZERO, mint.wrapper().cancel(TWO));
+    RouteChains.reject(mint, lock, cancelled, RECIPIENT, COIN.multiply(TWO));
+    net.deliver(B, A);
+    assertFalse(isConfirmed(mint, 1));
+
+    Map<String, String> alerts = pollAfter(Duration.ofSeconds(1));
+    release(mint, 1);
+    release(lock, 1);
+    assertEquals(COIN, balance(mint, RECIPIENT));
+    assertEquals(COIN.multiply(TWO), balance(lock, HOLDER));
+    assertFalse(alerts.containsKey("guardian") || alerts.containsKey("verifier"), alerts::toString);
+
+    net.forge(lock, mint, List.of(RouteChains.transfer(lock, COIN)));
+    net.forge(mint, lock, List.of(RouteChains.rejection(paid, COIN, RECIPIENT)));
+    pollAfter(Duration.ofSeconds(1));
+    pollAfter(Duration.ofMinutes(5));
+    alerts = pollAfter(Duration.ofDays(8));
+    assertThrows(IOException.class, () -> release(mint, 3));
+    assertThrows(IOException.class, () -> release(lock, 2));
+    assertFalse(isConfirmed(mint, 3) || isConfirmed(lock, 2));
+    assertEquals(ZERO, balance(mint, Forger.ACCOUNT));
+    assertEquals(COIN, balance(lock, address(lock).toHex()));
+    TestCli.assertContains(
+        alerts.get("forged_payouts"),
+        address(mint).toHex(),
+        "3 (transfer " + A + "-" + B,
+        address(lock).toHex(),
+        "2 (transfer " + A + "-" + B + "-" + paid + ")");
+    TestCli.assertContains(alerts.get("not_paused"), "does not have its guardian's key");
+    TestCli.assertContains(watcher.metrics(), "mallard_watch_route_refuted_payouts{route=");
+    assertFalse(alerts.containsKey("guardian"), alerts::toString);
+  }
+
+  @Test
+  void aRestartedVerifierFindsAnOldPayoutBehindForgedOnesAndConfirmsABatch() throws Exception {
+    useVerifier();
+    for (int i = 0; i < 3; i++) {
+      send(lock, mint, RECIPIENT, COIN);
+    }
+    net.deliver(A, B);
+    for (int bundle = 0; bundle < 3; bundle++) {
+      net.forge(lock, mint, Collections.nCopies(25, RouteChains.transfer(lock, ONE)));
+    }
+    BigInteger nonce = mint.chain().chain().nonce(KEY.address().toHex());
+    startVerifier();
+
+    pollAfter(Duration.ofDays(2));
+
+    for (long payout = 1; payout <= 78; payout++) {
+      assertEquals(payout <= 3, isConfirmed(mint, payout), "payout " + payout);
+    }
+    assertEquals(nonce.add(ONE), mint.chain().chain().nonce(KEY.address().toHex()));
+  }
+
+  @Test
+  void aByzantineDestinationRpcObtainsNoConfirmationOfAForgedHash() throws Exception {
+    useVerifier();
+    BigInteger genuine = send(lock, mint, RECIPIENT, COIN);
+    net.deliver(A, B);
+    net.forge(lock, mint, List.of(RouteChains.transfer(lock, COIN)));
+    String forgedHash = Numeric.toHexStringNoPrefix(mint.wrapper().causeOf(TWO).send());
+    List<String> sent = new CopyOnWriteArrayList<>();
+    DialectProxy rpc = net.network.newRpc(B);
+    rpc.setRules(
+        List.of(call -> {
+          if (call.is("eth_sendRawTransaction")) {
+            sent.add(call.params().getString(0));
+          }
+          if (!call.is("eth_getLogs") || !call.params().encode().contains(address(mint).toHex())) {
+            return null;
+          }
+          // The forged payout's log names the genuine entry.
+          String logs = call.forward().encode();
+          return new JsonObject(
+              logs.replace(word(genuine.add(ONE)) + "\"]", word(genuine) + "\"]"));
+        }));
+    start(1, List.of(), List.of(URI.create(rpc.url())), /* hasPausePolicy= */ false);
+
+    Map<String, String> alerts = pollAfter(Duration.ofSeconds(1));
+
+    TestCli.assertContains(
+        alerts.get("forged_payouts"), "2 (transfer " + A + "-" + B + "-" + genuine + ")");
+    assertTrue(isConfirmed(mint, 1));
+    assertEquals(1, sent.size());
+    assertFalse(sent.getFirst().contains(forgedHash));
+  }
+
+  private static String word(BigInteger value) {
+    return Numeric.toHexStringWithPrefixZeroPadded(value, 64);
+  }
+
+  @Test
+  void aPayoutWaitsUntilAQuorumOfTheSourceHasFinalizedItsEntry() throws Exception {
+    useVerifier();
+    String before = "0x" + Long.toHexString(net.network.height(A));
+    send(lock, mint, RECIPIENT, COIN);
+    net.deliver(A, B);
+    DialectProxy lagging = net.network.newRpc(A);
+    lagging.setRules(
+        List.of(call ->
+            call.params().contains("finalized")
+                ? call.request("eth_getBlockByNumber", before, false)
+                    .put("id", call.json().getValue("id"))
+                : null));
+    start(
+        2,
+        List.of(net.file(A).rpc(), URI.create(lagging.url())),
+        List.of(net.file(B).rpc(), URI.create(net.network.newRpc(B).url())),
+        /* hasPausePolicy= */ false);
+
+    pollAfter(Duration.ofSeconds(1));
+    Map<String, String> alerts = pollAfter(Duration.ofDays(3));
+    assertFalse(isConfirmed(mint, 1));
+    TestCli.assertContains(alerts.get("unconfirmed"), "No quorum shows all of their entries");
+    assertFalse(alerts.containsKey("forged_payouts"), alerts::toString);
+
+    lagging.setRules(List.of());
+    pollAfter(Duration.ofHours(2));
+    assertTrue(isConfirmed(mint, 1));
+  }
+
+  @Test
+  void theCommandVerifiesWithoutTheGuardiansOptions() throws Exception {
+    useVerifier();
+    List<String> arguments = new ArrayList<>();
+    for (long chain : List.of(A, B)) {
+      net.file(chain, lock, mint).write(folder.resolve(chain + ".toml"));
+      arguments.add(folder.resolve(chain + ".toml").toString());
+    }
+    arguments.addAll(List.of("--key", TestCli.account(folder, "verifier", 5), "--head-age-max=0"));
+    try (WatcherProcess process =
+        WatcherProcess.start(
+            folder,
+            arguments,
+            command -> ChildProcess.start("watch", command, folder, folder.resolve("watch.log")))) {
+      send(lock, mint, RECIPIENT, COIN);
+      net.deliver(A, B);
+      waitForProcess(
+          process.process()::logTail,
+          Duration.ofMinutes(3),
+          Duration.ofMillis(300),
+          () -> isConfirmed(mint, 1) && process.isUpToDate());
+
+      JsonNode routes = process.status().path("routes");
+      assertEquals(2, routes.size());
+      assertTrue(routes.valueStream().allMatch(route -> route.path("verifier").asBoolean()));
+      assertTrue(process.lacksAlert("guardian") && process.lacksAlert("verifier"));
+    }
+  }
+
+  @Test
+  void aVerifierWithoutFundsAlertsAndConfirmsOnceItIsFunded() throws Exception {
+    useVerifier();
+    fund(B, "0x1");
+    send(lock, mint, RECIPIENT, COIN);
+    net.deliver(A, B);
+    startVerifier();
+
+    Map<String, String> alerts = pollAfter(Duration.ofMinutes(1));
+    TestCli.assertContains(alerts.get("verifier"), "and needs");
+    TestCli.assertContains(alerts.get("unconfirmed"), "1 (transfer");
+    assertFalse(isConfirmed(mint, 1));
+
+    fund(B, "0x" + "1".repeat(17));
+    alerts = pollAfter(Duration.ofHours(2));
+    assertTrue(isConfirmed(mint, 1));
+    assertFalse(
+        alerts.containsKey("verifier") || alerts.containsKey("unconfirmed"), alerts::toString);
+  }
+
+  @Test
+  void aGuardianPausesTheLinkBeforeAForgedPayoutIsDue() throws Exception {
+    lock.link(mint, COIN, ONE);
+    mint.link(lock, COIN, COIN.divide(BigInteger.valueOf(3_600)));
+    setRoles(mint, KEY.address(), BridgeAddress.ZERO);
+    start(1, List.of(), List.of(), /* hasPausePolicy= */ true);
+    assertFalse(pollAfter(Duration.ofSeconds(1)).containsKey("guardian"));
+
+    net.forge(lock, mint, List.of(RouteChains.transfer(lock, COIN.multiply(TWO))));
+    pollAfter(Duration.ofSeconds(1));
+    assertFalse(isPaused());
+    Map<String, String> alerts = pollAfter(Duration.ofMinutes(2));
+
+    assertTrue(isPaused(), alerts::toString);
+    TestCli.assertContains(alerts.get("forged_payouts"), address(mint).toHex(), "1 (transfer");
+    assertFalse(alerts.get("not_paused").contains(address(mint).toHex()), alerts::toString);
+
+    mint.send(ZERO, mint.wrapper().setPaused(lock.chain().number(), false));
+    pollAfter(Duration.ofSeconds(20));
+    assertTrue(isPaused(), "there is no cooldown");
+    pollAfter(Duration.ofDays(1));
+    assertThrows(IOException.class, () -> release(mint, 1));
+  }
+
+  private boolean isPaused() throws Exception {
+    return mint.wrapper().isPaused(lock.chain().number()).send();
+  }
+}
