@@ -458,6 +458,8 @@ final class StreamWatchTest extends StreamWatchTestBase {
 
   @Test
   void theManualAndTheRulesMatchTheMetricsAndAlerts() throws IOException {
+    listed.add(new FakeRoute(clock).watched());
+    restart();
     run(10, 0);
     Set<String> published = metrics(routes(watch).metrics());
     String manual = Files.readString(Path.of("../docs/operate/WATCHER.md"));

@@ -9,6 +9,7 @@ import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.watch.key.Guardian;
+import dev.mallard.watch.route.WatchedRoute;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ abstract class StreamWatchTestBase extends WatchTestBase {
   final List<FakeView> inboxes = new ArrayList<>(List.of(inbox));
   final List<Integer> pauses = new ArrayList<>();
   final Set<Part> coolingDown = EnumSet.noneOf(Part.class);
+  final List<WatchedRoute> listed = new ArrayList<>();
   boolean refuses;
   StreamWatch watch;
 
@@ -62,7 +64,8 @@ abstract class StreamWatchTestBase extends WatchTestBase {
                 List.copyOf(sources),
                 List.copyOf(inboxes),
                 Optional.of(new FakeGuardian()),
-                true));
+                true,
+                List.copyOf(listed)));
   }
 
   void useThreeEndpoints(int needed) throws IOException {
