@@ -83,12 +83,17 @@ public abstract class CommandSupport {
    * non-positive amount is a usage error.
    */
   public final BigInteger units(String amount, int decimals) {
+    return units("--amount", amount, decimals);
+  }
+
+  /** Parses another option's amount in the same way. */
+  public final BigInteger units(String option, String amount, int decimals) {
     try {
       BigInteger units = Amounts.units(Amounts.parse(amount), decimals);
-      require(units.signum() > 0, "--amount " + amount + " must be greater than 0");
+      require(units.signum() > 0, option + " " + amount + " must be greater than 0");
       return units;
     } catch (IllegalArgumentException invalid) {
-      throw usageError("--amount '" + amount + "': " + invalid.getMessage());
+      throw usageError(option + " '" + amount + "': " + invalid.getMessage());
     }
   }
 

@@ -98,9 +98,15 @@ public record TokenChoice(CommandSupport command) {
     return found.getFirst();
   }
 
-  /** Fails with the reason if a text names a registered token, none of which can take a route. */
+  /**
+   * Fails with the reason if a text names registered tokens, none of which can cross between two
+   * chains.
+   *
+   * @param advice a sentence to add to the reason, or an empty string
+   */
   public void refuseOtherRoute(
-      String option, String text, TokenCatalog catalog, RsmId from, RsmId to) throws IOException {
+      String option, String text, TokenCatalog catalog, RsmId from, RsmId to, String advice)
+      throws IOException {
     List<TokenCatalog.Entry> found = matches(option, text, catalog);
     String subject = option + " '" + text + "'";
     Optional<TokenCatalog.Entry> here =
@@ -114,9 +120,13 @@ public record TokenChoice(CommandSupport command) {
     RsmId origin = here.get().origin().id();
     command.require(
         !origin.equals(from),
-        subject + " has no wrapped token on " + chainLabel(to) + ": see `mallard token add`");
+        subject
+            + " has no wrapped token on "
+            + chainLabel(to)
+            + ": see `mallard token add`"
+            + (advice.isEmpty() ? "" : ". " + advice));
     Quote.Warning onward = TransferQuote.onward(subject, origin, to);
-    throw command.usageError(onward.text() + " " + onward.remedy());
+    throw command.usageError((onward.text() + " " + onward.remedy() + " " + advice).strip());
   }
 
   /** Returns the file of the chain whose id an option gives. */

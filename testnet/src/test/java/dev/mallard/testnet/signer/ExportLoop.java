@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Repeats an exporting command as its user would. */
-final class ExportLoop {
+public final class ExportLoop {
   private static final Pattern FILE =
       Pattern.compile("(?:Wrote|The earlier) (/\\S+[.](?:json|txn))");
   private static final int FILES_MAX = 20;
@@ -20,11 +20,11 @@ final class ExportLoop {
   private ExportLoop() {}
 
   /** Signs and sends a file. */
-  interface Owners {
+  public interface Owners {
     void execute(Path file) throws Exception;
   }
 
-  static String options(Object account) {
+  public static String options(Object account) {
     return " --export ./out --account " + account;
   }
 
@@ -39,7 +39,7 @@ final class ExportLoop {
    * Executes each file, and returns the first run that writes none. An early repeat must name the
    * same file.
    */
-  static Result complete(Interrupter cli, String line, Owners owners) throws Exception {
+  public static Result complete(Interrupter cli, String line, Owners owners) throws Exception {
     for (int files = 0; files < FILES_MAX; files++) {
       Result result = cli.run(line);
       if (result.code() != ExitCode.EXPORTED) {

@@ -28,7 +28,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A 2-of-3 Safe, from the compiled contracts in Safe's npm package. */
-final class TestSafe {
+public final class TestSafe {
   private static final Path ARTIFACTS =
       Path.of(
           "../contracts-abi/node_modules/@safe-global/safe-smart-account/build/artifacts/contracts");
@@ -43,7 +43,7 @@ final class TestSafe {
           .sorted(Comparator.comparing(Credentials::getAddress))
           .toList();
 
-  final String address;
+  public final String address;
   private final ChainClient chain;
 
   /** Puts a Safe's proxy at an address on anvil, so that it has that account's roles and funds. */
@@ -79,7 +79,7 @@ final class TestSafe {
   }
 
   /** Returns a funded Safe at an address for which there is no key. */
-  static TestSafe create(ChainClient chain) throws IOException {
+  public static TestSafe create(ChainClient chain) throws IOException {
     TestSafe safe = new TestSafe(chain, "0x" + "53".repeat(20));
     safe.fund(safe.address);
     return safe;
@@ -91,7 +91,7 @@ final class TestSafe {
   }
 
   /** Executes a batch as the Safe's web application does: several calls go through MultiSend. */
-  void execute(Path file) throws IOException {
+  public void execute(Path file) throws IOException {
     send(signed(read(file), 0));
   }
 

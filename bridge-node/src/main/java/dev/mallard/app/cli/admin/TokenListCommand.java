@@ -12,9 +12,16 @@ import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.GasPoolPort;
+import dev.mallard.bridge.family.RoutePort;
+import dev.mallard.bridge.family.chain.ChainNames;
+import dev.mallard.bridge.family.model.guide.BridgeDirectory;
 import dev.mallard.bridge.family.model.token.RateLimit;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
+import dev.mallard.bridge.flow.guide.RouteDirectory;
 import dev.mallard.bridge.flow.register.TokenSetup;
+import dev.mallard.bridge.flow.route.ListedRoute;
+import dev.mallard.bridge.flow.route.RouteTrust;
 import dev.mallard.bridge.flow.token.Slots;
 import dev.mallard.bridge.flow.token.TokenCatalog;
 import dev.mallard.bridge.flow.token.TokenCatalog.Entry;
@@ -37,7 +44,8 @@ import picocli.CommandLine.Mixin;
 /** {@code mallard token list}: lists the tokens that the chains have registered. */
 @Command(
     name = "list",
-    description = "List the tokens that the chains have registered, with their rate limits.",
+    description =
+        "List the tokens that the chains have registered, with their rate limits, and the token routes and gas pools that the chain files list.",
     footer = {
       "",
       "Needs no key and no bridge node; on EVM chains, it reads the TokenBridge's logs."
@@ -49,7 +57,9 @@ final class TokenListCommand extends BaseCommand {
   record Report(
       List<Token> tokens,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Slots> slots,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RsmId> unreadChains) {}
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RsmId> unreadChains,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BridgeDirectory.Route> routes,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BridgeDirectory.GasPool> gasPools) {}
 
   @JsonPropertyOrder("origin")
   record Token(
@@ -120,7 +130,18 @@ final class TokenListCommand extends BaseCommand {
                 + nameOrId(one.to())
                 + ": "
                 + one.free()));
-    json.print(new Report(tokens, slots, unread));
+    RouteDirectory listed = RouteDirectory.read(catalog.chains());
+    for (ListedRoute route : listed.routes()) {
+      print(route, catalog);
+    }
+    listed.gasPools().forEach(this::print);
+    json.print(new Report(tokens, slots, unread, listed.describeRoutes(), listed.gasPools()));
+    if (!listed.failures().isEmpty()) {
+      throw listed.failures().getFirst();
+    }
+    for (Deployment chain : catalog.chains()) {
+      warnOfUnknownCode(chain);
+    }
     unread.forEach(chain ->
         warn("the list leaves out " + chainLabel(chain) + ", and the tokens that come from it"));
   }
@@ -174,6 +195,73 @@ final class TokenListCommand extends BaseCommand {
     warnings.forEach(warning -> json.printText("  Warning: " + warning + "."));
   }
 
+  private void print(ListedRoute route, TokenCatalog catalog) throws IOException {
+    String symbol = route.token().symbol();
+    json.printText((symbol.isEmpty() ? "unnamed" : symbol) + ": a token route");
+    for (ListedRoute.Contract contract : route.at()) {
+      json.printText(
+          "  route    "
+              + location(contract.chain(), contract.port().address())
+              + ", "
+              + contract.custody().mode().word());
+      json.printText(
+          "    token "
+              + (contract.custody().isNative()
+                  ? TokenChoice.NATIVE
+                  : contract.custody().token().toHex() + ", with " + contract.token().describe()));
+      List<ListedRoute.Contract> peers = route.destinations(contract);
+      for (ListedRoute.Contract peer : peers) {
+        Optional<RateLimit> limit =
+            contract
+                .port()
+                .limit(peer.chain().id())
+                .map(bucket -> new RateLimit(bucket.capacity(), bucket.perSecond(), bucket.room()));
+        json.printText(
+            limit.isPresent()
+                ? limit(peer.chain(), contract.chain(), limit, contract.token())
+                : direction(peer.chain(), contract.chain())
+                    + (contract.roles().verifier().isPresent()
+                        ? "zero, so each payout waits for the verifier"
+                        : "zero, so nothing is paid"));
+      }
+      if (peers.isEmpty()) {
+        json.printText("  Warning: it is not linked with a listed route of another chain.");
+      }
+    }
+    json.printText(
+        "  "
+            + RouteTrust.describe(
+                route.at().stream().map(ListedRoute.Contract::port).toList(),
+                id ->
+                    catalog.chains().stream().filter(chain -> chain.id().equals(id)).findFirst()));
+  }
+
+  private void print(BridgeDirectory.GasPool pool) {
+    json.printText(
+        ("Gas pool " + pool.address().toHex() + " on " + chainLabel(pool.chain()))
+            + (", of the sponsor " + pool.sponsor().toHex() + ": ")
+            + (pool.destinations().isEmpty()
+                ? "not linked with a listed pool"
+                : "linked with "
+                    + pool.destinations().stream()
+                        .map(ChainNames::chainLabel)
+                        .collect(Collectors.joining(" and "))));
+  }
+
+  private void warnOfUnknownCode(Deployment chain) throws IOException {
+    String unknown = " of this bridge on " + chain.label() + ": remove it from the chain file";
+    for (RoutePort route : chain.routes()) {
+      if (route.custody().isEmpty()) {
+        warn(route.address().toHex() + " is not a token route" + unknown);
+      }
+    }
+    for (GasPoolPort pool : chain.gasPools()) {
+      if (!pool.isGenuine()) {
+        warn(pool.address().toHex() + " is not a gas pool" + unknown);
+      }
+    }
+  }
+
   private static String location(Deployment chain, BridgeAddress address) {
     return (address.equals(BridgeAddress.ZERO)
             ? TokenChoice.NATIVE
@@ -184,8 +272,11 @@ final class TokenListCommand extends BaseCommand {
 
   private static String limit(
       Deployment from, Deployment to, Optional<RateLimit> limit, TokenMetadata token) {
-    return ("    limit from " + nameOrId(from.id()) + " to " + nameOrId(to.id()) + ": ")
-        + TokenSetup.describe(token, limit);
+    return direction(from, to) + TokenSetup.describe(token, limit);
+  }
+
+  private static String direction(Deployment from, Deployment to) {
+    return "    limit from " + nameOrId(from.id()) + " to " + nameOrId(to.id()) + ": ";
   }
 
   private static Token describe(Entry entry, List<String> warnings) {

@@ -2,12 +2,14 @@ package dev.mallard.app.cli.holder;
 
 import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.Family;
+import dev.mallard.bridge.family.History;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.message.Lookup;
 import dev.mallard.bridge.family.model.transfer.SentTransfer;
 import dev.mallard.bridge.flow.send.Runner;
 import dev.mallard.bridge.flow.send.TransactionRecord;
+import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -15,8 +17,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The transfers that {@code mallard transfer --follow} names, and their source. */
-record FollowedTransfers(ChainDescriptor source, List<SentTransfer> transfers) {
+/**
+ * The transfers and purchases of gas that {@code mallard transfer --follow} names, and their
+ * source.
+ */
+record FollowedTransfers(
+    ChainDescriptor source, List<SentTransfer> transfers, List<SentTransfer> gasPurchases) {
   /** Signals that a key's transfer was sent, and that its message ID cannot be read. */
   static final class PrunedException extends IOException {
     PrunedException(String transaction, IOException cause) {
@@ -46,8 +52,10 @@ record FollowedTransfers(ChainDescriptor source, List<SentTransfer> transfers) {
       found =
           find(chains, List.of(source), List.of(sent.get().id(), sent.get().signed().reference()));
     } catch (NotFoundException pruned) {
-      String bridge = chains.open(source).tokenBridge().address().toHex();
-      throw bridge.equalsIgnoreCase(sent.get().signed().content().get("to"))
+      List<BridgeAddress> carriers = new ArrayList<>(source.applications().routes());
+      carriers.add(chains.open(source).tokenBridge().address());
+      String to = sent.get().signed().content().get("to");
+      throw carriers.stream().anyMatch(carrier -> carrier.toHex().equalsIgnoreCase(to))
           ? new PrunedException(sent.get().id(), pruned)
           : pruned;
     }
@@ -71,9 +79,11 @@ record FollowedTransfers(ChainDescriptor source, List<SentTransfer> transfers) {
     for (ChainDescriptor source : sources) {
       for (String reference : references) {
         try {
-          Lookup<List<SentTransfer>> sent = chains.open(source).history().transfers(reference);
+          History history = chains.open(source).history();
+          Lookup<List<SentTransfer>> sent = history.transfers(reference);
           if (sent.found().isPresent()) {
-            return new FollowedTransfers(source, sent.found().get());
+            return new FollowedTransfers(
+                source, sent.found().get(), history.gasPurchases(reference));
           }
           sent.obstacle().ifPresent(advice::add);
         } catch (IOException unreadable) {

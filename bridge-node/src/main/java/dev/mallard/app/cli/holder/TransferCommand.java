@@ -16,9 +16,12 @@ import dev.mallard.bridge.family.Family;
 import dev.mallard.bridge.family.Planner;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.account.AccountAddress;
 import dev.mallard.bridge.family.model.guide.TransferRequest;
+import dev.mallard.bridge.family.model.transfer.ContractCall;
 import dev.mallard.bridge.family.model.transfer.SentTransfer;
+import dev.mallard.bridge.flow.route.RoutePair;
 import dev.mallard.bridge.flow.send.Runner;
 import dev.mallard.bridge.flow.token.TokenCatalog;
 import dev.mallard.bridge.flow.token.TokenText;
@@ -33,6 +36,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.jspecify.annotations.Nullable;
@@ -57,8 +61,12 @@ public final class TransferCommand extends BaseCommand {
       Stream.concat(
               TransactionOptions.ACCOUNT_NAMES.stream(), Stream.of(TransactionOptions.Payment.KEY))
           .toList();
+  private static final String BUY_GAS = "--buy-gas";
+  private static final String ONLY_GAS = "--only-gas";
+  private static final List<String> TOKEN_OPTIONS =
+      List.of("--amount", "--token", "--route", "--deadline", "--data", "--gas", BUY_GAS);
   private static final List<String> NEW_TRANSFER_OPTIONS =
-      List.of("--amount", "--token", "--recipient", "--deadline", "--data", "--gas", "--to");
+      Stream.concat(TOKEN_OPTIONS.stream(), Stream.of("--recipient", "--to", ONLY_GAS)).toList();
 
   private static final long MILLIS_PER_SECOND = 1000;
   private static final long CALL_GAS = 150_000;
@@ -75,8 +83,32 @@ public final class TransferCommand extends BaseCommand {
       names = "--token",
       paramLabel = NATIVE + "|ADDRESS|ID|SYMBOL",
       description =
-          "The chain's native token, an ERC-20 token, or an Algorand asset (default: ${DEFAULT-VALUE}).")
+          "The chain's native token, an ERC-20 token, an Algorand asset, or a listed route's token (default: ${DEFAULT-VALUE}).")
   private String token = NATIVE;
+
+  @Option(
+      names = "--route",
+      paramLabel = "ADDRESS",
+      converter = Converters.Address.class,
+      description =
+          "Send over this listed token route, by its address on the source (default: the TokenBridge if it carries the token, otherwise the token's only route).")
+  private @Nullable BridgeAddress route;
+
+  @Option(
+      names = BUY_GAS,
+      paramLabel = "N",
+      arity = "0..1",
+      fallbackValue = "",
+      description =
+          "Also buy the recipient N of the other chain's native tokens from a listed gas pool. Without N: enough to send the tokens back, if it has less.")
+  private @Nullable String buyGas;
+
+  @Option(
+      names = ONLY_GAS,
+      paramLabel = "N",
+      description =
+          "Send no tokens, and only buy the recipient N of the other chain's native tokens, as a route's refund needs.")
+  private @Nullable String onlyGas;
 
   @Option(
       names = "--recipient",
@@ -161,6 +193,10 @@ public final class TransferCommand extends BaseCommand {
   public Integer call() throws IOException {
     require(timeoutSeconds > 0, "--timeout " + timeoutSeconds + " must be greater than 0");
 
+    for (String name : onlyGas == null ? List.<String>of() : TOKEN_OPTIONS) {
+      require(
+          !isGiven(name), name + " has no meaning with " + ONLY_GAS + ", which sends no tokens");
+    }
     TransferReport report = new TransferReport(options.progressWriter());
     boolean isSuccess;
     if (followed != null) {
@@ -180,8 +216,24 @@ public final class TransferCommand extends BaseCommand {
     AccountAddress account = Families.of(chains.getFirst()).requireAccountOf(key);
     AccountAddress receiver =
         recipient == null ? ownAccount(chains.getLast(), key) : parseRecipient(recipient, chains);
+    Optional<GasOrder> order = gasOrder(chains.getLast());
     Deployment source = openChains().open(chains.getFirst());
     Planner planner = source.as(key);
+    Optional<List<SentTransfer>> bought =
+        order.isEmpty() ? Optional.empty() : GasOrder.ofEarlierRun(source, planner.payer());
+    List<SentTransfer> purchases = new ArrayList<>(bought.orElse(List.of()));
+    if (onlyGas != null) {
+      if (bought.isPresent()) {
+        return track(source.file(), purchases, List.of(), chains, report)
+            && !(wait && purchases.isEmpty());
+      }
+      Optional<ContractCall> purchase =
+          check(source, chains.getLast(), report).runForGas(order.orElseThrow(), receiver);
+      return purchase.isPresent()
+          && execute(
+              List.of(GasOrder.plan(planner, purchase.get(), purchases::add)),
+              () -> track(source.file(), purchases, List.of(), chains, report));
+    }
     Optional<FollowedTransfers> earlier;
     try {
       earlier = FollowedTransfers.ofEarlierRun(openChains(), source.file(), planner.payer());
@@ -190,11 +242,15 @@ public final class TransferCommand extends BaseCommand {
       return !wait;
     }
     if (earlier.isPresent()) {
-      return track(source.file(), earlier.get().transfers(), chains, report);
+      return track(source.file(), purchases, earlier.get().transfers(), chains, report);
+    }
+    if (bought.isPresent() || (order.isPresent() && GasOrder.isRepeated(planner.payer()))) {
+      report.out().println("An earlier run has sent the purchase of gas, so this one buys none.");
+      order = Optional.empty();
     }
     TransferRequest request = request(chains, account, receiver);
     Optional<TransferCheck.Passed> passed =
-        check(source, chains.getLast(), report).run(request, Optional.of(key));
+        check(source, chains.getLast(), report).run(request, Optional.of(key), order);
     if (passed.isEmpty()) {
       return false;
     }
@@ -205,15 +261,24 @@ public final class TransferCommand extends BaseCommand {
             .tokenBridge()
             .transfer(
                 passed.get().transfer(), TransactionOptions.progress(report.out()), sent::add);
-    plans.add(Runner.once(sending, List.of(Runner.TRANSFER)));
+    Plan once = Runner.once(sending, List.of(Runner.TRANSFER));
+    // The purchase comes first, so that a run which finds its transfer has nothing left to do.
+    Optional<ContractCall> purchase = passed.get().gas();
+    plans.add(
+        purchase.isEmpty()
+            ? once
+            : GasOrder.plan(planner, purchase.get(), purchases::add).and(once));
+    return execute(plans, () -> track(source.file(), purchases, sent, chains, report));
+  }
+
+  private boolean execute(List<Plan> plans, Step.Check onSent) throws IOException {
     TransactionOptions.Result result = options.execute(plans);
-    return result.isDone()
-        ? track(source.file(), sent, chains, report)
-        : result == TransactionOptions.Result.ONLY_SHOWN;
+    return result.isDone() ? onSent.holds() : result == TransactionOptions.Result.ONLY_SHOWN;
   }
 
   private boolean printCalls(AccountAddress address, TransferReport report) throws IOException {
     refuse(KEY_OPTIONS, "--sender");
+    refuse(List.of(ONLY_GAS), "--sender");
     require(!wait, "--sender sends nothing: wait afterwards, with --follow HASH --wait");
     require(
         recipient != null,
@@ -232,9 +297,13 @@ public final class TransferCommand extends BaseCommand {
     Deployment opened = openChains().open(source);
     TransferRequest request = request(chains, address, receiver);
     Optional<TransferCheck.Passed> passed =
-        check(opened, chains.getLast(), report).run(request, Optional.empty());
-    passed.ifPresent(
-        checked -> report.printCalls(address.plain(), source, checked.transfer().calls()));
+        check(opened, chains.getLast(), report)
+            .run(request, Optional.empty(), gasOrder(chains.getLast()));
+    passed.ifPresent(checked ->
+        report.printCalls(
+            address.plain(),
+            source,
+            Stream.concat(checked.gas().stream(), checked.transfer().calls().stream()).toList()));
     return passed.isPresent();
   }
 
@@ -259,17 +328,17 @@ public final class TransferCommand extends BaseCommand {
     require(!sources.isEmpty(), malformed);
     FollowedTransfers found = FollowedTransfers.find(openChains(), sources, reference);
     Optional<AccountAddress> account = Optional.ofNullable(sender);
-    List<SentTransfer> sent =
-        found.transfers().stream()
-            .filter(one -> account.isEmpty() || one.sender().equals(account.get().address()))
-            .toList();
-    if (sent.isEmpty()) {
+    Predicate<SentTransfer> isOwn =
+        one -> account.isEmpty() || one.sender().equals(account.get().address());
+    List<SentTransfer> sent = found.transfers().stream().filter(isOwn).toList();
+    List<SentTransfer> purchases = found.gasPurchases().stream().filter(isOwn).toList();
+    if (sent.isEmpty() && purchases.isEmpty()) {
       throw new IOException(
           ("transaction " + reference + " sent nothing over this bridge")
               + account.map(named -> " for " + named.plain()).orElse("")
               + ": the account's call may have reverted within it");
     }
-    return track(found.source(), sent, chains, report);
+    return track(found.source(), purchases, sent, chains, report);
   }
 
   private AccountAddress ownAccount(ChainDescriptor destination, AccountKey key)
@@ -304,38 +373,53 @@ public final class TransferCommand extends BaseCommand {
   }
 
   /**
-   * Reports the sent transfers and, with {@code --wait}, waits for each. Returns false if an
-   * awaited transfer did not arrive.
+   * Reports the purchases of gas and the transfers and, with {@code --wait}, waits for each.
+   * Returns false if an awaited transfer did not arrive, or a purchase without a transfer.
    */
   private boolean track(
       ChainDescriptor source,
-      List<SentTransfer> all,
+      List<SentTransfer> purchases,
+      List<SentTransfer> transfers,
       List<ChainDescriptor> chains,
       TransferReport report)
       throws IOException {
     ArrivalWait waiting = new ArrivalWait(openChains(), timeoutSeconds, report.out());
     boolean isSuccess = true;
-    for (SentTransfer sent : all) {
+    for (SentTransfer purchase : purchases) {
+      report.bought(source, purchase);
+      ArrivalWait.Result result = await(waiting, source, purchase, chains);
+      // A script that took missing gas for a failed transfer would send the tokens again.
+      isSuccess &= !wait || result.hasArrived() || !transfers.isEmpty();
+      report.recordPurchase(purchase, result);
+    }
+    for (SentTransfer sent : transfers) {
       report.sent(source, sent);
-      ArrivalWait.Result result = ArrivalWait.Result.IN_FLIGHT;
-      if (wait) {
-        RsmId other = sent.id().stream().destination();
-        ChainDescriptor destination =
-            ChainDescriptor.find(chains, other)
-                .orElseThrow(
-                    () -> new IOException("give the file of chain " + other + " with --chain"));
-        result = waiting.await(List.of(source, destination), sent.id());
-        isSuccess &= result.hasArrived();
-      }
+      ArrivalWait.Result result = await(waiting, source, sent, chains);
+      isSuccess &= !wait || result.hasArrived();
       report.recordResult(sent, result);
     }
     return isSuccess;
+  }
+
+  private ArrivalWait.Result await(
+      ArrivalWait waiting, ChainDescriptor source, SentTransfer sent, List<ChainDescriptor> chains)
+      throws IOException {
+    if (!wait) {
+      return ArrivalWait.Result.IN_FLIGHT;
+    }
+    RsmId other = sent.id().stream().destination();
+    ChainDescriptor destination =
+        ChainDescriptor.find(chains, other)
+            .orElseThrow(
+                () -> new IOException("give the file of chain " + other + " with --chain"));
+    return waiting.await(List.of(source, destination), sent.id());
   }
 
   private TransferCheck check(Deployment source, ChainDescriptor destination, TransferReport report)
       throws IOException {
     return new TransferCheck(
         openChains(),
+        bridge.descriptors(),
         source,
         destination,
         report,
@@ -385,23 +469,30 @@ public final class TransferCommand extends BaseCommand {
         .orElse(others.getFirst());
   }
 
-  /** Returns the address of the selected token on the source chain. */
-  private BridgeAddress token(List<ChainDescriptor> chains, Deployment source) throws IOException {
-    Optional<BridgeAddress> address = choice.address("--token", token, source);
-    if (address.isPresent()) {
-      return address.get();
-    }
-    TokenCatalog catalog = TokenCatalog.open(openChains(), chains);
-    List<TokenCatalog.Entry> crossing =
-        choice.matches("--token", token, catalog).stream()
-            .filter(entry -> !entry.wrapped().isEmpty())
-            .toList();
-    if (crossing.isEmpty()) {
-      // A third chain that is unreachable only leaves the general error.
-      TokenCatalog all = TokenCatalog.reachable(openChains(), bridge.descriptors(), (_, _) -> {});
-      choice.refuseOtherRoute("--token", token, all, source.id(), chains.getLast().id());
-    }
-    return choice.single("--token", token, crossing).at(source.id()).orElseThrow().address();
+  private TransferToken.Choice token(Deployment source, ChainDescriptor destination)
+      throws IOException {
+    TransferToken tokens =
+        new TransferToken(
+            choice,
+            this::usageError,
+            openChains(),
+            bridge.descriptors(),
+            source,
+            destination,
+            options.progressWriter());
+    return route == null
+        ? tokens.resolve(token)
+        : tokens.onRoute(route, Optional.of(token).filter(_ -> isGiven("--token")));
+  }
+
+  private Optional<GasOrder> gasOrder(ChainDescriptor destination) {
+    String option = onlyGas == null ? BUY_GAS : ONLY_GAS;
+    return Optional.ofNullable(onlyGas == null ? buyGas : onlyGas)
+        .map(text ->
+            new GasOrder(
+                text.isEmpty() && onlyGas == null
+                    ? Optional.empty()
+                    : Optional.of(units(option, text, destination.currency().decimals()))));
   }
 
   /**
@@ -430,8 +521,13 @@ public final class TransferCommand extends BaseCommand {
     Bytes call = callData();
 
     Deployment source = openChains().open(chains.getFirst());
-    BridgeAddress sent = token(chains, source);
-    BigInteger units = units(amount, decimals(chains, source, sent));
+    TransferToken.Choice chosen = token(source, chains.getLast());
+    BridgeAddress sent = chosen.token();
+    Optional<RoutePair.End> start = chosen.route().map(RoutePair::source);
+    BigInteger units =
+        units(
+            amount,
+            start.isPresent() ? start.get().custody().decimals() : decimals(chains, source, sent));
     if (!sent.equals(BridgeAddress.ZERO)) {
       // The plan shows only the symbol, which any token can copy.
       options.progressWriter().println("The transfer uses " + TokenText.label(source, sent) + ".");
@@ -452,7 +548,8 @@ public final class TransferCommand extends BaseCommand {
         Optional.of(receiver),
         deadline == 0 ? 0 : now + deadline,
         gas != null ? gas : call.isEmpty() ? 0 : CALL_GAS,
-        call);
+        call,
+        start.map(end -> end.route().address()));
   }
 
   private Bytes callData() {

@@ -25,6 +25,9 @@ final class TransferReport {
   private final List<Quote.Warning> warnings = new ArrayList<>();
   private final List<PlannedCall> calls = new ArrayList<>();
   private final List<Transfer> transfers = new ArrayList<>();
+  private final List<Transfer> gasPurchases = new ArrayList<>();
+  private Optional<Quote.Route> route = Optional.empty();
+  private Optional<Quote.GasOffer> gas = Optional.empty();
   private Optional<Fee> fee = Optional.empty();
   private Optional<Units> amounts = Optional.empty();
 
@@ -34,7 +37,10 @@ final class TransferReport {
       List<Quote.Warning> warnings,
       List<PlannedCall> calls,
       List<Transfer> transfers,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Units> amounts) {}
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Units> amounts,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Quote.Route> route,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Quote.GasOffer> gas,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Transfer> gasPurchases) {}
 
   /**
    * Amounts in smallest units: {@code received} in the destination's, the others in the source's.
@@ -83,6 +89,18 @@ final class TransferReport {
   /** Records the amounts for the JSON report. A warning tells of any dust. */
   void amounts(Quote.Transfer quoted) {
     amounts = Optional.of(new Units(quoted.amount(), quoted.dust(), quoted.received()));
+  }
+
+  /** Records and prints whom a route's holders trust, and how it refunds. */
+  void route(Quote.Route terms) {
+    route = Optional.of(terms);
+    out.println(terms.trust());
+    out.println(terms.refund());
+  }
+
+  /** Records a gas pool's offer for the JSON report, without printing it. */
+  void gasOffer(Quote.GasOffer offer) {
+    gas = Optional.of(offer);
   }
 
   /** Records and prints the warnings, and returns true if none of them is fatal. */
@@ -134,17 +152,35 @@ final class TransferReport {
 
   /** Records a transfer's last known state for the JSON report, without printing it. */
   void recordResult(SentTransfer sent, ArrivalWait.Result result) {
-    transfers.add(
-        new Transfer(
-            sent.id().toString(),
-            sent.sender(),
-            sent.transaction(),
-            result.state(),
-            result.transaction(),
-            sent.ticket()));
+    transfers.add(describe(sent, result));
+  }
+
+  void bought(ChainDescriptor source, SentTransfer purchase) {
+    out.println("bought gas with message " + purchase.id());
+    printLink(source, purchase.transaction(), out);
+  }
+
+  /** Records a purchase's last known state, and prints it if it is final. */
+  void recordPurchase(SentTransfer purchase, ArrivalWait.Result result) {
+    gasPurchases.add(describe(purchase, result));
+    if (result.hasArrived()) {
+      out.println("  The gas has arrived.");
+    } else if (result.state() == ArrivalWait.State.FAILED) {
+      out.println("  The gas has not arrived. Its price is refunded, but not its message fee.");
+    }
+  }
+
+  private static Transfer describe(SentTransfer sent, ArrivalWait.Result result) {
+    return new Transfer(
+        sent.id().toString(),
+        sent.sender(),
+        sent.transaction(),
+        result.state(),
+        result.transaction(),
+        sent.ticket());
   }
 
   Report json() {
-    return new Report(fee, warnings, calls, transfers, amounts);
+    return new Report(fee, warnings, calls, transfers, amounts, route, gas, gasPurchases);
   }
 }

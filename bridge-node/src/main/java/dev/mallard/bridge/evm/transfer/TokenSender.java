@@ -156,7 +156,10 @@ public record TokenSender(DeployedChain source) {
             purchase.what(),
             purchase.gas(),
             () -> boughtIn(submit(wallet, purchase)).forEach(onBought));
-    return new Plan(wallet, purchase.value(), List.of(step));
+    return new Plan(
+        wallet,
+        purchase.value(),
+        List.of(step.paying(purchase.to().toHex() + " " + purchase.data())));
   }
 
   private TransactionReceipt submit(Wallet wallet, ContractCall call) throws IOException {

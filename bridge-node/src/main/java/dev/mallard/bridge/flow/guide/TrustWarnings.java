@@ -84,6 +84,14 @@ public final class TrustWarnings {
     if (!isDeposit && onSource.ownSetExpiredAt().isPresent()) {
       warnings.add(unconfirmed(onSource, /* isDeposit= */ true));
     }
+    if (!onSource.notice().isLapsed() && !onDestination.notice().isLapsed()) {
+      String exit =
+          "Unless you trust that administrator, send your tokens to the chain that locks them, if the route has one.";
+      warnings.replaceAll(one ->
+          one.code().equals(REPLACEMENT)
+              ? new Quote.Warning(REPLACEMENT, one.text(), exit, one.isFatal())
+              : one);
+    }
     return warnings;
   }
 

@@ -16,6 +16,9 @@ final class RepeatedPayments {
   /** The transactions of those runs that this payment would duplicate. */
   private final Set<String> transactions = new HashSet<>();
 
+  /** The labels of those transactions that have executed, or will. */
+  private final Set<String> labels = new HashSet<>();
+
   RepeatedPayments(Invocation.User user, Tracker tracker) {
     this.user = user;
     this.tracker = tracker;
@@ -34,6 +37,10 @@ final class RepeatedPayments {
         TransactionRecord found = tracker.lookUp(port, run, recorded);
         if (found.counts()) {
           transactions.add(recorded.id());
+          // A new transaction takes the nonce of one that the node lacks, so only one can execute.
+          if (found.status() != TransactionRecord.Status.MISSING) {
+            labels.add(recorded.label());
+          }
           runs.add(run.key());
           user.warn(
               "this repeats an unfinished payment, and would pay again: the earlier "
@@ -41,6 +48,10 @@ final class RepeatedPayments {
         }
       }
     }
+  }
+
+  boolean hasLabel(String label) {
+    return labels.contains(label);
   }
 
   boolean isEmpty() {

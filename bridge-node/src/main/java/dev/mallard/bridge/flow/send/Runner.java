@@ -442,6 +442,11 @@ public final class Runner {
     return resumedSender(payer).flatMap(sender -> CURRENT.get().labelled.newest(sender, prefix));
   }
 
+  /** Returns whether an unfinished payment that this run repeats has made the labelled step. */
+  public static boolean repeats(Plan.Payer payer, String label) throws IOException {
+    return resumedSender(payer).isPresent() && CURRENT.get().repeated.hasLabel(label);
+  }
+
   /** Removes the labels with the prefix from this command's records. */
   public static void forget(Plan.Payer payer, String prefix) throws IOException {
     resumedSender(payer).ifPresent(sender -> CURRENT.get().labelled.forget(sender, prefix));

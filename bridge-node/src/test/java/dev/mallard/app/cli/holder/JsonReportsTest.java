@@ -131,11 +131,21 @@ final class JsonReportsTest {
             warnings,
             List.of(),
             List.of(),
-            Optional.empty()));
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of()));
     assertJson(
         "{'warnings': [], 'calls': [], 'transfers': []}",
         new TransferReport.Report(
-            Optional.empty(), List.of(), List.of(), List.of(), Optional.empty()));
+            Optional.empty(),
+            List.of(),
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of()));
   }
 
   @Test

@@ -63,6 +63,16 @@ final class TrustWarningsTest {
   }
 
   @Test
+  void aRouteRefusesEvenAnExitWhileItsOwnSetHasExpired() {
+    assertEquals(
+        List.of(true),
+        TrustWarnings.ofRoute(trust(SOURCE, false, true), trust(DESTINATION, false, false), false)
+            .stream()
+            .map(Warning::isFatal)
+            .toList());
+  }
+
+  @Test
   void anExitIsNotSaidToWaitForASetThatOnlyItsRefundNeeds() {
     Warning warning =
         TrustWarnings.of(trust(SOURCE, true, false), Optional.empty(), false).getFirst();

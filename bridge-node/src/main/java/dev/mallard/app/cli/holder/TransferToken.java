@@ -1,0 +1,224 @@
+package dev.mallard.app.cli.holder;
+
+import dev.mallard.app.cli.TokenChoice;
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.RoutePort;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.IoFunction;
+import dev.mallard.bridge.family.model.token.LocalToken;
+import dev.mallard.bridge.family.model.token.TokenId;
+import dev.mallard.bridge.family.model.token.TokenMetadata;
+import dev.mallard.bridge.flow.route.ListedRoute;
+import dev.mallard.bridge.flow.route.RoutePair;
+import dev.mallard.bridge.flow.token.TokenCatalog;
+import dev.mallard.bridge.flow.token.TokenText;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Resolves {@code --token} and {@code --route}. The TokenBridge carries any token that it can, so
+ * that listing a route changes no command that worked before.
+ *
+ * @param known all chains with a file
+ */
+record TransferToken(
+    TokenChoice choice,
+    Function<String, RuntimeException> usageError,
+    Chains chains,
+    List<ChainDescriptor> known,
+    Deployment source,
+    ChainDescriptor destination,
+    PrintWriter out) {
+  private static final String OPTION = "--token";
+
+  /** A token's address on the source, and the route that carries it unless the TokenBridge does. */
+  record Choice(BridgeAddress token, Optional<RoutePair> route) {
+    static Choice of(RoutePair route) {
+      return new Choice(tokenOf(route), Optional.of(route));
+    }
+  }
+
+  /** Returns the token of a named route, which {@code text} must name if it is given. */
+  Choice onRoute(BridgeAddress address, Optional<String> text) throws IOException {
+    RoutePair route =
+        RoutePair.at(address, source, chains.open(destination))
+            .orElseThrow(() ->
+                usageError.apply(
+                    ("--route "
+                            + address.toHex()
+                            + " is not a listed token route from "
+                            + source.label())
+                        + (" to " + destination.label() + ": see `mallard token list`")));
+    if (text.isPresent()) {
+      Optional<BridgeAddress> token = choice.address(OPTION, text.get(), source);
+      require(
+          token.isPresent()
+              ? token.get().equals(tokenOf(route))
+              : !withSymbol(text.get(), List.of(route)).isEmpty(),
+          OPTION
+              + " '"
+              + text.get()
+              + "' is not the route's token, which is "
+              + TokenText.label(source, tokenOf(route)));
+    }
+    return Choice.of(route);
+  }
+
+  Choice resolve(String text) throws IOException {
+    Optional<BridgeAddress> address = choice.address(OPTION, text, source);
+    if (address.isPresent()) {
+      List<RoutePair> routes = readOrSkip(route -> tokenOf(route).equals(address.get()));
+      return routes.isEmpty() || bridgeCarries(address.get())
+          ? overBridge(address.get(), routes)
+          : single(text, routes);
+    }
+    TokenCatalog catalog = TokenCatalog.open(chains, List.of(source.file(), destination));
+    List<TokenCatalog.Entry> crossing =
+        choice.matches(OPTION, text, catalog).stream()
+            .filter(entry -> !entry.wrapped().isEmpty())
+            .toList();
+    if (crossing.isEmpty()) {
+      Optional<Choice> routed = withoutBridge(text);
+      if (routed.isPresent()) {
+        return routed.get();
+      }
+    }
+    BridgeAddress token =
+        choice.single(OPTION, text, crossing).at(source.id()).orElseThrow().address();
+    return overBridge(
+        token,
+        readOrSkip(route ->
+            tokenOf(route).equals(token) || hasSymbol(route.source().route().metadata(), text)));
+  }
+
+  /**
+   * Resolves a symbol that the TokenBridge cannot carry, or fails with the reason if it has one.
+   */
+  private Optional<Choice> withoutBridge(String symbol) throws IOException {
+    // A third chain that is unreachable only leaves the general error.
+    TokenCatalog all = TokenCatalog.reachable(chains, known, (_, _) -> {});
+    List<RoutePair> routes = withSymbol(symbol, pairs());
+    // A route's symbol must not stand in for another token that the holder may mean.
+    List<BridgeAddress> registered =
+        choice.matches(OPTION, symbol, all).stream()
+            .flatMap(entry -> entry.at(source.id()).stream())
+            .map(LocalToken::address)
+            .toList();
+    if (!routes.isEmpty()
+        && routes.stream()
+            .allMatch(route -> registered.stream().allMatch(tokenOf(route)::equals))) {
+      return Optional.of(single(symbol, routes));
+    }
+    String advice =
+        routes.isEmpty()
+            ? ""
+            : "A token route carries a token with that symbol: to send it, give "
+                + options(routes)
+                + ".";
+    choice.refuseOtherRoute(OPTION, symbol, all, source.id(), destination.id(), advice);
+    require(
+        ListedRoute.read(all.chains(), _ -> {}).stream()
+            .noneMatch(route -> hasSymbol(route.token(), symbol)),
+        (OPTION + " '" + symbol + "' has a token route, but none from " + source.label())
+            + (" to " + destination.label() + ": see `mallard token list`"));
+    return Optional.empty();
+  }
+
+  /** Keeps the routes whose token on the source has a symbol, or that are listed under it. */
+  private List<RoutePair> withSymbol(String symbol, List<RoutePair> routes) throws IOException {
+    if (routes.isEmpty()) {
+      return routes;
+    }
+    List<RoutePort> named = new ArrayList<>();
+    for (ListedRoute route :
+        ListedRoute.read(TokenCatalog.reachable(chains, known, (_, _) -> {}).chains(), _ -> {})) {
+      if (hasSymbol(route.token(), symbol)) {
+        route.at().forEach(contract -> named.add(contract.port()));
+      }
+    }
+    return filter(
+        routes,
+        route ->
+            named.contains(route.source().route())
+                || hasSymbol(route.source().route().metadata(), symbol));
+  }
+
+  private boolean bridgeCarries(BridgeAddress token) throws IOException {
+    TokenId origin = source.tokenBridge().originOf(token);
+    return origin.chain().equals(destination.id())
+        || (origin.chain().equals(source.id())
+            && source.tokenBridge().acceptsDeposits(token, destination.id())
+            && chains.open(destination).tokenBridge().find(origin).isPresent());
+  }
+
+  private Choice overBridge(BridgeAddress token, List<RoutePair> others) {
+    if (!others.isEmpty()) {
+      out.println(
+          "This transfer uses the TokenBridge. To use a token route instead, give "
+              + options(others)
+              + ".");
+    }
+    return new Choice(token, Optional.empty());
+  }
+
+  private Choice single(String text, List<RoutePair> routes) {
+    require(
+        routes.size() == 1,
+        OPTION + " '" + text + "' has " + routes.size() + " token routes: give " + options(routes));
+    return Choice.of(routes.getFirst());
+  }
+
+  /** Returns no routes if they cannot be read, because the TokenBridge does not depend on them. */
+  private List<RoutePair> readOrSkip(IoFunction<RoutePair, Boolean> isWanted) {
+    try {
+      return filter(pairs(), isWanted);
+    } catch (IOException unreadable) {
+      out.println("The token routes could not be read: " + unreadable.getMessage());
+      return List.of();
+    }
+  }
+
+  private List<RoutePair> pairs() throws IOException {
+    return source.routes().isEmpty() || destination.applications().routes().isEmpty()
+        ? List.of()
+        : RoutePair.between(source, chains.open(destination));
+  }
+
+  private static List<RoutePair> filter(
+      List<RoutePair> routes, IoFunction<RoutePair, Boolean> isWanted) throws IOException {
+    List<RoutePair> wanted = new ArrayList<>();
+    for (RoutePair route : routes) {
+      if (isWanted.apply(route)) {
+        wanted.add(route);
+      }
+    }
+    return wanted;
+  }
+
+  private static boolean hasSymbol(TokenMetadata token, String symbol) {
+    return !token.symbol().isEmpty() && token.symbol().equalsIgnoreCase(symbol.strip());
+  }
+
+  private static BridgeAddress tokenOf(RoutePair route) {
+    return route.source().custody().token();
+  }
+
+  private static String options(List<RoutePair> routes) {
+    return routes.stream()
+        .map(route -> "--route " + route.source().route().address().toHex())
+        .collect(Collectors.joining(" or "));
+  }
+
+  private void require(boolean condition, String error) {
+    if (!condition) {
+      throw usageError.apply(error);
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package dev.mallard.testnet.app;
+
+import static java.math.BigInteger.ONE;
+import static java.math.BigInteger.TEN;
+import static java.math.BigInteger.ZERO;
+
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.ChainTime;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.family.chain.ListedApplications;
+import dev.mallard.bridge.family.model.route.RouteMode;
+import dev.mallard.contracts.GasPool;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import org.web3j.abi.datatypes.Address;
+import org.web3j.protocol.core.RemoteFunctionCall;
+
+/** Deploys and lists one test's routes and gas pools. Closing removes all listings. */
+final class ListedContracts implements AutoCloseable {
+  static final BigInteger ETHER = TEN.pow(18);
+  static final BigInteger LARGE = TEN.pow(30);
+
+  private final ChainNetwork network;
+  private final List<Long> ids;
+  private final List<Runnable> closers = new ArrayList<>();
+
+  /** A gas pool, whose sponsor is its chain's first account. */
+  record Pool(ChainClient client, GasPool wrapper, BigInteger remote) {
+    String address() {
+      return wrapper.getContractAddress();
+    }
+
+    void send(RemoteFunctionCall<?> call) throws IOException {
+      Wallet.open(client, 0).send(wrapper, ZERO, call);
+    }
+
+    /** Links the pool, funds it with 10 native tokens, and sells at twice the amount for a day. */
+    void open(Pool other) throws IOException {
+      send(wrapper.link(remote, other.address()));
+      send(wrapper.setCaps(remote, ETHER, ETHER.multiply(TEN)));
+      send(
+          wrapper.setOffer(
+              remote,
+              ETHER.shiftLeft(1),
+              ChainTime.newest(client).add(BigInteger.valueOf(86_400))));
+      client.transfer(Wallet.open(client, 0), address(), ETHER.multiply(TEN));
+    }
+  }
+
+  ListedContracts(ChainNetwork network, Long... ids) {
+    this.network = network;
+    this.ids = List.of(ids);
+  }
+
+  TestRoute route(long chain, RouteMode mode, BridgeAddress token, int decimals)
+      throws IOException {
+    TestRoute route = TestRoute.deploy(network.file(chain), mode, token, decimals);
+    closers.add(route::close);
+    return route;
+  }
+
+  /** Links two routes in both directions, with limits that no test reaches. */
+  static void link(TestRoute one, TestRoute other) throws IOException {
+    one.link(other, LARGE, ONE);
+    other.link(one, LARGE, ONE);
+  }
+
+  Pool pool(long chain, long remote) throws IOException {
+    ChainFile file = file(chain);
+    ChainClient client = ChainClient.connect(file);
+    closers.add(client::close);
+    Wallet sponsor = Wallet.open(client, 0);
+    String address =
+        client.deploy(
+            sponsor,
+            GasPool.BINARY,
+            List.of(new Address(file.outbox().toHex()), new Address(sponsor.address())));
+    file.with(file.applications().withGasPool(BridgeAddress.fromHex(address)))
+        .write(network.file(chain));
+    return new Pool(client, client.load(GasPool::load, address), BigInteger.valueOf(remote));
+  }
+
+  /** Returns two open pools, the source's first. */
+  List<Pool> pools(long source, long destination) throws IOException {
+    List<Pool> pools = List.of(pool(source, destination), pool(destination, source));
+    pools.getFirst().open(pools.getLast());
+    pools.getLast().open(pools.getFirst());
+    return pools;
+  }
+
+  ChainFile file(long chain) throws IOException {
+    return ChainFile.read(network.file(chain));
+  }
+
+  @Override
+  public void close() throws IOException {
+    closers.forEach(Runnable::run);
+    for (long id : ids) {
+      file(id).with(ListedApplications.NONE).write(network.file(id));
+    }
+  }
+}

@@ -1,0 +1,332 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.ListedContracts.ETHER;
+import static dev.mallard.testnet.app.ListedContracts.link;
+import static dev.mallard.testnet.app.TestCli.assertContains;
+import static java.math.BigInteger.TEN;
+import static java.math.BigInteger.ZERO;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.family.model.route.RouteMode;
+import dev.mallard.contracts.GasPool;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.app.ListedContracts.Pool;
+import dev.mallard.testnet.repeat.Interrupter;
+import dev.mallard.testnet.repeat.Interrupter.Point;
+import dev.mallard.testnet.repeat.ObservedChain;
+import dev.mallard.testnet.signer.ExportLoop;
+import dev.mallard.testnet.signer.TestSafe;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Runs {@code mallard transfer} over routes and with gas pools, between two chains with nodes. */
+@Tag("system")
+final class RouteTransferTest {
+  private static final long A = 7_371;
+  private static final long B = 7_372;
+  private static final BridgeAddress NATIVE = BridgeAddress.ZERO;
+  private static final BridgeAddress BOB = BridgeAddress.fromHex("0x" + "b0".repeat(20));
+
+  private static ChainNetwork network;
+  private static ChainNetwork.Node node;
+  private static TestRoute served;
+
+  @TempDir private Path folder;
+  private final ListedContracts listed = new ListedContracts(network, A, B);
+
+  /** The first node lists one route and one pair of gas pools, which the commands do not know. */
+  @BeforeAll
+  static void start(@TempDir Path home) throws Exception {
+    network = new ChainNetwork(home);
+    network.deploy(A, B);
+    node = network.join(A, B);
+    ChainNetwork.Node other = network.join(B, A);
+    network.asAdmin("connect", network.file(A), network.file(B));
+    try (ListedContracts contracts = new ListedContracts(network, A, B)) {
+      served = contracts.route(A, RouteMode.LOCK, NATIVE, 0);
+      link(served, contracts.route(B, RouteMode.ERC7802, NATIVE, 6));
+      contracts.pools(A, B);
+      node.edit(
+          "chain-files = .*",
+          "chain-files = [\""
+              + Files.copy(network.file(A), home.resolve("a.toml"))
+              + "\", \""
+              + Files.copy(network.file(B), home.resolve("b.toml"))
+              + "\"]");
+    }
+    node.start();
+    other.start();
+  }
+
+  @AfterEach
+  void unlist() throws IOException {
+    listed.close();
+  }
+
+  @AfterAll
+  static void stop() {
+    network.close();
+  }
+
+  @Test
+  void aNodeServesRoutesAndOffers() throws IOException {
+    String route = served.contract().address().toHex();
+    JsonNode deployment = node.get("/v1/deployment");
+    assertEquals(route, deployment.at("/routes/0/at/0/address").asString());
+    assertEquals(B, deployment.at("/routes/0/at/0/destinations/0").longValue());
+    assertFalse(deployment.at("/routes/0/at/0/needsApproval").booleanValue());
+    assertFalse(deployment.at("/routes/0/at/0").has("verifier"));
+    assertTrue(deployment.at("/abi/route").isArray());
+    assertFalse(deployment.get("tokens").toString().contains("RT"));
+
+    String query =
+        "/v1/quote?from="
+            + A
+            + "&to="
+            + B
+            + "&token="
+            + NATIVE.toHex()
+            + "&amount="
+            + ETHER
+            + "&recipient=0x"
+            + "c0".repeat(20);
+    assertFalse(node.get(query).has("route"));
+    JsonNode quote = node.get(query + "&route=" + route);
+    assertEquals("1000000", quote.at("/arrives/amount").stringValue());
+    assertFalse(quote.at("/route/awaitsVerifier").booleanValue());
+    assertEquals(deployment.at("/gasPools/0/address"), quote.at("/gas/pool"));
+    assertEquals(
+        List.of("pool", "amount", "price", "fee", "value", "total"),
+        List.copyOf(quote.get("gas").propertyNames()));
+  }
+
+  @Test
+  void aNewcomerCanSendItsTokensBackWithTheGasThatItWasOffered() throws IOException {
+    IssuerTokens.Token home = IssuerTokens.fiatToken(network.file(A));
+    IssuerTokens.Token usdc = IssuerTokens.fiatToken(network.file(B));
+    TestRoute lock = listed.route(A, RouteMode.LOCK, home.address(), 0);
+    TestRoute mint = listed.route(B, RouteMode.FIAT_TOKEN, usdc.address(), 0);
+    link(lock, mint);
+    home.mint(account(0), TEN.pow(7));
+    usdc.allow(mint.contract().address(), TEN.pow(8));
+    BridgeAddress newcomer = account(77);
+    String send = "--token usdc --amount 2 --wait --recipient " + newcomer.toHex();
+    assertContains(fail(send + " --buy-gas"), "No gas can be bought", "Nothing was sent");
+    listed.pools(A, B);
+
+    assertContains(
+        transfer(send),
+        "Holders trust",
+        "refunded only after",
+        "approve exactly 2 USDC for the route",
+        "add --buy-gas");
+    assertEquals(ZERO, mint.chain().balance(NATIVE, newcomer), "--yes alone buys nothing");
+    String bought = transfer(send + " --buy-gas");
+    assertContains(bought, "including all fees", "The gas has arrived.");
+    assertContains(transfer(send + " --buy-gas --dry-run"), "no need for gas");
+    Matcher hash = Pattern.compile("sending transaction (0x\\w+)").matcher(bought);
+    List<String> hashes = hash.results().map(match -> match.group(1)).toList();
+    assertContains(
+        TestCli.run(words("--wait --follow " + hashes.getFirst())), "The gas has arrived.");
+    assertContains(
+        TestCli.run(words("--wait --follow " + hashes.getLast())), "sent " + A, "executed");
+
+    String key = TestCli.account(folder, "newcomer", 77);
+    TestCli.run(
+        words(
+            "--from "
+                + B
+                + " --token "
+                + usdc.address().toHex()
+                + " --amount 4 --wait --yes --key "
+                + key));
+    assertEquals(BigInteger.valueOf(4_000_000), home.balanceOf(newcomer));
+  }
+
+  @Test
+  void theTokenBridgeKeepsWhatItCarriedBefore() throws IOException {
+    TestRoute lock = listed.route(A, RouteMode.LOCK, NATIVE, 0);
+    link(lock, listed.route(B, RouteMode.ERC7802, NATIVE, 6));
+    String option = "--route " + lock.contract().address().toHex();
+    String bridged = transfer("--dry-run");
+    assertContains(bridged, "uses the TokenBridge", option);
+    assertFalse(bridged.contains("over the route"), bridged);
+    assertContains(transfer("--dry-run " + option), "over the route");
+    assertContains(transfer("--dry-run --token RT"), "over the route");
+    assertContains(
+        TestCli.output(
+            words(
+                "--sender "
+                    + BOB.toHex()
+                    + " --recipient "
+                    + BOB.toHex()
+                    + " --token DAI "
+                    + option)),
+        "is not the route's token");
+    assertContains(output("--route " + BOB.toHex()), "is not a listed token route");
+    assertContains(fail(option + " --data 0x01"), "cannot call its recipient");
+
+    // Two tokens share a symbol. Routes carry one, and the TokenBridge later registers the other.
+    IssuerTokens.Token registered = IssuerTokens.erc7802(network.file(A), 18);
+    IssuerTokens.Token routed = IssuerTokens.erc7802(network.file(A), 18);
+    registered.mint(account(0), ETHER);
+    routed.mint(account(0), ETHER);
+    TestRoute first = listed.route(A, RouteMode.LOCK, routed.address(), 0);
+    link(first, listed.route(B, RouteMode.ERC7802, NATIVE, 6));
+    assertContains(transfer("--dry-run --token BRG"), routed.address().toHex(), "over the route");
+    TestRoute second = listed.route(A, RouteMode.LOCK, routed.address(), 0);
+    link(second, listed.route(B, RouteMode.ERC7802, NATIVE, 6));
+    assertContains(
+        output("--token BRG"),
+        "has 2 token routes",
+        "--route " + second.contract().address().toHex());
+    network.asAdmin(
+        "token",
+        "add",
+        registered.address().toHex(),
+        "--chain",
+        network.file(A),
+        "--chain",
+        network.file(B),
+        "--no-limit",
+        "--from",
+        A);
+    assertContains(
+        transfer("--dry-run --token BRG"),
+        "uses token " + registered.address().toHex(),
+        "uses the TokenBridge");
+  }
+
+  @Test
+  void gasAloneIsBoughtOnceForAKeyAndWithinTheDailyCap() throws IOException {
+    List<Pool> pools = listed.pools(A, B);
+    Pool payer = pools.getLast();
+    payer.send(payer.wrapper().setCaps(payer.remote(), ETHER, ETHER));
+    String recipient = "0x" + "d0".repeat(20);
+    String buy = "--only-gas 0.4 --wait --recipient " + recipient;
+    for (int run = 0; run < 2; run++) {
+      assertContains(
+          transfer(buy + " --idempotency-key gas-" + payer.address()), "The gas has arrived.");
+    }
+    assertEquals(BigInteger.valueOf(4).multiply(TEN.pow(17)), payer.client().balance(recipient));
+    assertContains(
+        fail("--only-gas 0.4 --wait --recipient " + listed.file(B).registry().toHex()),
+        "The gas has not arrived");
+    payer.send(payer.wrapper().setCaps(payer.remote(), ETHER.shiftRight(1), ETHER.shiftRight(1)));
+    assertContains(fail(buy), "may pay only 0.1 native tokens more today");
+    assertContains(output("--only-gas 0"), "--only-gas 0 must be greater than 0");
+    assertContains(output("--buy-gas much"), "--buy-gas 'much'");
+    assertContains(output("--only-gas 1 --amount 1"), "--amount has no meaning");
+  }
+
+  @Test
+  void aRepeatAfterAnInterruptionBuysOnce() throws Exception {
+    Pool seller = listed.pools(A, B).getFirst();
+    String key = " --yes --key " + TestCli.account(folder, "holder", 0);
+    try (Interrupter cli = new Interrupter(folder)) {
+      cli.observe(new ObservedChain.Evm(listed.file(A).rpc(), seller.client()));
+      String line = copiedFiles() + key + " --buy-gas 0.01 --recipient " + BOB.toHex();
+      int purchases = 0;
+      for (String option : List.of(" --idempotency-key order", "")) {
+        for (Point point : List.of(Point.AFTER_INCLUSION, Point.BEFORE_SENDING)) {
+          String command =
+              line + " --amount " + ++purchases + (option.isEmpty() ? "" : option + purchases);
+          Interrupter.Result first = cli.run(command, () -> point);
+          assertTrue(first.isKilled(), first::toString);
+          assertContains(cli.run(command).expect(0).out(), "sent " + A);
+          assertEquals(purchases, purchases(seller), command + " " + point);
+        }
+      }
+    }
+  }
+
+  @Test
+  void aSafeBuysGasApprovesAndSends() throws Exception {
+    IssuerTokens.Token token = IssuerTokens.fiatToken(network.file(A));
+    TestRoute lock = listed.route(A, RouteMode.LOCK, token.address(), 0);
+    TestRoute mint = listed.route(B, RouteMode.ERC7802, NATIVE, 18);
+    link(lock, mint);
+    Pool seller = listed.pools(A, B).getFirst();
+    TestSafe safe = TestSafe.create(seller.client());
+    token.mint(BridgeAddress.fromHex(safe.address), TEN.pow(6));
+    String order = " --token USDC --amount 1 --buy-gas --recipient 0x" + "e0".repeat(20);
+    JsonNode calls =
+        JsonMapper.shared()
+            .readTree(
+                TestCli.run(words("--json --sender " + safe.address + order))
+                    .replaceFirst("(?s)^.*?\\{", "{"))
+            .get("calls");
+    assertEquals(
+        List.of(seller.address(), token.address().toHex(), lock.contract().address().toHex())
+            .toString()
+            .toLowerCase(Locale.ROOT),
+        calls.findValuesAsString("to").toString().toLowerCase(Locale.ROOT));
+    try (Interrupter cli = new Interrupter(folder)) {
+      String line =
+          copiedFiles()
+              + order
+              + " --yes --wait --idempotency-key safe"
+              + ExportLoop.options(safe.address);
+      assertContains(
+          ExportLoop.complete(cli, line, safe::execute).expect(0).out(),
+          "The gas has arrived.",
+          "sent " + A);
+    }
+    assertEquals(1, purchases(seller));
+    assertEquals(
+        ETHER,
+        mint.chain()
+            .balance(mint.custody().token(), BridgeAddress.fromHex("0x" + "e0".repeat(20))));
+  }
+
+  private static int purchases(Pool pool) throws IOException {
+    return pool.client().logs(pool.address(), GasPool.GASBOUGHT_EVENT, 0).size();
+  }
+
+  /** An interrupter rewrites the chain files in its folder, which the nodes must not share. */
+  private String copiedFiles() throws IOException {
+    return "transfer --chain "
+        + Files.copy(network.file(A), folder.resolve("a.toml"))
+        + " --chain "
+        + Files.copy(network.file(B), folder.resolve("b.toml"));
+  }
+
+  private static BridgeAddress account(int index) {
+    return BridgeAddress.fromHex(Wallet.testCredentials(index).getAddress());
+  }
+
+  private static String transfer(String options) {
+    return network.asAdmin((Object[]) words(options));
+  }
+
+  private String fail(String options) throws IOException {
+    return TestCli.runFailing(
+        words(options + " --yes --key " + TestCli.account(folder, "admin", 0)));
+  }
+
+  private String output(String options) throws IOException {
+    return TestCli.output(words(options + " --yes --key " + TestCli.account(folder, "admin", 0)));
+  }
+
+  private static String[] words(String options) {
+    return ("transfer --chain " + network.file(A) + " --chain " + network.file(B) + " " + options)
+        .split(" ", -1);
+  }
+}
