@@ -44,6 +44,8 @@ import dev.mallard.app.cli.node.ReloadCommand;
 import dev.mallard.app.cli.node.RemoteCommand;
 import dev.mallard.app.cli.node.StatusCommand;
 import dev.mallard.app.cli.price.PriceCommand;
+import dev.mallard.app.cli.route.GasPoolCommand;
+import dev.mallard.app.cli.route.RouteCommand;
 import dev.mallard.app.cli.validator.ValidatorCommand;
 import dev.mallard.app.cli.watch.WatchCommand;
 import dev.mallard.bridge.family.chain.ChainNames;
@@ -260,6 +262,8 @@ public final class Mallard extends CommandGroup {
         new Subcommand(TokenCommand.class, TokenCommand::new),
         new Subcommand(RoleCommand.class, RoleCommand::new),
         new Subcommand(GatewayCommand.class, GatewayCommand::new),
+        new Subcommand(RouteCommand.class, RouteCommand::new),
+        new Subcommand(GasPoolCommand.class, GasPoolCommand::new),
         new Subcommand(LedgerCommand.class, LedgerCommand::new),
         new Subcommand(MirrorCommand.class, MirrorCommand::new),
         new Subcommand(ReconcileCommand.class, ReconcileCommand::new),

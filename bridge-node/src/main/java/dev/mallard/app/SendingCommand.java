@@ -4,7 +4,6 @@ import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.app.cli.UserPath;
-import dev.mallard.app.cli.governance.PauseCommand;
 import dev.mallard.app.cli.signing.ExportOptions;
 import dev.mallard.app.cli.signing.SignerOptions;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
@@ -102,7 +101,7 @@ public final class SendingCommand {
         new Invocation(
             request(command),
             payment.isPresent(),
-            command.getCommand() instanceof PauseCommand,
+            command.getCommand() instanceof TransactionOptions.Urgent,
             key,
             options.get().isDryRun(),
             new User(options.get()),

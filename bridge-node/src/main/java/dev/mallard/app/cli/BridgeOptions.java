@@ -192,6 +192,21 @@ public final class BridgeOptions extends CommandSupport implements ChainName.Dir
     return chains;
   }
 
+  /** Returns the paths of all files that describe a chain, for a command that rewrites them. */
+  public List<Path> pathsOf(RsmId chain) throws IOException {
+    List<Path> paths = new ArrayList<>();
+    for (Path file : files.isEmpty() ? filesIn(folder()) : files) {
+      if (!Files.isRegularFile(file)) {
+        throw new IOException(
+            "this command rewrites chain files, and " + file + " is not a regular file");
+      }
+      if (Families.read(file).id().equals(chain)) {
+        paths.add(file);
+      }
+    }
+    return paths;
+  }
+
   private static boolean lacksTokenOf(ChainDescriptor first, ChainDescriptor copy) {
     return first.rpc().equals(first.publicRpc()) && TokenUrl.token(copy.rpc()).isPresent();
   }

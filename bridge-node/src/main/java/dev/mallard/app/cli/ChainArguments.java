@@ -72,7 +72,7 @@ public final class ChainArguments {
   }
 
   /** Returns whether the command was given a chain or ledger file by URL. */
-  static boolean hasUrl(CommandLine command) {
+  public static boolean hasUrl(CommandLine command) {
     return Stream.of(ChainSource.class, ChainSource.Successor.class, ChainSource.OrText.class)
         .flatMap(converter -> matched(command, converter).stream())
         .flatMap(argument -> argument.stringValues().stream())

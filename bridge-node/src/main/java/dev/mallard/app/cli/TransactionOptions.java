@@ -170,6 +170,9 @@ public final class TransactionOptions extends CommandSupport {
     }
   }
 
+  /** Marks a command whose transactions replace the account's pending ones, as a pause must. */
+  public interface Urgent {}
+
   /** The result of executing a transaction plan. */
   public enum Result {
     DONE,

@@ -58,6 +58,8 @@ public final class EvmStory {
       story.moveTokens(old, bridge);
       story.sendMessages(bridge);
       story.delayPayouts(bridge);
+      story.issue(bridge);
+      story.sponsor(bridge);
       story.govern(bridge);
       story.recover(old);
     }
@@ -168,6 +170,34 @@ public final class EvmStory {
         "validator fees --claim --include-small --bridge-key "
             + HolderBridge.VALIDATOR.address().toHex()
             + holder);
+  }
+
+  /** Another account creates the contracts, as it must if the issuer is a Safe. */
+  private void issue(HolderBridge bridge) throws Exception {
+    String route = "--lock 71=native --reserve 72=50 --limit 1";
+    run(bridge, "route deploy --issuer " + address(ADMIN) + " " + route + holder);
+    run(bridge, "route deploy " + route + admin);
+    run(bridge, "route limit --limit 2" + admin);
+    run(bridge, "route arrival-gas 250000 --to 72" + admin);
+    run(bridge, "route roles --guardian " + address(HOLDER) + admin);
+    String waiting = bridge.sendByRoute(HolderChains.tokens(3));
+    bridge.deliver(waiting).expect(0);
+    run(bridge, "route pause" + holder);
+    run(bridge, "route cancel " + waiting + holder);
+    run(bridge, "route resume" + admin);
+  }
+
+  private void sponsor(HolderBridge bridge) throws Exception {
+    String sale = "--from 71 --to 72 --rate 2 --purchase-max 0.1 --daily-max 1 --fund 5";
+    run(bridge, "gas-pool deploy --sponsor " + address(ADMIN) + " " + sale + holder);
+    run(bridge, "gas-pool deploy " + sale + admin);
+    run(bridge, "gas-pool rate --from 71 --to 72 --rate 3" + admin);
+    run(bridge, "gas-pool caps --at 72 --with 71 --purchase-max 0.1 --daily-max 2" + admin);
+    run(bridge, "gas-pool fund --at 72 --amount 1" + admin);
+    run(bridge, "gas-pool withdraw --at 72 --amount all" + admin);
+    run(bridge, "gas-pool pause" + admin);
+    run(bridge, "gas-pool resume" + admin);
+    run(bridge, "gas-pool sponsor " + address(HOLDER) + " --at 71" + admin);
   }
 
   private void govern(HolderBridge bridge) throws Exception {

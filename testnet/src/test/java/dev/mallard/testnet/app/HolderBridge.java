@@ -13,6 +13,7 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.contracts.TokenRoute;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
@@ -185,6 +186,22 @@ final class HolderBridge implements AutoCloseable {
    */
   Result run(String line) {
     return chains.run(line, files("--chain"));
+  }
+
+  /**
+   * Sends an amount from chain A through its first listed route, which must hold the native token,
+   * to the holder on chain B. Returns the message id.
+   */
+  String sendByRoute(BigInteger wei) throws Exception {
+    String listed = ChainFile.read(a.file()).applications().routes().getFirst().toHex();
+    TokenRoute route = chains.a.client.load(TokenRoute::load, listed);
+    String holder = HolderChains.address(HolderChains.HOLDER);
+    chains.a.send(
+        HolderChains.OTHER,
+        route,
+        wei.add(route.quote(chains.b.id).send()),
+        route.send(chains.b.id, holder, wei, BigInteger.ZERO, holder, BigInteger.ZERO));
+    return a.lastMessageId(b);
   }
 
   /** Runs {@code mallard transfer}, asserts that it succeeds, and returns the message id. */

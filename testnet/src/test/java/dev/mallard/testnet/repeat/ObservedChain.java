@@ -213,7 +213,9 @@ public interface ObservedChain {
                       + " calls "
                       + selector
                       + " of "
-                      + (selector.equals("0x") ? sent.getTo() : name(contract))
+                      + (selector.equals("0x") && !names.containsKey(contract)
+                          ? contract
+                          : name(contract))
                       + " with "
                       + sent.getValue())
                   + (": status "

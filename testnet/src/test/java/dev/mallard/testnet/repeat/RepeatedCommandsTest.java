@@ -53,7 +53,7 @@ final class RepeatedCommandsTest {
           Point.BEFORE_SENDING);
   private static final String ONLY_ALGORAND = "token (slots|opt-in)";
   private static final String ONLY_EVM =
-      "gateway .*|recover .*|council (propose|approve)|migrate|validator rotate-key";
+      "gateway .*|route .*|gas-pool .*|recover .*|council (propose|approve)|migrate|validator rotate-key";
 
   /** These refuse work that is already done, also if their interrupted run has done it. */
   private static final String REFUSING =

@@ -73,7 +73,8 @@ final class EveryCommandTest {
         throws Exception {
       String options =
           ExportLoop.options(account)
-              + (line.matches("(key send|transfer|migrate|gateway deposit) .*")
+              + (line.matches(
+                      "(key send|transfer|migrate|gateway deposit|gas-pool (fund|withdraw)) .*")
                   ? " --idempotency-key " + line.hashCode()
                   : "")
               + (line.matches("(transfer|migrate) .*")
@@ -185,7 +186,7 @@ final class EveryCommandTest {
   void aSafe() throws Exception {
     Map<String, String> refusals =
         Map.of(
-            "deploy|gateway deploy|migrate",
+            "deploy|gateway deploy|migrate|route deploy --issuer|gas-pool deploy --sponsor",
             "cannot create a contract",
             "connect",
             "just before `activate`",

@@ -207,6 +207,7 @@ public final class DeployCommand extends BaseCommand {
     draft.notes().forEach(this::println);
     println(publication.describeRpc());
     publication.privateRpcNote().ifPresent(this::println);
+    publication.listingNote().ifPresent(this::println);
     boolean mayHoldSecret = ChainFileReader.mayHoldSecret(file);
     if (mayHoldSecret) {
       warn(

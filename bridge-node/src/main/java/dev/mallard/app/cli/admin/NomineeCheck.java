@@ -12,7 +12,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The guard against giving a role to a wrong address, with the option that relaxes it. */
-final class NomineeCheck extends CommandSupport {
+public final class NomineeCheck extends CommandSupport {
   private static final String UNVERIFIED = "--allow-unverified";
 
   @Option(
@@ -29,16 +29,30 @@ final class NomineeCheck extends CommandSupport {
    */
   Optional<String> verify(ChainDescriptor file, Role role, String address, Nominee nominee)
       throws IOException {
-    if (nominee.isVerifiedFor(role)) {
-      return Optional.empty();
-    }
+    return nominee.isVerifiedFor(role)
+        ? Optional.empty()
+        : allow(file, role.title(), address, nominee);
+  }
+
+  /**
+   * Like {@link #verify}, for a role that only its holder can pass on, such as a route's issuer.
+   */
+  public Optional<String> verifyOwner(
+      ChainDescriptor file, String role, String address, Nominee nominee) throws IOException {
+    return nominee.isVerifiedFor(Role.ADMIN)
+        ? Optional.empty()
+        : allow(file, role, address, nominee);
+  }
+
+  private Optional<String> allow(ChainDescriptor file, String role, String address, Nominee nominee)
+      throws IOException {
     // An error must not supply the checksum of a mistyped address.
     String typed = PastedText.trim(address);
     String finding = nominee.describe(typed, file.label());
     if (nominee.evidence() == Evidence.UNABLE) {
       throw new IOException(finding + ", which cannot use a role");
     }
-    String doubt = finding + ", and the chain does not show that it can act as the " + role.title();
+    String doubt = finding + ", and the chain does not show that it can act as the " + role;
     if (!allowsUnverified) {
       throw new IOException(
           doubt

@@ -4,6 +4,7 @@ import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.chain.ChainFileUrl;
 import dev.mallard.bridge.family.chain.Fingerprint;
+import dev.mallard.bridge.family.chain.ListedApplications;
 import dev.mallard.bridge.family.chain.PrivateRpcFile;
 import dev.mallard.bridge.family.model.deploy.DeployDraft;
 import dev.mallard.bridge.family.model.deploy.DeployRequest;
@@ -105,6 +106,16 @@ final class Publication {
         copy.isPresent()
             ? note
             : note + " Never let a web server serve that folder: use --publish FOLDER instead.");
+  }
+
+  /** Warns if the file has keys that validators on an earlier release cannot read. */
+  Optional<String> listingNote() {
+    return existing
+        .filter(chain -> !chain.applications().equals(ListedApplications.NONE))
+        .map(_ ->
+            "Note: "
+                + file
+                + " lists token routes or gas pools. Its readers will trust them, and release 0.4.0 cannot read it.");
   }
 
   /** Replaces the copy in the web root atomically, if there is a web root. */

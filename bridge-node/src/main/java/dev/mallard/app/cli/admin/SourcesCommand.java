@@ -36,6 +36,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Each contract gets a folder with its standard JSON input, compiler version, name and constructor arguments, for Sourcify, Blockscout or Etherscan.",
+      "The token routes and gas pools that the chain file lists are included, with the tokens that the routes have created.",
       "Needs no key, and uploads nothing. A contract with unknown code gets no folder.",
       "Exits with 1 if a core contract or a wrapped token has code of no release, and with 69 if that cannot be decided or constructor arguments are missing."
     })

@@ -1,6 +1,7 @@
 package dev.mallard.app.cli.governance;
 
 import dev.mallard.app.cli.BaseCommand;
+import dev.mallard.app.cli.TransactionOptions;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Mixin;
       "On Algorand a pause stops all three.",
       "If one chain fails, the command continues with the others and exits with 1."
     })
-public final class PauseCommand extends BaseCommand {
+public final class PauseCommand extends BaseCommand implements TransactionOptions.Urgent {
 
   @Mixin private PauseOptions switches = new PauseOptions();
 

@@ -5,9 +5,12 @@ import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.code.DeployedCode;
 import dev.mallard.bridge.evm.gateway.GatewayContract;
+import dev.mallard.contracts.BridgedToken;
+import dev.mallard.contracts.GasPool;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.QbftContractStake;
 import dev.mallard.contracts.QbftHeaderStake;
+import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
@@ -17,11 +20,13 @@ import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.DynamicBytes;
 import org.web3j.abi.datatypes.Event;
+import org.web3j.abi.datatypes.Utf8String;
+import org.web3j.abi.datatypes.generated.Uint8;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
  * Recovers the arguments with which a contract was created. Most remain in its code or storage. The
- * first guardian and the first QBFT headers do not, and come from the creation transaction.
+ * first holders of roles and the first QBFT headers do not, and come from the creation transaction.
  */
 public final class ConstructorArguments {
   private ConstructorArguments() {}
@@ -50,6 +55,9 @@ public final class ConstructorArguments {
               "epochSecondsMax",
               "tableSeconds",
               "evidenceSeconds");
+      case "TokenRoute" -> fromTransaction(chain, address, code, TokenRoute.ROLESSET_EVENT);
+      case "GasPool" -> fromTransaction(chain, address, code, GasPool.SPONSORSET_EVENT);
+      case "RouteToken" -> ofToken(chain.token(address));
       case "Council" -> code.encode("registry");
       case "Gateway" -> code.encode("outbox", "admin");
       case "GatewayInstaller" -> ofInstaller(chain);
@@ -65,6 +73,14 @@ public final class ConstructorArguments {
 
   private static String encode(String address) {
     return FunctionEncoder.encodeConstructor(List.of(new Address(address)));
+  }
+
+  private static String ofToken(BridgedToken token) throws IOException {
+    return FunctionEncoder.encodeConstructor(
+        List.of(
+            new Utf8String(callView(token.name())),
+            new Utf8String(callView(token.symbol())),
+            new Uint8(callView(token.decimals()))));
   }
 
   private static String ofInstaller(DeployedChain chain) throws IOException {

@@ -11,6 +11,7 @@ import dev.mallard.bridge.evm.code.Compilation;
 import dev.mallard.bridge.evm.code.ContractBuild;
 import dev.mallard.bridge.evm.code.DeployedCode;
 import dev.mallard.bridge.evm.gateway.GatewayContract;
+import dev.mallard.bridge.evm.route.RouteContract;
 import dev.mallard.bridge.family.model.audit.CodeCheck;
 import dev.mallard.bridge.family.model.audit.CodeCheck.Status;
 import dev.mallard.chain.evm.ContractsVersion;
@@ -54,7 +55,7 @@ public final class ContractInventory {
               code.contract().name(),
               address,
               Status.RELEASED,
-              Optional.of(build.release()),
+              Optional.of(code.contract().release()),
               Optional.of(build.target())),
           Optional.of(code));
     }
@@ -90,7 +91,11 @@ public final class ContractInventory {
             .toList();
     // The RPC may have pruned the first block's state during the scan.
     PinnedChain pinned = start.advance();
-    List<Item> items = new ArrayList<>(new ContractInventory().read(pinned, wrapped));
+    ContractInventory inventory = new ContractInventory();
+    Pass pass = inventory.new Pass(pinned);
+    pass.addAll(wrapped);
+    pass.addApplications();
+    List<Item> items = pass.items;
     for (BridgeAddress address : further) {
       if (items.stream().noneMatch(item -> item.check().address().equals(address))) {
         List<DeployedCode> builds =
@@ -220,6 +225,21 @@ public final class ContractInventory {
         if (!NO_OWNER.contains(account)) {
           add("ValidatorAccount", account, Status.UNKNOWN);
         }
+      }
+    }
+
+    /** Adds the listed routes, the tokens that they have created, and the listed gas pools. */
+    void addApplications() throws IOException {
+      for (BridgeAddress route : pinned.file().applications().routes()) {
+        Item item = add("TokenRoute", route, Status.UNKNOWN);
+        BridgeAddress created = RouteContract.createdToken(route);
+        if (item.code().filter(code -> code.address("token").equals(created)).isPresent()) {
+          preferred = item.compilation();
+          add("RouteToken", created, Status.UNKNOWN);
+        }
+      }
+      for (BridgeAddress pool : pinned.file().applications().gasPools()) {
+        add("GasPool", pool, Status.UNKNOWN);
       }
     }
 

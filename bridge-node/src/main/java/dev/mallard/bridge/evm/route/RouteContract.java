@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.apache.tuweni.bytes.Bytes;
+import org.web3j.crypto.ContractUtils;
 import org.web3j.crypto.Hash;
 import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.utils.Numeric;
@@ -74,6 +75,12 @@ public final class RouteContract implements RoutePort {
     return chain.file().applications().routes().stream()
         .map(address -> new RouteContract(chain, address, access))
         .toList();
+  }
+
+  /** Returns the address that a route's token has if the route's constructor has created it. */
+  public static BridgeAddress createdToken(BridgeAddress route) {
+    return BridgeAddress.fromHex(
+        ContractUtils.generateContractAddress(route.toHex(), BigInteger.ONE));
   }
 
   public DeployedChain chain() {

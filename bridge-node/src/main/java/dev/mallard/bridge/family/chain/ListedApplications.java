@@ -29,6 +29,16 @@ public record ListedApplications(List<BridgeAddress> routes, List<BridgeAddress>
     return new ListedApplications(routes, plus(gasPools, pool));
   }
 
+  /** Returns a copy that does not list the route. */
+  public ListedApplications withoutRoute(BridgeAddress route) {
+    return new ListedApplications(minus(routes, route), gasPools);
+  }
+
+  /** Returns a copy that does not list the gas pool. */
+  public ListedApplications withoutGasPool(BridgeAddress pool) {
+    return new ListedApplications(routes, minus(gasPools, pool));
+  }
+
   /**
    * Returns a chain file's lines. An empty list has none, because earlier releases reject its key.
    */
@@ -49,6 +59,10 @@ public record ListedApplications(List<BridgeAddress> routes, List<BridgeAddress>
         : addresses.stream()
             .map(address -> '"' + address.toHex() + '"')
             .collect(Collectors.joining(", ", "# " + comment + "\n" + key + " = [", "]\n"));
+  }
+
+  private static List<BridgeAddress> minus(List<BridgeAddress> listed, BridgeAddress address) {
+    return listed.stream().filter(one -> !one.equals(address)).toList();
   }
 
   private static List<BridgeAddress> plus(List<BridgeAddress> listed, BridgeAddress address) {

@@ -1,0 +1,49 @@
+package dev.mallard.app.cli.route;
+
+import dev.mallard.app.cli.ExitCode;
+import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.bridge.family.chain.ChainNames;
+import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.flow.send.Exported;
+import dev.mallard.config.input.Eip55;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Executes plans on several chains. */
+final class ChainPlans {
+  private ChainPlans() {}
+
+  /**
+   * Executes the plans, and returns the exit code. With {@code --export}, one run writes the file
+   * of every chain, so that a Safe's owners can sign them together.
+   */
+  static int execute(TransactionOptions options, List<Plan> plans) throws IOException {
+    if (!options.isExporting() || options.isDryRun()) {
+      return options.execute(plans).exitCode();
+    }
+    int code = ExitCode.OK;
+    for (Plan plan : plans) {
+      try {
+        if (options.execute(plan) == TransactionOptions.Result.REFUSED) {
+          return ExitCode.FAILED;
+        }
+      } catch (Exported waiting) {
+        code = ExitCode.EXPORTED;
+      }
+    }
+    return code;
+  }
+
+  /** Says how the holder of a role takes the steps that another account's run has left. */
+  static String describeTurn(String role, BridgeAddress holder, List<RsmId> chains) {
+    String account = Eip55.checksummed(holder);
+    return ("Next: the " + role + " " + account + " must finish the set-up on ")
+        + chains.stream().map(ChainNames::chainLabel).collect(Collectors.joining(", "))
+        + (". Repeat this command with its --key or, for a Safe, with --export FOLDER --account "
+            + account
+            + ".");
+  }
+}

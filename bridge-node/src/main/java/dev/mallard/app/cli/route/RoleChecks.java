@@ -1,0 +1,49 @@
+package dev.mallard.app.cli.route;
+
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.app.cli.CommandSupport;
+import dev.mallard.app.cli.admin.NomineeCheck;
+import dev.mallard.bridge.evm.admin.EvmRoles;
+import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.family.model.account.AccountAddress;
+import dev.mallard.bridge.family.model.role.Nominee;
+import dev.mallard.bridge.family.model.route.RouteRoles;
+import dev.mallard.config.input.Eip55;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Checks the accounts that are about to get a role in a route or a gas pool. */
+final class RoleChecks {
+  private RoleChecks() {}
+
+  /**
+   * Refuses an issuer or a sponsor unless the chain shows that it can act.
+   *
+   * @param typed the address as the user has written it
+   */
+  static void verifyOwner(NomineeCheck check, DeployedChain chain, String role, String typed)
+      throws IOException {
+    Nominee nominee = new EvmRoles(chain).inspect(AccountAddress.of(Eip55.parse(typed)));
+    check.verifyOwner(chain.file(), role, typed, nominee).ifPresent(check::warn);
+  }
+
+  /** Warns of a guardian or a verifier that could not pay for its transactions. */
+  static void warnOfUnfunded(CommandSupport command, DeployedChain chain, RouteRoles roles)
+      throws IOException {
+    Map<String, Optional<BridgeAddress>> holders =
+        new TreeMap<>(Map.of("guardian", roles.guardian(), "verifier", roles.verifier()));
+    for (Map.Entry<String, Optional<BridgeAddress>> role : holders.entrySet()) {
+      Optional<BridgeAddress> holder = role.getValue();
+      if (holder.isPresent()
+          && new EvmRoles(chain).inspect(AccountAddress.of(holder.get())).lacksFunds()) {
+        command.warn(
+            ("the " + role.getKey() + " " + Eip55.checksummed(holder.get()) + " has no gas on ")
+                + (chainLabel(chain.id()) + ": fund it with `mallard key send`"));
+      }
+    }
+  }
+}

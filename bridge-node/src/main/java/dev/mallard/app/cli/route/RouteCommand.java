@@ -1,0 +1,291 @@
+package dev.mallard.app.cli.route;
+
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.app.cli.ChainName;
+import dev.mallard.app.cli.CommandGroup;
+import dev.mallard.app.cli.ExitCode;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.issuer.KnownChains;
+import dev.mallard.bridge.evm.issuer.LinkedRoute;
+import dev.mallard.bridge.evm.issuer.RouteEnd;
+import dev.mallard.bridge.evm.issuer.RouteRequest;
+import dev.mallard.bridge.evm.issuer.RouteSearch;
+import dev.mallard.bridge.family.chain.ListedApplications;
+import dev.mallard.bridge.family.model.Finding;
+import dev.mallard.bridge.family.model.Refusal;
+import dev.mallard.bridge.family.model.Severity;
+import dev.mallard.bridge.family.model.Step;
+import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.bridge.flow.connect.Comparison;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.text.Plural;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code mallard route} command, with its subcommands that need only a few lines. */
+@Command(
+    name = "route",
+    description =
+        "Deploy and manage token routes, with which an issuer keeps its own token on several chains.",
+    synopsisSubcommandLabel = "COMMAND",
+    subcommands = {
+      RouteDeployCommand.class,
+      RouteStatusCommand.class,
+      RoutePauseCommand.class,
+      RouteCancelCommand.class,
+      RouteRolesCommand.class
+    },
+    footer = {"", "Start with `mallard route deploy`; docs/integrate/ROUTES.md has the guide."})
+public final class RouteCommand extends CommandGroup {
+  /** The contract's {@code ARRIVAL_GAS} and {@code ARRIVAL_GAS_MAX}. */
+  private static final long ARRIVAL_GAS_MIN = 200_000;
+
+  private static final long ARRIVAL_GAS_MAX = 1_000_000;
+
+  @Command(
+      name = "list",
+      description = {
+        "Verify an existing route, find its contracts on the other chains, and add them to the chain files. Needs no key.",
+        "Any account can deploy a route with any symbol, so take the address from the token's issuer."
+      },
+      mixinStandardHelpOptions = true)
+  int list(
+      @Mixin ListingArguments given,
+      @Option(names = "--dry-run", description = "Only verify and show the route.")
+          boolean isDryRun)
+      throws IOException {
+    ChainOptions files = given.files();
+    RouteSearch search = new RouteSearch(files.chains());
+    LinkedRoute route = find(given, search);
+    requireSound(files.chains(), route);
+    route
+        .ends()
+        .forEach(end ->
+            println(
+                end.label() + " " + end.describeCustody() + ".",
+                "  It has " + RouteEnd.describe(end.roles()) + "."));
+    println(route.describeTrust());
+    route.unverified().forEach(this::warn);
+    LinkedRoute.partialVerification(route.roles()).ifPresent(this::warn);
+    for (LinkedRoute other : RouteOptions.matching(search.listed(), route.token().symbol())) {
+      if (route.ends().stream().noneMatch(other.ends()::contains)) {
+        warn("the listed route " + other.label() + " has the same symbol");
+      }
+    }
+    if (isDryRun) {
+      return ExitCode.OK;
+    }
+    files.requireWritable(route.byChain().keySet());
+    boolean hasChanged = false;
+    for (RouteEnd end : route.ends()) {
+      hasChanged |= files.update(end.id(), listed -> listed.withRoute(end.address()));
+    }
+    println(hasChanged ? "The route is listed now." : "The route is listed already.");
+    files.reportChanges();
+    return ExitCode.OK;
+  }
+
+  private static LinkedRoute find(ListingArguments given, RouteSearch search) throws IOException {
+    List<RouteEnd> found = new ArrayList<>();
+    for (ChainFile file : given.candidates()) {
+      search.read(file.id(), given.address()).ifPresent(found::add);
+    }
+    if (found.isEmpty()) {
+      throw new Refusal(given.describeMissing("token route"));
+    }
+    LinkedRoute route = search.around(List.of(found.getFirst()));
+    if (!route.ends().containsAll(found)) {
+      throw new Refusal(given.describeAmbiguous("routes"));
+    }
+    return route;
+  }
+
+  private static void requireSound(KnownChains chains, LinkedRoute route) throws IOException {
+    Optional<String> flaw =
+        Stream.concat(route.errors().stream(), route.missingLinks().stream()).findFirst();
+    if (flaw.isPresent()) {
+      throw new Refusal("the route was not listed: " + flaw.get());
+    }
+    for (RouteEnd end : route.ends()) {
+      for (RsmId remote : end.links().keySet()) {
+        if (chains.has(remote) && !chains.verifyConnection(end.id(), remote)) {
+          throw new Refusal(
+              "the route was not listed: "
+                  + chainLabel(end.id())
+                  + " and "
+                  + chainLabel(remote)
+                  + " are not connected");
+        }
+      }
+    }
+  }
+
+  @Command(
+      name = "unlist",
+      description = {
+        "Remove a route from the chain files: the given contract, and those that are linked with it. Needs no key.",
+        "The route itself goes on working."
+      },
+      mixinStandardHelpOptions = true)
+  int unlist(@Mixin ListingArguments given) throws IOException {
+    RouteSearch search = new RouteSearch(given.files().chains());
+    given.unlist(
+        ListedApplications::routes,
+        ListedApplications::withoutRoute,
+        chain -> {
+          Map<RsmId, BridgeAddress> linked = new LinkedHashMap<>();
+          search
+              .read(chain, given.address())
+              .ifPresent(end -> {
+                LinkedRoute route = search.around(List.of(end));
+                // A faulty route can name another route's contract, which must stay.
+                route.ends().stream()
+                    .filter(peer ->
+                        search.around(List.of(peer)).ends().contains(end) || peer.links().isEmpty())
+                    .forEach(peer -> linked.put(peer.id(), peer.address()));
+                route.unread().values().forEach(unread -> warn(unread.reason()));
+              });
+          return linked;
+        });
+    return ExitCode.OK;
+  }
+
+  @Command(
+      name = "resume",
+      description = {"End a route's pause, as its issuer.", "Cancel any forged payouts first."},
+      mixinStandardHelpOptions = true)
+  int resume(
+      @Option(
+              names = "--with",
+              paramLabel = "CHAIN",
+              converter = ChainName.class,
+              description = "Only the transfers to and from this chain, by name or ID.")
+          @Nullable Long with,
+      @Option(
+              names = "--despite-forgery",
+              description =
+                  "Resume even if an Inbox has accepted entries that their source never sent.")
+          boolean acceptsForgery,
+      @Mixin RouteOptions route)
+      throws IOException {
+    route.requireLink("--with", with);
+    KnownChains chains = route.files().chains();
+    return route.applyAsIssuer((end, wallet) -> {
+      List<Step> steps = new ArrayList<>();
+      for (RsmId remote : RouteOptions.remotes(end, with)) {
+        Step step = end.setPaused(wallet, remote, false);
+        if (!step.isDone().holds()) {
+          checkResumption(chains, end, remote, acceptsForgery);
+          steps.add(step);
+        }
+      }
+      return steps;
+    });
+  }
+
+  private void checkResumption(
+      KnownChains chains, RouteEnd end, RsmId remote, boolean acceptsForgery) throws IOException {
+    if (!chains.has(remote)) {
+      warn(
+          "the messages from chain "
+              + remote
+              + " were not checked for a forgery: give that chain's file");
+    } else if (!acceptsForgery) {
+      for (Finding finding :
+          Comparison.compareAccumulators(chains.deployment(remote), chains.deployment(end.id()))) {
+        if (finding.severity() == Severity.ERROR) {
+          throw new Refusal(
+              ("nothing was resumed, because "
+                      + finding.title()
+                      + " may be forged: "
+                      + finding.detail())
+                  + "; see `mallard recover status`, or add --despite-forgery");
+        }
+        if (finding.severity() == Severity.WARNING) {
+          warn(finding.title() + ": " + finding.detail());
+        }
+      }
+    }
+    int waiting = end.contract().payoutsOf(Payout.Selection.from(remote)).size();
+    if (waiting > 0) {
+      warn(
+          ("this lets "
+                  + chainLabel(end.id())
+                  + " release "
+                  + Plural.of(waiting, "waiting payout")
+                  + " from "
+                  + chainLabel(remote))
+              + " when due; `mallard route status` lists them");
+    }
+  }
+
+  @Command(
+      name = "limit",
+      description = {
+        "Change a route's rate limits, as its issuer.",
+        "A changed limit begins with its whole capacity free."
+      },
+      mixinStandardHelpOptions = true)
+  int limit(@Mixin RouteLimitOptions options, @Mixin RouteOptions route) throws IOException {
+    RouteRequest.Limits limits = options.parse(route.files());
+    for (RsmId remote : limits.capacities().specific().keySet()) {
+      route.requireLink("--limit", remote.value());
+    }
+    return route.applyAsIssuer((end, wallet) -> {
+      List<Step> steps = new ArrayList<>();
+      for (RsmId remote : end.links().keySet()) {
+        if (limits.capacities().on(remote).isPresent()) {
+          steps.add(
+              end.setLimit(
+                  wallet,
+                  remote,
+                  limits.rate(end.id(), end.custody().decimals(), end.roles(), remote)));
+        }
+      }
+      return steps;
+    });
+  }
+
+  @Command(
+      name = "arrival-gas",
+      description = {
+        "Set the gas that a transfer gets on a chain whose token needs more, as the route's issuer.",
+        "Senders pay for it."
+      },
+      mixinStandardHelpOptions = true)
+  int arrivalGas(
+      @Parameters(
+              paramLabel = "GAS",
+              description = "From 200000, which is the default, to 1000000.")
+          long gas,
+      @Option(
+              names = "--to",
+              paramLabel = "CHAIN",
+              required = true,
+              converter = ChainName.class,
+              description = "The destination's name or ID.")
+          Long to,
+      @Mixin RouteOptions route)
+      throws IOException {
+    require(
+        gas >= ARRIVAL_GAS_MIN && gas <= ARRIVAL_GAS_MAX,
+        "GAS " + gas + " is not between " + ARRIVAL_GAS_MIN + " and " + ARRIVAL_GAS_MAX);
+    route.requireLink("--to", to);
+    return route.applyAsIssuer((end, wallet) ->
+        RouteOptions.remotes(end, to).stream()
+            .map(remote -> end.setArrivalGas(wallet, remote, gas))
+            .toList());
+  }
+}

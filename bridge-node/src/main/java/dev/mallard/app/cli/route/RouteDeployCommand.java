@@ -1,0 +1,331 @@
+package dev.mallard.app.cli.route;
+
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.app.cli.BaseCommand;
+import dev.mallard.app.cli.Converters;
+import dev.mallard.app.cli.ExitCode;
+import dev.mallard.app.cli.TokenChoice;
+import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.app.cli.admin.NomineeCheck;
+import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.issuer.LinkedRoute;
+import dev.mallard.bridge.evm.issuer.MintingRights;
+import dev.mallard.bridge.evm.issuer.PerChain;
+import dev.mallard.bridge.evm.issuer.RouteEnd;
+import dev.mallard.bridge.evm.issuer.RouteRequest;
+import dev.mallard.bridge.evm.issuer.RouteSearch;
+import dev.mallard.bridge.evm.issuer.RouteSetup;
+import dev.mallard.bridge.evm.issuer.TokenProbe;
+import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.route.RouteMode;
+import dev.mallard.bridge.family.model.route.RouteRoles;
+import dev.mallard.bridge.family.model.token.TokenMetadata;
+import dev.mallard.config.input.Amounts;
+import dev.mallard.config.input.Eip55;
+import dev.mallard.config.input.PastedText;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The {@code mallard route deploy} command. */
+@Command(
+    name = "deploy",
+    description = {
+      "Deploy a route for one token, link its chains, and list it in their files.",
+      "Repeat the command to finish it, or with one more chain to add that chain."
+    },
+    footer = {
+      "",
+      "Give --lock, --mint, --new or --reserve once for each chain, as in:",
+      "  mallard route deploy --lock 1=0xTOKEN --new 10 --limit 50000 --key FILE",
+      "A repeat changes no role and no limit that is set. For a Safe, run the command with --issuer SAFE and any --key, and then with --export FOLDER --account SAFE."
+    })
+final class RouteDeployCommand extends BaseCommand {
+  @Option(
+      names = "--lock",
+      paramLabel = "CHAIN=TOKEN",
+      description =
+          "Lock an ERC-20 token, or with native the native token. At most one chain can lock.")
+  private List<String> locks = List.of();
+
+  @Option(
+      names = "--mint",
+      paramLabel = "CHAIN=TOKEN[:STANDARD]",
+      description =
+          "Mint and burn your token. STANDARD is erc7802, xerc20 or fiat-token (default: the one that the token implements).")
+  private List<String> mints = List.of();
+
+  @Option(
+      names = "--new",
+      paramLabel = "CHAIN[=DECIMALS]",
+      description =
+          "Create a token with permit, which only the route can mint (default decimals: the existing token's).")
+  private List<String> created = List.of();
+
+  @Option(
+      names = "--reserve",
+      paramLabel = "CHAIN=AMOUNT",
+      description =
+          "Pay the chain's native token from a reserve, into which the issuer irreversibly pays this amount in total.")
+  private List<String> reserves = List.of();
+
+  @Option(
+      names = "--route",
+      paramLabel = "ROUTE",
+      description =
+          RouteOptions.ROUTE_HELP
+              + ", to which the chains are added (default: the issuer's listed route for the token).")
+  private @Nullable String existing;
+
+  @Option(
+      names = "--name",
+      paramLabel = "TEXT",
+      converter = Converters.Name.class,
+      description = "The name of new tokens (default: the existing token's).")
+  private String name = "";
+
+  @Option(
+      names = "--symbol",
+      paramLabel = "TEXT",
+      converter = Converters.Symbol.class,
+      description = "The symbol of new tokens (default: the existing token's).")
+  private String symbol = "";
+
+  @Mixin private RouteLimitOptions limits = new RouteLimitOptions();
+
+  @Option(
+      names = "--issuer",
+      paramLabel = "[CHAIN=]ADDRESS",
+      description =
+          "The account that controls the route, such as a Safe (default: the paying account).")
+  private List<String> issuers = List.of();
+
+  @Option(
+      names = "--guardian",
+      paramLabel = "[CHAIN=]ADDRESS",
+      description = "An account that may also pause the route and cancel its payouts.")
+  private List<String> guardians = List.of();
+
+  @Option(
+      names = "--verifier",
+      paramLabel = "[CHAIN=]ADDRESS",
+      description = "The account with which `mallard watch` confirms the payouts above the limit.")
+  private List<String> verifiers = List.of();
+
+  @Mixin private NomineeCheck nominees = new NomineeCheck();
+  @Mixin private ChainOptions files = new ChainOptions();
+  @Mixin private TransactionOptions options = new TransactionOptions();
+
+  @Override
+  public Integer call() throws IOException {
+    files.requireNoUrl();
+    RouteRequest request = request();
+    AccountKey key = files.account(options);
+    RouteSetup setup = RouteSetup.prepare(files.chains(), request, key, this::warn);
+    files.requireWritable(setup.routeChains());
+    checkRoles(setup.newRoles(), key.evmAddress());
+    try {
+      return deploy(setup, key.evmAddress());
+    } finally {
+      files.reportChanges();
+    }
+  }
+
+  private int deploy(RouteSetup setup, BridgeAddress account) throws IOException {
+    TransactionOptions.Result deployed = options.execute(setup.planDeployments(this::list));
+    if (deployed == TransactionOptions.Result.ONLY_SHOWN) {
+      println("The issuer then takes these steps:");
+      setup.describeLaterSteps().forEach(step -> println("  - " + step));
+    }
+    if (!deployed.isDone()) {
+      return deployed.exitCode();
+    }
+    SequencedMap<RouteEnd, Plan> plans = setup.planLinks();
+    if (!options.isDryRun()) {
+      for (RouteEnd end : setup.read().ends()) {
+        list(end.id(), end.address());
+      }
+    }
+    List<Plan> own = new ArrayList<>();
+    Map<BridgeAddress, List<RsmId>> others = new LinkedHashMap<>();
+    plans.forEach((end, plan) -> {
+      if (end.roles().issuer().equals(account)) {
+        own.add(plan);
+      } else {
+        others.computeIfAbsent(end.roles().issuer(), _ -> new ArrayList<>()).add(end.id());
+      }
+    });
+    int code = ChainPlans.execute(options, own);
+    if (code != ExitCode.FAILED) {
+      LinkedRoute route = setup.read();
+      describe(
+          route,
+          others.isEmpty() && (own.isEmpty() || (code == ExitCode.OK && !options.isDryRun())));
+      others.forEach(
+          (issuer, chains) -> println(ChainPlans.describeTurn("issuer", issuer, chains)));
+    }
+    return code;
+  }
+
+  private void list(RsmId chain, BridgeAddress contract) throws IOException {
+    if (files.update(chain, listed -> listed.withRoute(contract))) {
+      println(
+          "  listed the route's contract "
+              + Eip55.checksummed(contract)
+              + " on "
+              + chainLabel(chain));
+    }
+  }
+
+  private void describe(LinkedRoute route, boolean isLinked) throws IOException {
+    println(isLinked ? "The route is linked:" : "The route is not complete yet:");
+    route.ends().forEach(end -> println("  " + end.label() + " " + end.describeCustody()));
+    if (isLinked) {
+      println(route.describeTrust());
+    }
+    for (RouteEnd end : route.ends()) {
+      MintingRights.of(end)
+          .flatMap(MintingRights::remedy)
+          .ifPresent(remedy -> println("Next, so that the route can mint: " + remedy + "."));
+    }
+    if (isLinked) {
+      if (route.ends().stream().anyMatch(end -> end.roles().verifier().isPresent())) {
+        println("Payouts above the limit wait until the verifier's `mallard watch` confirms them.");
+      }
+      println(
+          "Check it with `mallard route status`. Operators and holders add it to their chain files with:",
+          "  mallard route list "
+              + Eip55.checksummed(route.ends().getFirst().address())
+              + " --at "
+              + route.ends().getFirst().id());
+    }
+  }
+
+  /** A mistyped issuer could never link or resume the route. It can replace the other holders. */
+  private void checkRoles(Map<RsmId, RouteRoles> roles, BridgeAddress account) throws IOException {
+    PerChain<String> typed = files.perChain("--issuer", issuers, Function.identity());
+    for (Map.Entry<RsmId, RouteRoles> one : roles.entrySet()) {
+      DeployedChain chain = files.chains().open(one.getKey());
+      if (!one.getValue().issuer().equals(account)) {
+        RoleChecks.verifyOwner(nominees, chain, "issuer", typed.on(chain.id()).orElseThrow());
+      }
+      RoleChecks.warnOfUnfunded(this, chain, one.getValue());
+    }
+  }
+
+  private RouteRequest request() throws IOException {
+    require(
+        locks.size() <= 1,
+        "only one chain of a route can lock the token: use --mint, --new or --reserve for the others");
+    List<RouteRequest.End> ends = new ArrayList<>();
+    for (String text : locks) {
+      String token = valueOf("--lock", text);
+      boolean isNative = PastedText.trim(token).equalsIgnoreCase(TokenChoice.NATIVE);
+      ends.add(
+          new RouteRequest.Lock(
+              chainOf("--lock", text), isNative ? BridgeAddress.ZERO : address("--lock", token)));
+    }
+    for (String text : mints) {
+      String[] parts = valueOf("--mint", text).split(":", 2);
+      ends.add(
+          new RouteRequest.Mint(
+              chainOf("--mint", text),
+              address("--mint", parts[0]),
+              parts.length == 1 ? Optional.empty() : Optional.of(standard(parts[1]))));
+    }
+    for (String text : created) {
+      ends.add(
+          new RouteRequest.NewToken(
+              chainOf("--new", text),
+              text.contains("=") ? OptionalInt.of(decimals(text)) : OptionalInt.empty()));
+    }
+    for (String text : reserves) {
+      ends.add(new RouteRequest.Reserve(chainOf("--reserve", text), reserveWei(text)));
+    }
+    require(
+        !ends.isEmpty() || existing != null,
+        "give --lock, --mint, --new or --reserve for each of the route's chains");
+    Set<RsmId> seen = new HashSet<>();
+    ends.forEach(end ->
+        require(
+            seen.add(end.chain()),
+            "a route has one contract on each chain, but two options name "
+                + chainLabel(end.chain())));
+    if (created.isEmpty()) {
+      warnOfUnused("without --new", "--name", "--symbol");
+    }
+    require(
+        TokenMetadata.fit(name).equals(name),
+        "--name must have at most " + TokenMetadata.TEXT_BYTES_MAX + " bytes");
+    return new RouteRequest(
+        ends,
+        existing == null
+            ? List.of()
+            : RouteOptions.select(new RouteSearch(files.chains()).listed(), existing).ends(),
+        name,
+        symbol,
+        limits.parse(files),
+        files.accounts("--issuer", issuers),
+        files.accounts("--guardian", guardians),
+        files.accounts("--verifier", verifiers));
+  }
+
+  private RsmId chainOf(String option, String text) throws IOException {
+    return files.named(
+        option, text.contains("=") ? text.substring(0, text.lastIndexOf('=')) : text);
+  }
+
+  private String valueOf(String option, String text) {
+    require(
+        text.contains("="),
+        option
+            + " '"
+            + text
+            + "' must have the form "
+            + command().getCommandSpec().findOption(option).paramLabel());
+    return text.substring(text.lastIndexOf('=') + 1);
+  }
+
+  private RouteMode standard(String word) {
+    return Stream.of(RouteMode.ERC7802, RouteMode.XERC20, RouteMode.FIAT_TOKEN)
+        .filter(mode ->
+            mode.word().replace("-", "").equalsIgnoreCase(PastedText.trim(word).replace("-", "")))
+        .findFirst()
+        .orElseThrow(
+            () -> usageError("--mint: '" + word + "' is not erc7802, xerc20 or fiat-token"));
+  }
+
+  private int decimals(String text) {
+    String number = PastedText.trim(valueOf("--new", text));
+    require(
+        number.matches("[0-9]{1,2}") && Integer.parseInt(number) <= TokenProbe.DECIMALS_MAX,
+        "--new '" + text + "': the decimals must be between 0 and " + TokenProbe.DECIMALS_MAX);
+    return Integer.parseInt(number);
+  }
+
+  private BigInteger reserveWei(String text) {
+    try {
+      return Amounts.toWei(files.amount("--reserve", valueOf("--reserve", text)));
+    } catch (IllegalArgumentException invalid) {
+      throw usageError("--reserve '" + text + "': " + invalid.getMessage());
+    }
+  }
+}

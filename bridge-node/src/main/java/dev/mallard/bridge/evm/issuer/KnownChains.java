@@ -1,0 +1,118 @@
+package dev.mallard.bridge.evm.issuer;
+
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.ChainTime;
+import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.port.EvmDeployment;
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.Finding;
+import dev.mallard.bridge.family.model.Refusal;
+import dev.mallard.bridge.family.model.Severity;
+import dev.mallard.bridge.flow.connect.Comparison;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The EVM chains whose files a command has. Not thread-safe. */
+public final class KnownChains {
+  private final Chains chains;
+  private final List<ChainFile> files;
+
+  /** The chains that could not be opened. Trying them again would delay an emergency pause. */
+  private final Map<RsmId, IOException> failures = new HashMap<>();
+
+  private final Map<Set<RsmId>, Boolean> connections = new HashMap<>();
+
+  public KnownChains(Chains chains, List<ChainFile> files) {
+    this.chains = chains;
+    this.files = List.copyOf(files);
+  }
+
+  public List<ChainFile> files() {
+    return files;
+  }
+
+  public boolean has(RsmId chain) {
+    return ChainDescriptor.find(files, chain).isPresent();
+  }
+
+  /** Returns a chain's file, and fails if the command has none. */
+  public ChainFile file(RsmId chain) throws IOException {
+    return ChainDescriptor.find(files, chain)
+        .orElseThrow(() -> new Refusal("give the file of chain " + chain + " with --chain"));
+  }
+
+  /** Opens a chain, or repeats the failure of the first attempt. */
+  public EvmDeployment deployment(RsmId chain) throws IOException {
+    IOException earlier = failures.get(chain);
+    if (earlier != null) {
+      throw earlier;
+    }
+    try {
+      return EvmDeployment.in(chains, file(chain));
+    } catch (IOException failure) {
+      failures.put(chain, failure);
+      throw failure;
+    }
+  }
+
+  public DeployedChain open(RsmId chain) throws IOException {
+    return deployment(chain).chain();
+  }
+
+  public Wallet wallet(RsmId chain, AccountKey key) throws IOException {
+    return deployment(chain).as(key).chain().wallet();
+  }
+
+  /**
+   * Returns whether two chains are connected in both directions.
+   *
+   * @throws IOException if either has registered other contracts or validators than the other has
+   */
+  public boolean verifyConnection(RsmId one, RsmId other) throws IOException {
+    Boolean isConnected = connections.get(Set.of(one, other));
+    if (isConnected == null) {
+      List<Finding> findings = Comparison.compareBindings(deployment(one), deployment(other));
+      Comparison.requireNoError(findings);
+      isConnected = findings.stream().noneMatch(found -> found.severity() == Severity.INCOMPLETE);
+      connections.put(Set.of(one, other), isConnected);
+    }
+    return isConnected;
+  }
+
+  /** Returns why a chain accepts no message from another, if that is an expired validator set. */
+  Optional<String> expiredSet(RsmId chain, RsmId source) throws IOException {
+    Instant now = ChainTime.instant(ChainTime.now(open(chain).chain()));
+    return open(chain)
+        .trustedUntil(source)
+        .filter(now::isAfter)
+        .map(end ->
+            "the validator set of "
+                + chainLabel(source)
+                + " expired on "
+                + chainLabel(chain)
+                + " at "
+                + end
+                + ": see `mallard status`");
+  }
+
+  void requireContracts2(RsmId chain) throws IOException {
+    if (!open(chain).version().protectsHolders()) {
+      throw new Refusal(
+          chainLabel(chain)
+              + " has contracts "
+              + open(chain).version()
+              + ", but token routes and gas pools need 2.0 or later");
+    }
+  }
+}

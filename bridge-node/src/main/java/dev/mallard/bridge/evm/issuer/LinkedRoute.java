@@ -1,0 +1,208 @@
+package dev.mallard.bridge.evm.issuer;
+
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.port.EvmDeployment;
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.RoutePort;
+import dev.mallard.bridge.family.chain.ListedApplications;
+import dev.mallard.bridge.family.model.route.RouteLink;
+import dev.mallard.bridge.family.model.route.RouteMode;
+import dev.mallard.bridge.family.model.route.RouteRoles;
+import dev.mallard.bridge.family.model.token.TokenMetadata;
+import dev.mallard.bridge.flow.route.RouteTrust;
+import dev.mallard.config.input.Eip55;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
+
+/**
+ * A route's contracts on all its chains, as far as their links lead.
+ *
+ * @param unread the linked contracts that could not be verified
+ */
+public record LinkedRoute(SequencedMap<RsmId, RouteEnd> byChain, Map<RsmId, Unread> unread) {
+  /**
+   * A linked contract that could not be verified.
+   *
+   * @param lacksFile whether the only reason is that the command has no file of its chain
+   */
+  public record Unread(BridgeAddress address, boolean lacksFile, String reason) {}
+
+  public List<RouteEnd> ends() {
+    return List.copyOf(byChain.values());
+  }
+
+  /**
+   * Returns the token's name and symbol, preferably from a chain on which it is an ERC-20 token.
+   */
+  public TokenMetadata token() {
+    return ends().stream()
+        .sorted(Comparator.comparing(end -> end.custody().isNative()))
+        .map(RouteEnd::token)
+        .reduce(TokenMetadata.UNKNOWN, TokenMetadata::or);
+  }
+
+  /** Returns the symbol, if there is one, with the address of the first contract. */
+  public String label() {
+    return (token().symbol().isEmpty() ? "" : token().symbol() + " at ")
+        + ends().getFirst().label();
+  }
+
+  /** Returns whether the text is a symbol or an address of the route's tokens or contracts. */
+  public boolean isNamed(String text) {
+    return ends().stream()
+        .anyMatch(end ->
+            text.equalsIgnoreCase(end.address().toHex())
+                || (!end.custody().isNative()
+                    && text.equalsIgnoreCase(end.custody().token().toHex()))
+                || (!text.isEmpty() && text.equalsIgnoreCase(end.token().symbol())));
+  }
+
+  /** Returns the contract that the route has on a chain, whether or not it was read. */
+  Optional<BridgeAddress> addressOn(RsmId chain) {
+    return Optional.ofNullable(byChain.get(chain))
+        .map(RouteEnd::address)
+        .or(() -> Optional.ofNullable(unread.get(chain)).map(Unread::address));
+  }
+
+  List<RsmId> chains() {
+    return Stream.concat(byChain.keySet().stream(), unread.keySet().stream()).toList();
+  }
+
+  /** Returns the chains that lock the token, by their contracts or else by the links to them. */
+  List<RsmId> lockingChains() {
+    return chains().stream()
+        .filter(chain ->
+            ends().stream()
+                .anyMatch(end ->
+                    end.id().equals(chain)
+                        ? end.custody().mode() == RouteMode.LOCK
+                        : Optional.ofNullable(end.links().get(chain))
+                            .filter(RouteLink::isLocking)
+                            .isPresent()))
+        .toList();
+  }
+
+  /** Returns what is wrong with the contracts and links, apart from links that are missing. */
+  public List<String> errors() {
+    List<String> errors = new ArrayList<>();
+    unread.values().stream()
+        .filter(one -> !one.lacksFile())
+        .forEach(one -> errors.add(one.reason()));
+    for (RouteEnd end : ends()) {
+      if (!end.token().decimals().equals(OptionalInt.of(end.custody().decimals()))) {
+        errors.add(
+            "the token of "
+                + end.label()
+                + " does not report the "
+                + end.custody().decimals()
+                + " decimals that the route assumes");
+      }
+      end.links().forEach((remote, link) -> linkError(end, remote, link).ifPresent(errors::add));
+    }
+    if (lockingChains().size() > 1) {
+      errors.add("more than one chain locks the token");
+    }
+    return errors;
+  }
+
+  private Optional<String> linkError(RouteEnd end, RsmId remote, RouteLink link) {
+    String subject = "the permanent link of " + end.label() + " with " + chainLabel(remote);
+    BridgeAddress expected = addressOn(remote).orElse(link.peer());
+    if (!link.peer().equals(expected)) {
+      return Optional.of(
+          subject
+              + " names "
+              + Eip55.checksummed(link.peer())
+              + ", and not "
+              + Eip55.checksummed(expected));
+    }
+    RouteEnd peer = byChain.get(remote);
+    if (peer == null || link.matches(peer.address(), peer.custody())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        subject
+            + (link.decimals() == peer.custody().decimals()
+                ? " is wrong about whether that chain locks the token"
+                : " assumes "
+                    + link.decimals()
+                    + " decimals instead of "
+                    + peer.custody().decimals()
+                    + ", so it pays wrong amounts"));
+  }
+
+  /** Returns a sentence for each link that is not returned, and each contract without a link. */
+  public List<String> missingLinks() {
+    List<String> missing = new ArrayList<>();
+    for (RouteEnd end : ends()) {
+      String remedy =
+          ": its issuer "
+              + Eip55.checksummed(end.roles().issuer())
+              + " runs `mallard route deploy`";
+      List<RouteEnd> waiting =
+          ends().stream()
+              .filter(peer -> peer.names(end) && !end.links().containsKey(peer.id()))
+              .toList();
+      waiting.forEach(peer ->
+          missing.add(end.label() + " is not linked with " + chainLabel(peer.id()) + remedy));
+      if (waiting.isEmpty() && end.links().isEmpty()) {
+        missing.add(end.label() + " is not linked with any chain" + remedy);
+      }
+    }
+    return missing;
+  }
+
+  /** Returns a sentence for each linked chain whose file the command lacks. */
+  public List<String> unverified() {
+    return unread.values().stream().filter(Unread::lacksFile).map(Unread::reason).toList();
+  }
+
+  /** Returns a warning if some chains have a verifier and others have none. */
+  public static Optional<String> partialVerification(Map<RsmId, RouteRoles> roles) {
+    List<String> without =
+        roles.entrySet().stream()
+            .filter(one -> one.getValue().verifier().isEmpty())
+            .map(one -> chainLabel(one.getKey()))
+            .toList();
+    return without.isEmpty() || without.size() == roles.size()
+        ? Optional.empty()
+        : Optional.of(
+            "the route has no verifier on "
+                + String.join(" and ", without)
+                + ". Tokens that are forged there travel on in genuine messages, so a verifier protects the route only if every chain has one");
+  }
+
+  public SequencedMap<RsmId, RouteRoles> roles() {
+    SequencedMap<RsmId, RouteRoles> roles = new LinkedHashMap<>();
+    byChain.forEach((chain, end) -> roles.put(chain, end.roles()));
+    return roles;
+  }
+
+  /** Says whom the token's holders trust, whether or not the route is listed yet. */
+  public String describeTrust() throws IOException {
+    Map<RsmId, Deployment> listing = new HashMap<>();
+    byChain.forEach((chain, end) -> listing.put(chain, listingOnly(end)));
+    return RouteTrust.describe(
+        ends().stream().<RoutePort>map(RouteEnd::contract).toList(),
+        chain -> Optional.ofNullable(listing.get(chain)));
+  }
+
+  private static Deployment listingOnly(RouteEnd end) {
+    ChainFile file = end.chain().file().with(ListedApplications.NONE.withRoute(end.address()));
+    return new EvmDeployment(new DeployedChain(file, end.chain().chain()));
+  }
+}

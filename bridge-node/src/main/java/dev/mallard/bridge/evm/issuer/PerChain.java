@@ -1,0 +1,16 @@
+package dev.mallard.bridge.evm.issuer;
+
+import dev.mallard.stake.RsmId;
+import java.util.Map;
+import java.util.Optional;
+
+/** A setting with a general value, and other values for some chains. */
+public record PerChain<T>(Optional<T> general, Map<RsmId, T> specific) {
+  public PerChain {
+    specific = Map.copyOf(specific);
+  }
+
+  public Optional<T> on(RsmId chain) {
+    return Optional.ofNullable(specific.get(chain)).or(() -> general);
+  }
+}

@@ -1,0 +1,168 @@
+package dev.mallard.bridge.evm.issuer;
+
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.bridge.family.model.Refusal;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The state of one gas pool, in the form of {@code mallard gas-pool status --json}. All amounts are
+ * in its chain's wei.
+ *
+ * @param available the funds that purchases can take and the sponsor can withdraw
+ * @param held the prices of purchases whose outcome is unknown
+ * @param problems the reasons for which purchases here are refused or fail
+ */
+public record PoolReport(
+    RsmId chain,
+    BridgeAddress address,
+    BridgeAddress sponsor,
+    boolean paused,
+    BigInteger available,
+    BigInteger held,
+    List<Link> links,
+    List<String> problems,
+    List<String> warnings) {
+
+  /**
+   * A link with another chain's pool.
+   *
+   * @param payoutsLeft how much that chain's purchases may still take today
+   * @param refundsLeft how much may still be refunded today for purchases of that chain's token
+   * @param offer the price of that chain's token, if it is sold here
+   */
+  public record Link(
+      RsmId chain,
+      BridgeAddress peer,
+      BigInteger purchaseMax,
+      BigInteger dailyMax,
+      BigInteger payoutsLeft,
+      BigInteger refundsLeft,
+      Optional<PoolEnd.Offer> offer) {}
+
+  /** Reads a pool, and checks it against its peers. */
+  public static PoolReport read(KnownChains chains, PoolEnd pool) throws IOException {
+    List<String> problems = new ArrayList<>();
+    List<String> warnings = new ArrayList<>();
+    List<Link> links = new ArrayList<>();
+    for (Map.Entry<RsmId, BridgeAddress> peer : pool.peers().entrySet()) {
+      RsmId remote = peer.getKey();
+      PoolEnd.Caps caps = pool.caps(remote);
+      links.add(
+          new Link(
+              remote,
+              peer.getValue(),
+              caps.purchaseMax(),
+              caps.dailyMax(),
+              callView(pool.wrapper().leftToday(PoolEnd.number(remote), false)),
+              callView(pool.wrapper().leftToday(PoolEnd.number(remote), true)),
+              pool.offer(remote)));
+      if (!chains.has(remote)) {
+        warnings.add(
+            "the linked pool on chain " + remote + " was not verified: give that chain's file");
+        continue;
+      }
+      try {
+        checkSale(
+            chains, pool, verifiedPeer(chains, pool, remote, peer.getValue()), problems, warnings);
+      } catch (Refusal wrong) {
+        problems.add(String.valueOf(wrong.getMessage()));
+      } catch (IOException failure) {
+        problems.add(RouteSearch.describeFailure(remote, failure));
+      }
+    }
+    if (links.isEmpty()) {
+      problems.add(
+          "the pool "
+              + pool.label()
+              + " is not linked with any chain: its sponsor runs `mallard gas-pool deploy`");
+    }
+    boolean isPaused = pool.isPaused();
+    if (isPaused) {
+      warnings.add("the pool " + pool.label() + " is paused");
+    }
+    return new PoolReport(
+        pool.id(),
+        pool.address(),
+        pool.sponsor(),
+        isPaused,
+        pool.available(),
+        callView(pool.wrapper().held()),
+        links,
+        problems,
+        warnings);
+  }
+
+  /**
+   * Returns a pool's peer on another chain.
+   *
+   * @throws Refusal unless the peer is genuine, names this pool, and the chains are connected
+   */
+  public static PoolEnd verifiedPeer(
+      KnownChains chains, PoolEnd pool, RsmId remote, BridgeAddress address) throws IOException {
+    PoolEnd peer =
+        PoolEnd.read(chains.open(remote), address)
+            .orElseThrow(
+                () -> new Refusal("the linked " + PoolEnd.describeForeign(remote, address)));
+    if (!peer.peer(pool.id()).equals(Optional.of(pool.address()))) {
+      throw new Refusal("the pool " + peer.label() + " is not linked with " + pool.label());
+    }
+    if (!chains.verifyConnection(pool.id(), remote)) {
+      throw new Refusal(
+          chainLabel(pool.id()) + " and " + chainLabel(remote) + " are not connected");
+    }
+    return peer;
+  }
+
+  private static void checkSale(
+      KnownChains chains, PoolEnd pool, PoolEnd peer, List<String> problems, List<String> warnings)
+      throws IOException {
+    Optional<PoolEnd.Offer> offer = pool.offer(peer.id());
+    if (offer.isEmpty()) {
+      return;
+    }
+    String sale = "the sale from " + chainLabel(pool.id()) + " to " + chainLabel(peer.id());
+    chains.expiredSet(peer.id(), pool.id()).ifPresent(problems::add);
+    if (offer.get().expiresAt().isBefore(pool.now())) {
+      problems.add(
+          "the rate of "
+              + sale
+              + " expired at "
+              + offer.get().expiresAt()
+              + ": see `mallard gas-pool rate`");
+    }
+    PoolEnd.Caps payouts = peer.caps(pool.id());
+    PoolEnd.Caps prices = pool.caps(peer.id());
+    if (payouts.isZero() || prices.isZero()) {
+      problems.add(sale + " has a cap of zero: see `mallard gas-pool caps`");
+    } else if (PoolSetup.price(payouts.purchaseMax(), offer.get().rate())
+            .compareTo(prices.purchaseMax())
+        > 0) {
+      warnings.add(
+          ("the largest purchase of " + sale + " costs more than the cap of ")
+              + (pool.chain().currency().exact(prices.purchaseMax())
+                  + " on "
+                  + chainLabel(pool.id())
+                  + ": see `mallard gas-pool caps`"));
+    }
+    BigInteger funds = peer.available();
+    if (funds.compareTo(payouts.purchaseMax()) < 0) {
+      (funds.signum() == 0 ? problems : warnings)
+          .add(
+              "the pool "
+                  + peer.label()
+                  + " cannot pay the largest purchase: see `mallard gas-pool fund`");
+    }
+    if (!peer.sponsor().equals(pool.sponsor())) {
+      warnings.add("the two pools of " + sale + " have different sponsors");
+    }
+  }
+}

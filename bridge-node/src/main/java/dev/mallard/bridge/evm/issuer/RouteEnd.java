@@ -1,0 +1,255 @@
+package dev.mallard.bridge.evm.issuer;
+
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.client.Erc20Metadata;
+import dev.mallard.bridge.evm.client.PinnedChain;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.route.RouteContract;
+import dev.mallard.bridge.family.model.Step;
+import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.bridge.family.model.route.RouteCustody;
+import dev.mallard.bridge.family.model.route.RouteLink;
+import dev.mallard.bridge.family.model.route.RouteMode;
+import dev.mallard.bridge.family.model.route.RouteRoles;
+import dev.mallard.bridge.family.model.token.Rate;
+import dev.mallard.bridge.family.model.token.TokenMetadata;
+import dev.mallard.bridge.flow.register.LimitChoice;
+import dev.mallard.config.input.Eip55;
+import dev.mallard.contracts.TokenRoute;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SequencedMap;
+
+/** A route's contract on one chain, with verified code, and its settings when it was read. */
+public record RouteEnd(
+    RouteContract contract,
+    RouteCustody custody,
+    TokenMetadata token,
+    RouteRoles roles,
+    SequencedMap<RsmId, RouteLink> links) {
+  private static final long LINK_GAS = 220_000;
+  private static final long CALL_GAS = 80_000;
+
+  /** Returns empty if the address is not a release's route on the chain's Outbox. */
+  static Optional<RouteEnd> read(DeployedChain chain, BridgeAddress address) throws IOException {
+    RouteContract contract = new RouteContract(chain, address);
+    Optional<RouteCustody> custody = contract.custody();
+    if (custody.isEmpty()) {
+      return Optional.empty();
+    }
+    SequencedMap<RsmId, RouteLink> links = new LinkedHashMap<>();
+    for (RsmId remote : contract.linkedChains()) {
+      contract.link(remote).ifPresent(link -> links.put(remote, link));
+    }
+    TokenMetadata token = Erc20Metadata.read(chain, custody.get().token());
+    return Optional.of(new RouteEnd(contract, custody.get(), token, contract.roles(), links));
+  }
+
+  public DeployedChain chain() {
+    return contract.chain();
+  }
+
+  public RsmId id() {
+    return chain().id();
+  }
+
+  public BridgeAddress address() {
+    return contract.address();
+  }
+
+  /** Returns the address with its chain, as in "0x… on chain 1". */
+  public String label() {
+    return Eip55.checksummed(address()) + " on " + chainLabel(id());
+  }
+
+  /** Returns whether the route's constructor has created its token. */
+  public boolean hasCreatedToken() {
+    return custody.token().equals(RouteContract.createdToken(address()));
+  }
+
+  /** Returns whether this contract is linked with that one. */
+  boolean names(RouteEnd other) {
+    RouteLink link = links.get(other.id());
+    return link != null && link.peer().equals(other.address());
+  }
+
+  public boolean isGuardian(BridgeAddress account) {
+    return roles.issuer().equals(account) || roles.guardian().equals(Optional.of(account));
+  }
+
+  /** Formats an amount of this chain's unit. */
+  public String format(BigInteger units) {
+    return custody.isNative()
+        ? chain().currency().exact(units)
+        : new TokenMetadata("", token.symbol(), OptionalInt.of(custody.decimals())).format(units);
+  }
+
+  /** Says how the contract takes and pays the token, as in "locks the native token". */
+  public String describeCustody() {
+    return describe(custody, token, hasCreatedToken());
+  }
+
+  static String describe(RouteCustody custody, TokenMetadata token, boolean isCreated) {
+    String subject =
+        (custody.isNative() ? "" : Eip55.checksummed(custody.token()) + " ")
+            + "("
+            + token.describe()
+            + ")";
+    return switch (custody.mode()) {
+      case LOCK -> custody.isNative() ? "locks the native token" : "locks the token " + subject;
+      case RESERVE -> "pays the native token from a reserve";
+      case ERC7802 ->
+          "mints and burns " + (isCreated ? "its own token " : "the ERC-7802 token ") + subject;
+      case XERC20 -> "mints and burns the xERC20 token " + subject;
+      case FIAT_TOKEN -> "mints and burns the FiatToken " + subject;
+    };
+  }
+
+  /** Returns the limit on what a linked chain causes here. A capacity of zero pays nothing. */
+  public Rate rate(RsmId remote) throws IOException {
+    TokenRoute.Limit limit = callView(wrapper().limitOf(number(remote)));
+    return new Rate(limit.capacity, limit.perSecond);
+  }
+
+  /** Describes a limit, as in "5 T at once, refilled in 24 hours". */
+  public String describe(Rate rate) {
+    if (rate.capacity().signum() == 0) {
+      return "zero, so each payout needs the verifier's confirmation";
+    }
+    BigInteger seconds = rate.capacity().divide(rate.perSecond()).max(BigInteger.ONE);
+    Duration refill =
+        Duration.ofSeconds(seconds.min(BigInteger.valueOf(Integer.MAX_VALUE)).longValue());
+    return new LimitChoice(Optional.empty(), refill).describe(this::format, rate.capacity());
+  }
+
+  /** Returns all that was paid into a reserve. Transfers do not change it. */
+  BigInteger funded() throws IOException {
+    // Read at one block, because a transfer between the two reads would change their sum.
+    PinnedChain pinned = PinnedChain.newest(chain().file(), chain().chain(), chain().version());
+    return pinned
+        .balance(BridgeAddress.ZERO, address())
+        .add(callView(pinned.load(TokenRoute::load, address()).circulating()));
+  }
+
+  Step link(Wallet issuer, RouteEnd peer, Rate rate) {
+    boolean isLocking = peer.custody.mode() == RouteMode.LOCK;
+    var call =
+        wrapper()
+            .link(
+                number(peer.id()),
+                peer.address().toHex(),
+                BigInteger.valueOf(peer.custody.decimals()),
+                isLocking,
+                rate.capacity(),
+                rate.perSecond());
+    return new Step(
+            "link " + chainLabel(peer.id()) + ", with the limit " + describe(rate),
+            LINK_GAS,
+            () -> contract.link(peer.id()).isPresent(),
+            issuer.transaction(wrapper(), call))
+        .permanent(
+            ("the route trusts " + peer.label() + ", whose amounts have " + peer.custody.decimals())
+                + (" decimals" + (isLocking ? ", as the only contract that locks the token" : "")));
+  }
+
+  /**
+   * Returns a step that changes a limit. It is skipped for equal values, which keeps the buckets.
+   */
+  public Step setLimit(Wallet issuer, RsmId remote, Rate rate) {
+    return new Step(
+        "set the limit for " + chainLabel(remote) + " to " + describe(rate),
+        CALL_GAS,
+        () -> rate(remote).equals(rate),
+        issuer.transaction(
+            wrapper(), wrapper().setLimit(number(remote), rate.capacity(), rate.perSecond())));
+  }
+
+  public Step setPaused(Wallet guardian, RsmId remote, boolean isPaused) {
+    return new Step(
+        (isPaused ? "pause" : "resume")
+            + " the route's transfers to and from "
+            + chainLabel(remote),
+        CALL_GAS,
+        () -> callView(wrapper().isPaused(number(remote))) == isPaused,
+        guardian.transaction(wrapper(), wrapper().setPaused(number(remote), isPaused)));
+  }
+
+  public Step setArrivalGas(Wallet issuer, RsmId remote, long gas) {
+    return new Step(
+        "give each transfer to " + chainLabel(remote) + " " + gas + " gas there",
+        CALL_GAS,
+        () -> contract.link(remote).filter(link -> link.arrivalGas() == gas).isPresent(),
+        issuer.transaction(
+            wrapper(), wrapper().setArrivalGas(number(remote), BigInteger.valueOf(gas))));
+  }
+
+  public Step setRoles(Wallet issuer, RouteRoles wanted) {
+    var call =
+        wrapper()
+            .setRoles(
+                wanted.issuer().toHex(), orZero(wanted.guardian()), orZero(wanted.verifier()));
+    Step step =
+        new Step(
+            "set the route's roles to " + describe(wanted),
+            CALL_GAS,
+            () -> contract.roles().equals(wanted),
+            issuer.transaction(wrapper(), call));
+    return wanted.issuer().equals(roles.issuer())
+        ? step
+        : step.permanent("the present issuer gives up its role, and cannot take it back");
+  }
+
+  /** Returns why an account cannot cancel a payout, or empty if it can. */
+  public Optional<String> cancellationObstacle(Wallet caller, Payout payout) throws IOException {
+    return isGuardian(BridgeAddress.fromHex(caller.address()))
+        ? Optional.empty()
+        : caller.revertReason(wrapper(), wrapper().cancel(payout.key()));
+  }
+
+  public Step cancel(Wallet caller, Payout payout) {
+    return new Step(
+        "cancel the payout of "
+            + payout.name()
+            + ": "
+            + format(payout.amount())
+            + " to "
+            + payout.owner(),
+        CALL_GAS,
+        () -> contract.causeOf(payout).isEmpty(),
+        caller.transaction(wrapper(), wrapper().cancel(payout.key())));
+  }
+
+  /** Names the holders, as in "issuer 0x…, no guardian, verifier 0x…". */
+  public static String describe(RouteRoles roles) {
+    return ("issuer " + Eip55.checksummed(roles.issuer()))
+        + roles
+            .guardian()
+            .map(one -> ", guardian " + Eip55.checksummed(one))
+            .orElse(", no guardian")
+        + roles
+            .verifier()
+            .map(one -> ", verifier " + Eip55.checksummed(one))
+            .orElse(", no verifier");
+  }
+
+  static String orZero(Optional<BridgeAddress> account) {
+    return account.orElse(BridgeAddress.ZERO).toHex();
+  }
+
+  private TokenRoute wrapper() {
+    return contract.wrapper();
+  }
+
+  private static BigInteger number(RsmId chain) {
+    return BigInteger.valueOf(chain.value());
+  }
+}

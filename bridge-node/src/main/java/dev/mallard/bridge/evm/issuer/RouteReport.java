@@ -1,0 +1,235 @@
+package dev.mallard.bridge.evm.issuer;
+
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.bridge.family.model.Refusal;
+import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.bridge.family.model.route.RouteCustody;
+import dev.mallard.bridge.family.model.route.RouteLink;
+import dev.mallard.bridge.family.model.route.RouteMode;
+import dev.mallard.bridge.family.model.token.TokenMetadata;
+import dev.mallard.bridge.family.model.transfer.LimitBucket;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The state of one route, in the form of {@code mallard route status --json}.
+ *
+ * @param problems the reasons for which transfers fail or pay wrong amounts
+ */
+public record RouteReport(
+    String symbol,
+    String name,
+    boolean ok,
+    String trust,
+    List<End> at,
+    List<String> problems,
+    List<String> warnings) {
+  /** The most waiting payouts that a report lists for one contract. */
+  public static final int PAYOUTS_MAX = 50;
+
+  /**
+   * One of the route's contracts.
+   *
+   * @param token zero for the native token
+   * @param held the tokens that a lock or a reserve can pay
+   * @param circulating the native tokens that a reserve has paid and not taken back
+   * @param waiting the number of waiting payouts, of which {@code payouts} has the oldest
+   */
+  public record End(
+      RsmId chain,
+      BridgeAddress address,
+      boolean listed,
+      String mode,
+      BridgeAddress token,
+      int decimals,
+      BridgeAddress issuer,
+      Optional<BridgeAddress> guardian,
+      Optional<BridgeAddress> verifier,
+      Optional<BigInteger> held,
+      Optional<BigInteger> circulating,
+      Optional<MintingRights> minting,
+      List<Link> links,
+      int waiting,
+      List<Waiting> payouts) {}
+
+  /**
+   * A link, with the limit on the payouts and refunds that its chain causes.
+   *
+   * @param free the part of the capacity that would be paid now without a wait
+   */
+  public record Link(
+      RsmId chain,
+      BridgeAddress peer,
+      boolean paused,
+      long arrivalGas,
+      BigInteger capacity,
+      BigInteger perSecond,
+      BigInteger free) {}
+
+  /**
+   * A payout or refund that waits.
+   *
+   * @param id its number in the contract
+   */
+  public record Waiting(
+      String transfer,
+      BigInteger id,
+      BridgeAddress recipient,
+      BigInteger amount,
+      boolean awaitsVerifier,
+      Optional<Instant> readyAt) {}
+
+  /** Reads and checks a route. A chain that fails becomes a problem. */
+  public static RouteReport read(KnownChains chains, LinkedRoute route) throws IOException {
+    List<String> problems = new ArrayList<>(route.errors());
+    problems.addAll(route.missingLinks());
+    List<String> warnings = new ArrayList<>(route.unverified());
+    LinkedRoute.partialVerification(route.roles()).ifPresent(warnings::add);
+    List<End> ends = new ArrayList<>();
+    for (RouteEnd end : route.ends()) {
+      try {
+        ends.add(read(end));
+        check(end, ends.getLast(), problems, warnings);
+        checkPeers(chains, route, end, problems, warnings);
+      } catch (Refusal wrongConnection) {
+        problems.add(String.valueOf(wrongConnection.getMessage()));
+      } catch (IOException failure) {
+        problems.add(RouteSearch.describeFailure(end.id(), failure));
+      }
+    }
+    TokenMetadata token = route.token();
+    return new RouteReport(
+        token.symbol(),
+        token.name(),
+        problems.isEmpty(),
+        route.describeTrust(),
+        ends,
+        problems.stream().distinct().toList(),
+        warnings);
+  }
+
+  private static End read(RouteEnd end) throws IOException {
+    RouteCustody custody = end.custody();
+    List<Link> links = new ArrayList<>();
+    for (Map.Entry<RsmId, RouteLink> one : end.links().entrySet()) {
+      RouteLink link = one.getValue();
+      Optional<LimitBucket> limit = end.contract().limit(one.getKey());
+      links.add(
+          new Link(
+              one.getKey(),
+              link.peer(),
+              link.isPaused(),
+              link.arrivalGas(),
+              limit.map(LimitBucket::capacity).orElse(BigInteger.ZERO),
+              limit.map(LimitBucket::perSecond).orElse(BigInteger.ZERO),
+              limit
+                  .map(bucket -> bucket.capacity().subtract(bucket.used()))
+                  .orElse(BigInteger.ZERO)
+                  .max(BigInteger.ZERO)));
+    }
+    List<Payout> payouts = end.contract().payoutsOf(Payout.Selection.ALL);
+    boolean isReserve = custody.mode() == RouteMode.RESERVE;
+    return new End(
+        end.id(),
+        end.address(),
+        end.chain().file().applications().routes().contains(end.address()),
+        custody.mode().word(),
+        custody.token(),
+        custody.decimals(),
+        end.roles().issuer(),
+        end.roles().guardian(),
+        end.roles().verifier(),
+        isReserve || custody.mode() == RouteMode.LOCK
+            ? Optional.of(end.chain().balance(custody.token(), end.address()))
+            : Optional.empty(),
+        isReserve
+            ? Optional.of(callView(end.contract().wrapper().circulating()))
+            : Optional.empty(),
+        MintingRights.of(end),
+        links,
+        payouts.size(),
+        payouts.stream().limit(PAYOUTS_MAX).map(RouteReport::waiting).toList());
+  }
+
+  private static Waiting waiting(Payout payout) {
+    return new Waiting(
+        payout.name(),
+        payout.key(),
+        payout.recipient(),
+        payout.amount(),
+        payout.awaitsVerifier(),
+        payout.readyAt().filter(_ -> !payout.awaitsVerifier()));
+  }
+
+  private static void check(RouteEnd end, End state, List<String> problems, List<String> warnings) {
+    String chain = chainLabel(end.id());
+    if (!state.listed()) {
+      problems.add(
+          "the file of "
+              + chain
+              + " does not list the route: run `mallard route list "
+              + end.address().toHex()
+              + " --at "
+              + end.id()
+              + "`");
+    }
+    state
+        .minting()
+        .flatMap(MintingRights::remedy)
+        .ifPresent(remedy -> problems.add("the route cannot mint on " + chain + ": " + remedy));
+    if (state.minting().flatMap(MintingRights::available).equals(Optional.of(BigInteger.ZERO))) {
+      warnings.add("the token's own minting limit on " + chain + " is used up");
+    }
+    if (state.circulating().isPresent() && state.held().equals(Optional.of(BigInteger.ZERO))) {
+      problems.add(
+          "the reserve on " + chain + " is empty: fund it with `mallard route deploy --reserve`");
+    }
+    for (Link link : state.links()) {
+      if (link.capacity().signum() == 0 && state.verifier().isEmpty()) {
+        problems.add(
+            chain
+                + " has no verifier and a limit of zero for "
+                + chainLabel(link.chain())
+                + ", whose transfers therefore fail: see `mallard route limit`");
+      }
+      if (link.paused()) {
+        warnings.add(chain + " has paused the transfers to and from " + chainLabel(link.chain()));
+      }
+    }
+  }
+
+  private static void checkPeers(
+      KnownChains chains,
+      LinkedRoute route,
+      RouteEnd end,
+      List<String> problems,
+      List<String> warnings)
+      throws IOException {
+    for (RsmId remote : end.links().keySet()) {
+      chains.expiredSet(end.id(), remote).ifPresent(problems::add);
+    }
+    for (RouteEnd peer : route.ends()) {
+      if (peer.id().value() <= end.id().value()) {
+        continue;
+      }
+      String pair = chainLabel(end.id()) + " and " + chainLabel(peer.id());
+      boolean isLinked = end.names(peer) || peer.names(end);
+      if (!chains.verifyConnection(end.id(), peer.id())) {
+        (isLinked ? problems : warnings)
+            .add(pair + " are not connected, so the token cannot go directly between them");
+      } else if (!isLinked) {
+        warnings.add(
+            pair + " are connected, but not linked: the issuer repeats `mallard route deploy`");
+      }
+    }
+  }
+}

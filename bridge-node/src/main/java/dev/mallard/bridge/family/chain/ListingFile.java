@@ -1,0 +1,48 @@
+package dev.mallard.bridge.family.chain;
+
+import dev.mallard.chain.TextFile;
+import dev.mallard.config.SecretFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.regex.Pattern;
+
+/**
+ * Edits the lists of token routes and gas pools in a chain file. All other text stays as it is, so
+ * undoing a change restores the fingerprint, and a node can still read its private RPC URL.
+ */
+public record ListingFile(Path path) {
+  private static final Pattern LISTS =
+      Pattern.compile(
+          "(?m)^(?:# The (?:token routes|gas pools) that you trust;.*\\R)?"
+              + "[ \\t]*[\"']?(?:routes|gas-pools)[\"']?[ \\t]*=[ \\t]*\\[(?:#.*|[^\\]#]++)*+\\].*\\R?");
+
+  /** Fails if {@link #write} could not replace the file. */
+  public void requireWritable() throws IOException {
+    if (!Files.isRegularFile(path) || !Files.isWritable(path.toRealPath().resolveSibling("."))) {
+      throw new IOException(
+          "this command rewrites " + path + ", which must be a regular file in a writable folder");
+    }
+  }
+
+  /** Replaces the lists atomically. The file keeps its owner and permissions. */
+  public void write(ListedApplications listed) throws IOException {
+    requireWritable();
+    Path file = path.toRealPath();
+    String rest = LISTS.matcher(TextFile.read(file)).replaceAll("");
+    Path draft = Files.createTempFile(file.resolveSibling("."), ".listing-", "");
+    try {
+      Files.writeString(
+          draft,
+          rest + (rest.endsWith("\n") ? "" : "\n") + listed.toToml(),
+          StandardOpenOption.WRITE,
+          StandardOpenOption.SYNC);
+      SecretFile.copyAccess(file, draft);
+      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(draft);
+    }
+  }
+}

@@ -1,0 +1,421 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.HolderChains.ADMIN;
+import static dev.mallard.testnet.app.HolderChains.HOLDER;
+import static dev.mallard.testnet.app.HolderChains.OTHER;
+import static dev.mallard.testnet.app.HolderChains.address;
+import static dev.mallard.testnet.app.HolderChains.tokens;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.mallard.app.Mallard;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.ChainTime;
+import dev.mallard.bridge.family.chain.ListedApplications;
+import dev.mallard.bridge.family.model.route.RouteMode;
+import dev.mallard.config.input.Eip55;
+import dev.mallard.contracts.GasPool;
+import dev.mallard.fixture.RawAmounts;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.app.HolderChains.Result;
+import dev.mallard.testnet.localnet.process.FreePorts;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.web3j.crypto.Hash;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Runs the commands of a route's issuer and a gas pool's sponsor, on two chains without nodes. */
+@Tag("system")
+@Tag("daily")
+final class RouteCommandsTest {
+  private static final String NATIVE_ROUTE =
+      "route deploy --lock 71=native --new 72=6 --name Coin --symbol CN";
+  private static final String SALE =
+      "gas-pool deploy --from 71 --to 72 --rate 2 --purchase-max 0.1 --daily-max 1 --fund 5";
+
+  /** Code that returns the word 1 for any call. */
+  private static final String ALWAYS_ONE = "0x600160005260206000f3";
+
+  private static HolderChains chains;
+  private static HolderBridge bridge;
+  private static String admin;
+  private static Map<Path, String> original;
+
+  @BeforeAll
+  static void start(@TempDir Path folder) throws Exception {
+    chains = new HolderChains(folder, 0);
+    bridge = new HolderBridge(chains, false);
+    admin = TestCli.account(folder, "admin", ADMIN);
+    original = files();
+    chains.save();
+  }
+
+  @AfterEach
+  void restore() throws IOException {
+    chains.restore();
+    restoreFiles();
+  }
+
+  @AfterAll
+  static void stop() {
+    bridge.close();
+    chains.close();
+  }
+
+  @Test
+  void aDeployedRouteCarriesATransferAndARepeatSendsNothing() throws Exception {
+    BigInteger nonce = chains.a.nonce(ADMIN);
+    asIssuer(NATIVE_ROUTE + " --limit 10 --dry-run")
+        .expect(0, "Permanent: the contract locks the native token", "link chain 72 permanently");
+    assertEquals(nonce, chains.a.nonce(ADMIN));
+    assertEquals(original, files());
+
+    asIssuer(NATIVE_ROUTE + " --limit 10")
+        .expect(
+            0,
+            "The route is linked",
+            "whose amounts have 6 decimals",
+            "10 CN at once",
+            "new fingerprint");
+    bridge.deliver(bridge.sendByRoute(tokens(2))).expect(0);
+    JsonNode minting = status("route").at("/routes/0/at/1");
+    assertEquals(
+        BigInteger.valueOf(2_000_000), chains.b.balance(minting.get("token").asString(), HOLDER));
+    assertEquals("10000000", minting.at("/links/0/capacity").asString());
+
+    List<BigInteger> nonces = nonces();
+    asIssuer(NATIVE_ROUTE + " --limit 99 --verifier " + address(OTHER))
+        .expect(0, "stays 10 CN at once", "the verifier of", "stays as it is");
+    asIssuer("route deploy --lock 71=native --reserve 72=1 --limit 1")
+        .expect(1, "cannot be replaced");
+    assertEquals(nonces, nonces());
+  }
+
+  @Test
+  void refusesARouteThatCouldNotWork() throws Exception {
+    List<BigInteger> nonces = nonces();
+    asIssuer("route deploy --new 71 --new 72 --name N --symbol N --limit 1")
+        .expect(1, "only new tokens");
+    asIssuer("route deploy --reserve 71=1 --new 72 --name N --symbol N --limit 1")
+        .expect(1, "only new tokens");
+    asIssuer(NATIVE_ROUTE).expect(2, "--limit");
+    asIssuer(NATIVE_ROUTE + " --limit 0").expect(1, "needs a verifier");
+    asIssuer(NATIVE_ROUTE + " --limit 0 --verifier 72=" + address(OTHER))
+        .expect(1, "no verifier on chain 71", "needs a verifier");
+    asIssuer(NATIVE_ROUTE + " --limit 71=5").expect(1, "no --limit applies to chain 72");
+    asIssuer(NATIVE_ROUTE + " --limit 0.0000001").expect(1, "only 6 decimals");
+    asIssuer(NATIVE_ROUTE + " --limit 1 --issuer 0x" + "12".repeat(20))
+        .expect(1, "can act as the issuer");
+    asIssuer("route deploy --lock 71=native --limit 1").expect(1, "two or more chains");
+    asIssuer("route deploy --lock 71=native --new 72 --limit 1").expect(1, "--name and --symbol");
+    asIssuer("route deploy --lock 71=native --lock 72=native --limit 1")
+        .expect(2, "only one chain");
+    asIssuer("route deploy --lock 71=native --new 71 --limit 1").expect(2, "two options name");
+    asIssuer("route deploy --lock 71=native --new 73 --limit 1").expect(1, "the file of chain 73");
+    asIssuer("route deploy --lock 71=native --new 72=37 --limit 1").expect(2, "between 0 and 36");
+    asIssuer("route deploy --lock native --new 72 --limit 1").expect(2, "CHAIN=TOKEN");
+    asIssuer("route deploy --lock 71=" + address(OTHER) + " --new 72 --limit 1")
+        .expect(1, "not a contract");
+    assertEquals(nonces, nonces());
+    assertEquals(original, files());
+  }
+
+  @Test
+  void refusesATokenThatOnlySeemsToMint() throws Exception {
+    String deploy = "route deploy --lock 71=native --limit 1 --mint 72=";
+    String fake = "0x" + "fa".repeat(20);
+    chains.b.rpc.order("anvil_setCode", fake, ALWAYS_ONE);
+    asIssuer(deploy + fake + ":xerc20").expect(1, "not an ERC-20 token");
+    // Returns the word 1 for the selectors of ERC-20 and xERC20, and accepts any other call.
+    StringBuilder lenient = new StringBuilder("0x60003560e01c6000");
+    for (String view :
+        List.of(
+            "decimals()",
+            "totalSupply()",
+            "balanceOf(address)",
+            "mintingMaxLimitOf(address)",
+            "burningMaxLimitOf(address)",
+            "mintingCurrentLimitOf(address)",
+            "burningCurrentLimitOf(address)")) {
+      lenient.append("8163").append(Hash.sha3String(view), 2, 10).append("1417");
+    }
+    chains.b.rpc.order("anvil_setCode", fake, lenient + "60016000526020026000f3");
+    asIssuer(deploy + fake).expect(1, "fallback function");
+    asIssuer(deploy + bridge.b.wrapped(bridge.a, HolderBridge.NATIVE))
+        .expect(1, "implements none of");
+    asIssuer(deploy + IssuerTokens.xErc20(bridge.b.file(), 18).address().toHex() + ":erc7802")
+        .expect(1, "does not implement erc7802, but xerc20");
+  }
+
+  @Test
+  void detectsEachStandardAndNamesTheCallThatGrantsMinting() throws Exception {
+    Path file = bridge.b.file();
+    Map<IssuerTokens.Token, String> grants =
+        Map.of(
+            IssuerTokens.fiatToken(file), "configureMinter(ROUTE, 10e6)",
+            IssuerTokens.xErc20(file, 8), "setLimits(ROUTE, 10e8, 10e8)",
+            IssuerTokens.erc7802(file, 18), "let ROUTE call crosschainMint and crosschainBurn");
+    for (var grant : grants.entrySet()) {
+      restoreFiles();
+      IssuerTokens.Token token = grant.getKey();
+      Result deployed =
+          asIssuer("route deploy --lock 71=native --limit 10 --mint 72=" + token.address().toHex());
+      BridgeAddress route = listed(bridge.b).routes().getFirst();
+      String call = grant.getValue().replace("ROUTE", Eip55.checksummed(route));
+      deployed.expect(0, call);
+      read("route status").expect(1, "minting rights: missing", call);
+
+      token.allow(route, tokens(1));
+      assertEquals(token.mode().word(), status("route").at("/routes/0/at/1/mode").asString());
+      bridge.deliver(bridge.sendByRoute(tokens(1))).expect(0);
+      assertEquals(1, token.balanceOf(BridgeAddress.fromHex(address(HOLDER))).signum());
+    }
+  }
+
+  @Test
+  void aReserveIsFundedOnceWhateverItHasPaid() throws Exception {
+    String deploy = "route deploy --lock 71=native --limit 10 --reserve 72=";
+    asIssuer(deploy + 5).expect(0, "send 5 native tokens", "a reserve cannot be withdrawn");
+    bridge.deliver(bridge.sendByRoute(tokens(2))).expect(0);
+    List<BigInteger> nonces = nonces();
+    asIssuer(deploy + 5).expect(0);
+    assertEquals(nonces, nonces());
+    asIssuer(deploy + 9).expect(0, "send 4 native tokens");
+    read("route status").expect(0, "holds 7 native tokens; 2 native tokens may leave");
+  }
+
+  @Test
+  void aGuardianPausesAndCancelsAndOnlyTheIssuerResumes() throws Exception {
+    asIssuer(NATIVE_ROUTE + " --limit 0 --verifier " + address(OTHER))
+        .expect(0, "Every chain of the route has a verifier");
+    String first = bridge.sendByRoute(tokens(1));
+    bridge.sendByRoute(tokens(2));
+    bridge.deliver(bridge.sendByRoute(tokens(3))).expect(0);
+    read("route status").expect(0, "the payout of " + first + " awaits the verifier: 1 CN");
+
+    bridge.run("route pause").expect(1, "only the route's issuer or guardian");
+    bridge.run("route cancel " + first).expect(1, "cannot be cancelled");
+    asIssuer("route roles --guardian " + address(HOLDER)).expect(0);
+    bridge.run("route pause --route cn --at 72").expect(0);
+    read("route status").expect(0, "chain 72 has paused");
+    bridge.run("route resume").expect(1, "only the issuer");
+    bridge.run("route cancel " + first).expect(0);
+    bridge.run("route cancel " + first).expect(1, "no payout of");
+    assertEquals(2, status("route").at("/routes/0/at/1/waiting").asInt());
+    asIssuer("route resume").expect(0, "2 waiting payouts");
+    bridge.run("route cancel --all-from 71").expect(0);
+    assertEquals(0, status("route").at("/routes/0/at/1/waiting").asInt());
+
+    asIssuer("route roles --verifier none").expect(1, "first raise it");
+    asIssuer("route limit --limit 71=7").expect(0, "7 CN at once");
+    asIssuer("route roles --verifier none --at 72").expect(0, "no verifier on chain 72");
+    asIssuer("route limit --limit 0 --at 72").expect(1, "needs a verifier");
+    asIssuer("route arrival-gas 100 --to 72").expect(2);
+    asIssuer("route arrival-gas 300000 --to 72").expect(0);
+    assertEquals(300_000, status("route").at("/routes/0/at/0/links/0/arrivalGas").asInt());
+  }
+
+  @Test
+  void resumingIsRefusedAfterAForgery() throws Exception {
+    asIssuer(NATIVE_ROUTE + " --limit 1").expect(0);
+    asIssuer("route pause").expect(0);
+    try (RecoveryChain source = new RecoveryChain(bridge.a.file());
+        RecoveryChain destination = new RecoveryChain(bridge.b.file())) {
+      Forger forger = new Forger(source, destination, List.of(HolderBridge.VALIDATOR));
+      forger.deliver(List.of(forger.noOpMessage(1)), 1);
+    }
+    asIssuer("route resume").expect(1, "may be forged");
+    asIssuer("route resume --despite-forgery").expect(0, "done: resume");
+  }
+
+  @Test
+  void aPauseReachesOneChainWhileTheOtherIsUnreachable() throws Exception {
+    asIssuer(NATIVE_ROUTE + " --limit 1").expect(0);
+    String text = Files.readString(bridge.a.file());
+    String closed = "http://127.0.0.1:" + FreePorts.pick(1).getFirst();
+    Files.writeString(bridge.a.file(), text.replaceFirst("http://127[.]0[.]0[.]1:\\d+", closed));
+    asIssuer("route pause").expect(1, "chain 71 could not be read", "done: pause");
+    read("route status").expect(1, "chain 72 has paused", "chain 71 could not be read");
+  }
+
+  @Test
+  void listingFindsThePeersAndUnlistingRestoresTheFiles() throws Exception {
+    asIssuer(NATIVE_ROUTE + " --limit 1").expect(0);
+    asIssuer(SALE).expect(0);
+    Map<Path, String> complete = files();
+    String route = listed(bridge.b).routes().getFirst().toHex();
+    String pool = listed(bridge.a).gasPools().getFirst().toHex();
+    read("route unlist " + route + " --at 72").expect(0);
+    read("gas-pool unlist " + pool + " --at 71").expect(0);
+    assertEquals(original, files());
+    read("route unlist " + route).expect(1, "do not list");
+    read("route list " + pool + " --at 71").expect(1, "not a release's token route");
+    read("gas-pool list " + route + " --at 72").expect(1, "not a release's gas pool");
+    read("route list " + route + " --dry-run").expect(0, "Holders trust");
+    assertEquals(original, files());
+    read("gas-pool list " + pool).expect(0);
+    read("route list " + route).expect(0);
+    assertEquals(complete, files());
+
+    asIssuer("gateway deploy " + bridge.a.file(), List.of()).expect(0);
+    read("route status").expect(0);
+    read("gas-pool status").expect(0);
+  }
+
+  @Test
+  void aWrongLinkIsNeitherContinuedNorListed() throws Exception {
+    try (TestRoute lock =
+            TestRoute.deploy(bridge.a.file(), RouteMode.LOCK, BridgeAddress.ZERO, 18);
+        TestRoute mint =
+            TestRoute.deploy(bridge.b.file(), RouteMode.ERC7802, BridgeAddress.ZERO, 6)) {
+      String peer = lock.contract().address().toHex();
+      BigInteger ten = BigInteger.TEN;
+      mint.send(BigInteger.ZERO, mint.wrapper().link(chains.a.id, peer, ten, true, ten, ten));
+      String error = "assumes 10 decimals instead of 18";
+      read("route status").expect(1, error, "is not linked with chain 72");
+      asIssuer("route deploy --route RT --limit 1").expect(1, error);
+      read("route list " + mint.contract().address().toHex() + " --at 72").expect(1, error);
+    }
+  }
+
+  @Test
+  void aPeerOfAnotherIssuerIsNotLinked() throws Exception {
+    try (TestRoute lock =
+            TestRoute.deploy(bridge.a.file(), RouteMode.LOCK, BridgeAddress.ZERO, 18);
+        TestRoute mint =
+            TestRoute.deploy(bridge.b.file(), RouteMode.ERC7802, BridgeAddress.ZERO, 6)) {
+      mint.link(lock, BigInteger.TEN, BigInteger.ONE);
+      mint.send(
+          BigInteger.ZERO,
+          mint.wrapper().setRoles(address(OTHER), HolderBridge.NATIVE, HolderBridge.NATIVE));
+      asIssuer("route deploy --route RT --limit 1").expect(1, "can create any amount");
+      assertEquals(List.of(), lock.contract().linkedChains());
+      asIssuer("route deploy --route RT --limit 1 --issuer 72=" + address(OTHER))
+          .expect(0, "The route is linked");
+    }
+  }
+
+  @Test
+  void aDeployedPoolSellsGasAndARepeatPaysNothing() throws Exception {
+    asIssuer(SALE).expect(0, "is set up", "Permanent: the pool trusts");
+    GasPool pool =
+        chains.a.client.load(GasPool::load, listed(bridge.a).gasPools().getFirst().toHex());
+    String newcomer = "0x" + "be".repeat(20);
+    BigInteger amount = tokens(1).divide(BigInteger.TEN);
+    chains.a.send(
+        HOLDER,
+        pool,
+        tokens(1),
+        pool.buy(chains.b.id, newcomer, amount, amount.shiftLeft(1), BigInteger.ZERO));
+    bridge.deliver(bridge.a.lastMessageId(bridge.b)).expect(0);
+    assertEquals(amount, chains.b.client.balance(newcomer));
+    read("gas-pool status").expect(0, "4.9 native tokens available", "0.2 native tokens held");
+
+    List<BigInteger> nonces = nonces();
+    asIssuer(SALE).expect(0);
+    asIssuer("gas-pool withdraw --at 71 --amount all").expect(1, "has 0 native tokens to withdraw");
+    bridge
+        .run("gas-pool withdraw --at 71 --amount 1 --pool " + pool.getContractAddress())
+        .expect(1, "only the sponsor");
+    assertEquals(nonces, nonces());
+    asIssuer("gas-pool withdraw --at 72 --amount all").expect(0, "now has 0 native tokens");
+    read("gas-pool status").expect(1, "cannot pay the largest purchase");
+    asIssuer("gas-pool fund --at 72 --amount 2").expect(0, "now has 2 native tokens");
+    asIssuer("gas-pool pause").expect(0);
+    assertEquals(List.of("true", "true"), status("gas-pool").findValuesAsString("paused"));
+    asIssuer("gas-pool resume --at 72").expect(0);
+    assertEquals(List.of("true", "false"), status("gas-pool").findValuesAsString("paused"));
+  }
+
+  @Test
+  void theOppositeSaleSharesThePoolsAndKeepsTheFirstCaps() throws Exception {
+    asIssuer(SALE).expect(0);
+    asIssuer(
+            "gas-pool deploy --from 72 --to 71 --rate 0.5 --purchase-max 0.3 --daily-max 3 --fund 4")
+        .expect(0);
+    JsonNode pools = status("gas-pool");
+    assertEquals(
+        List.of(tokens(3).toString(), tokens(1).toString()), pools.findValuesAsString("dailyMax"));
+    assertEquals(2, pools.findValues("offer").size());
+  }
+
+  @Test
+  void aRateIsRenewedOnlyWhenDueAndCannotJump() throws Exception {
+    asIssuer(SALE.replace("0.1", "2")).expect(2, "exceeds --daily-max");
+    asIssuer(SALE.replace("--rate 2", "--rate 0")).expect(2, "greater than 0");
+    asIssuer(SALE.replace("72", "71")).expect(2, "the same chain");
+    asIssuer(SALE).expect(0);
+    String rate = "gas-pool rate --from 71 --to 72 --rate ";
+    asIssuer(rate + 2).expect(0, "has this setting already");
+    asIssuer(rate + 0.5).expect(1, "--allow-jump");
+    // The chain's clock begins in the past.
+    BigInteger lag = ChainTime.now(chains.a.client).subtract(ChainTime.newest(chains.a.client));
+    chains.a.advanceTime(Duration.ofHours(13).plusSeconds(lag.longValue()));
+    asIssuer(rate + 2).expect(0, "done: sell");
+    chains.a.advanceTime(Duration.ofHours(25));
+    read("gas-pool status").expect(1, "expired at");
+    asIssuer(rate + "5 --allow-jump").expect(0, "done: sell");
+    read("gas-pool status").expect(0, "costs more than the cap");
+    asIssuer("gas-pool caps --at 71 --with 72 --purchase-max 1 --daily-max 10").expect(0);
+    assertEquals(0, status("gas-pool").at("/pools/0/warnings").size());
+  }
+
+  private static Result asIssuer(String line) {
+    return asIssuer(line, bridge.files("--chain"));
+  }
+
+  private static Result asIssuer(String line, List<String> files) {
+    return chains.runWithKey(admin, line, files);
+  }
+
+  private static Result read(String line) {
+    String[] words = bridge.readOnlyCommand(line.split(" ", -1));
+    StringWriter out = new StringWriter();
+    int code =
+        Mallard.commandLineFor(words)
+            .setOut(new PrintWriter(out))
+            .setErr(new PrintWriter(out))
+            .execute(words);
+    RawAmounts.assertNone(out.toString(), words);
+    return new Result(code, out.toString());
+  }
+
+  private static JsonNode status(String command) {
+    return JsonMapper.shared().readTree(read(command + " status --json").expect(0).text());
+  }
+
+  private static ListedApplications listed(HolderBridge.Side side) throws IOException {
+    return ChainFile.read(side.file()).applications();
+  }
+
+  private static List<BigInteger> nonces() throws IOException {
+    return List.of(chains.a.nonce(ADMIN), chains.b.nonce(ADMIN));
+  }
+
+  private static Map<Path, String> files() throws IOException {
+    return Map.of(
+        bridge.a.file(),
+        Files.readString(bridge.a.file()),
+        bridge.b.file(),
+        Files.readString(bridge.b.file()));
+  }
+
+  private static void restoreFiles() throws IOException {
+    for (Map.Entry<Path, String> file : original.entrySet()) {
+      Files.writeString(file.getKey(), file.getValue());
+    }
+  }
+}

@@ -1,0 +1,142 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.TestCli.assertContains;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.family.chain.ListedApplications;
+import dev.mallard.contracts.TokenRoute;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.web3j.abi.FunctionEncoder;
+import org.web3j.abi.datatypes.Address;
+import org.web3j.abi.datatypes.Utf8String;
+import org.web3j.abi.datatypes.generated.Uint8;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Adds a third chain to a route, before and after all three are connected with each other. */
+@Tag("system")
+@Tag("daily")
+final class RouteGrowthTest {
+  private static final long A = 7_401;
+  private static final long B = 7_402;
+  private static final long C = 7_403;
+
+  @Test
+  void aLaterChainIsLinkedWithEachConnectedOne(@TempDir Path folder) throws IOException {
+    try (ChainNetwork network = new ChainNetwork(folder)) {
+      network.deploy(A, B, C);
+      network.join(A, B);
+      network.join(B, A);
+      network.join(C, A);
+      network.asAdmin("connect", network.file(A), network.file(B));
+      String token = IssuerTokens.erc7802(network.file(A), 18).address().toHex();
+      String first =
+          "route deploy --dir " + folder + " --limit 500 --lock " + A + "=" + token + " --new " + B;
+      assertContains(run(network, first), "The route is linked", "Its fingerprint is now");
+
+      String third = "route deploy --dir " + folder + " --limit 500 --route BRG --new " + C + "=6";
+      assertContains(
+          TestCli.runFailing(
+              (third + " --yes --key " + folder.resolve("admin.json")).split(" ", -1)),
+          "chain " + C + " is connected with none");
+      network.asAdmin("connect", network.file(A), network.file(C));
+      assertContains(run(network, third), "chain " + B + " and chain " + C + " are not connected");
+      assertEquals(List.of(2, 1, 1), linkCounts(folder));
+
+      network.asAdmin("connect", network.file(B), network.file(C));
+      assertContains(
+          TestCli.run("route", "status", "--dir", folder.toString()), "connected, but not linked");
+      run(network, first + " --new " + C + "=6");
+      assertEquals(List.of(2, 2, 2), linkCounts(folder));
+      for (long chain : List.of(A, B, C)) {
+        assertEquals(1, ChainFile.read(network.file(chain)).applications().routes().size());
+      }
+
+      for (long chain : List.of(B, C)) {
+        run(
+            network,
+            "gas-pool deploy --dir "
+                + folder
+                + " --from "
+                + A
+                + " --to "
+                + chain
+                + " --rate 1 --purchase-max 1 --daily-max 2 --fund 3");
+      }
+      ListedApplications listed = ChainFile.read(network.file(A)).applications();
+      assertEquals(1, listed.gasPools().size());
+
+      Path webRoot = Files.createDirectory(folder.resolve("www"));
+      URI rpc = ChainFile.read(network.file(A)).rpc();
+      String published =
+          network.asAdmin(
+              "deploy",
+              "--rpc",
+              rpc,
+              "--out",
+              network.file(A),
+              "--name",
+              "First",
+              "--publish",
+              webRoot);
+      assertContains(published, "release 0.4.0");
+      assertEquals(listed, ChainFile.read(webRoot.resolve(A + ".toml")).applications());
+
+      String sources =
+          TestCli.run(
+              "sources",
+              network.file(B).toString(),
+              "--out",
+              folder.resolve("sources").toString(),
+              "--json");
+      assertConstructorArguments(
+          network.file(B), JsonMapper.shared().readTree(sources).get("sources"));
+    }
+  }
+
+  private static void assertConstructorArguments(Path file, JsonNode sources) throws IOException {
+    Map<String, String> arguments = new HashMap<>();
+    sources.forEach(one ->
+        arguments.put(
+            one.get("contractName").asString().replaceFirst(".*:", ""),
+            one.get("constructorArguments").asString()));
+    ChainFile chain = ChainFile.read(file);
+    Address outbox = new Address(chain.outbox().toHex());
+    Address owner = new Address(HolderChains.address(0));
+    BigInteger decimals = BigInteger.valueOf(18);
+    var custody =
+        new TokenRoute.Custody(BigInteger.ONE, HolderBridge.NATIVE, decimals, "Bridgeable", "BRG");
+    assertEquals(
+        FunctionEncoder.encodeConstructor(
+            List.of(outbox, owner, Address.DEFAULT, Address.DEFAULT, custody)),
+        arguments.get("TokenRoute"));
+    assertEquals(
+        FunctionEncoder.encodeConstructor(
+            List.of(new Utf8String("Bridgeable"), new Utf8String("BRG"), new Uint8(decimals))),
+        arguments.get("RouteToken"));
+    assertEquals(
+        FunctionEncoder.encodeConstructor(List.of(outbox, owner)), arguments.get("GasPool"));
+  }
+
+  private static String run(ChainNetwork network, String line) {
+    return network.asAdmin((Object[]) line.split(" ", -1));
+  }
+
+  private static List<Integer> linkCounts(Path folder) {
+    String status = TestCli.run("route", "status", "--json", "--dir", folder.toString());
+    return JsonMapper.shared().readTree(status).findValues("links").stream()
+        .map(JsonNode::size)
+        .toList();
+  }
+}
