@@ -77,9 +77,9 @@ abstract contract RouteLinks is IOutboxErrors {
         _;
     }
 
-    /// @dev An Outbox of version 1 has no `VERSION`, and its Inbox does not pass on an entry's hash.
+    /// @dev An Inbox of version 1 does not pass on an entry's hash.
     constructor(Outbox outbox_, bool isLocking) {
-        (uint16 major, uint16 minor) = outbox_.VERSION();
+        (uint16 major, uint16 minor) = _versionOf(outbox_);
         if (major != 2 || outbox_.inbox() == address(0)) revert UnsupportedBridge();
         (outbox, inbox, chain, CORE_MINOR) = (outbox_, Inbox(outbox_.inbox()), outbox_.source(), minor);
         hasLockingChain = isLocking;
@@ -179,6 +179,15 @@ abstract contract RouteLinks is IOutboxErrors {
     function _checkRemoteSet(uint64 other) internal view returns (uint256 end) {
         end = inbox.tableEnd(other);
         if (block.timestamp > end) revert RemoteSetExpired(other, end);
+    }
+
+    /// An Outbox of version 1 has no `VERSION`.
+    function _versionOf(Outbox outbox_) private pure returns (uint16, uint16) {
+        try outbox_.VERSION() returns (uint16 major, uint16 minor) {
+            return (major, minor);
+        } catch {
+            return (1, 0);
+        }
     }
 
     /// An Outbox of version 2.0 knows only its own chain's announcement.
