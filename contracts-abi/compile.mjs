@@ -13,7 +13,7 @@ import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
-import { brotliCompressSync, brotliDecompressSync, gzipSync } from 'node:zlib';
+import { brotliCompressSync, brotliDecompressSync, gunzipSync, gzipSync } from 'node:zlib';
 import { folders, sourceFor } from './builds.cjs';
 import cachedSolc from './cached-solc.cjs';
 import { describeCode, outputSelection, withImports } from './describe.mjs';
@@ -97,6 +97,18 @@ async function buildAll() {
   return files;
 }
 
+/** The creation code of past releases, as evm-RELEASE/BUILD/NAME.bin, for Forge tests, which cannot decompress it. */
+function releasedFiles() {
+  const folder = path.join(home, 'src/main/resources/dev/mallard/contracts');
+  const suffix = '.code.json.gz';
+  const files = {};
+  for (const file of fs.readdirSync(folder, { recursive: true }).filter((name) => name.endsWith(suffix))) {
+    const { contracts } = JSON.parse(gunzipSync(fs.readFileSync(path.join(folder, file))));
+    for (const [name, { creation }] of Object.entries(contracts)) files[`${file.slice(0, -suffix.length)}/${name}.bin`] = creation;
+  }
+  return files;
+}
+
 async function main(mode) {
   assert([undefined, '--save', '--check'].includes(mode), 'usage: node compile.mjs [--save | --check]');
   if (mode !== '--check') fs.rmSync(target, { recursive: true, force: true });
@@ -108,7 +120,7 @@ async function main(mode) {
   if (mode === '--save') fs.writeFileSync(savedFile, brotliCompressSync(fresh));
   assert(mode !== '--check' || fresh === saved, 'compiled.json.br is stale: run `node compile.mjs --save` in contracts-abi');
   if (mode === '--check') return;
-  for (const [file, content] of Object.entries(files)) {
+  for (const [file, content] of Object.entries({ ...files, ...releasedFiles() })) {
     fs.mkdirSync(path.dirname(path.join(target, file)), { recursive: true });
     fs.writeFileSync(path.join(target, file), file.endsWith('.gz') ? gzipSync(content) : content);
   }

@@ -56,8 +56,7 @@ abstract contract HostileWorld is TokenWorld {
     }
 
     function hashOf(uint64 source, Entry memory e) internal pure returns (bytes32) {
-        bytes memory head = abi.encode(source, source == A ? B : A, e.index, e.sender, e.recipient);
-        return keccak256(bytes.concat(head, abi.encode(e.gasLimit, e.flags, e.deadline, e.fee, keccak256(e.payload))));
+        return hashOf(source, source == A ? B : A, e);
     }
 
     /// @dev All validators that the destination trusts certify an entry as the next one.

@@ -46,12 +46,6 @@ abstract contract LiveStreams is TokenWorld {
         return chain == A ? B : A;
     }
 
-    function hashOf(uint64 source, uint64 to, Entry memory e) internal pure returns (bytes32) {
-        bytes32 payload = keccak256(e.payload);
-        bytes memory head = abi.encode(source, to, e.index, e.sender, e.recipient);
-        return keccak256(bytes.concat(head, abi.encode(e.gasLimit, e.flags, e.deadline, e.fee, payload)));
-    }
-
     function countOf(uint64 source) internal view returns (uint64 count) {
         (count,) = sideOf(source).outbox.stream(other(source));
     }
@@ -71,12 +65,7 @@ abstract contract LiveStreams is TokenWorld {
     }
 
     function keepEntry(uint64 source, Vm.Log memory sentLog) private {
-        Entry memory e;
-        bytes32 acc;
-        e.index = uint64(uint256(sentLog.topics[2]));
-        e.sender = address(uint160(uint256(sentLog.topics[3])));
-        (e.recipient, e.gasLimit, e.flags, e.deadline, e.fee, e.payload, acc) =
-            abi.decode(sentLog.data, (address, uint32, uint8, uint64, uint96, bytes, bytes32));
+        (Entry memory e, bytes32 acc) = entryIn(sentLog);
         bytes32 hash = hashOf(source, other(source), e);
         logged[source][e.index] = Logged(e, hash, acc);
         indexOf[source][hash] = e.index;
@@ -97,14 +86,8 @@ abstract contract LiveStreams is TokenWorld {
     }
 
     function tryDeliver(uint64 source, uint64 to, Entry[] memory entries, uint256[] memory signers) internal returns (bool) {
-        Inbox inbox = sideOf(to).inbox;
-        Certificate memory c;
-        bytes32 acc;
-        (, c.sequence, c.epoch, acc) = inbox.stream(source);
-        for (uint256 i = 0; i < entries.length; i++) acc = keccak256(abi.encodePacked(acc, hashOf(source, to, entries[i])));
-        bytes32 digest = inbox.attestationDigest(source, c.epoch, ++c.sequence, entries[entries.length - 1].index, acc, 0);
-        (c.signers, c.signatures) = sign(signers, digest, ALL);
-        return tryAs(SUBMITTER, address(inbox), abi.encodeCall(Inbox.deliver, (source, entries, c)));
+        Certificate memory c = certifyNext(source, to, entries, signers);
+        return tryAs(SUBMITTER, address(sideOf(to).inbox), abi.encodeCall(Inbox.deliver, (source, entries, c)));
     }
 
     function tryAs(address caller, address target, bytes memory data) internal returns (bool ok) {

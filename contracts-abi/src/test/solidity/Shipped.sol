@@ -16,14 +16,23 @@ abstract contract Shipped is Test {
         return !vm.envExists("MALLARD_CONTRACTS_V1");
     }
 
-    function shippedCode(string memory name) internal view returns (bytes memory) {
+    /// @dev Returns a contract's creation code as a release has shipped it.
+    function releasedCode(string memory release, string memory name) internal view returns (bytes memory) {
+        string memory build = isOlderEvm() ? "/istanbul/" : "/prague/";
+        return vm.parseBytes(vm.readFile(string.concat("target/solidity/evm-", release, build, name, ".bin")));
+    }
+
+    function shippedCode(string memory name) internal view virtual returns (bytes memory) {
         string memory folder = isOlderEvm() ? "target/solidity/istanbul/" : "target/solidity/";
         if (vm.envExists("MALLARD_CONTRACTS")) folder = string.concat(vm.envString("MALLARD_CONTRACTS"), "/");
         return vm.parseBytes(vm.readFile(string.concat(folder, name, ".bin")));
     }
 
-    function deployShipped(string memory name, bytes memory arguments) internal returns (address deployed) {
-        bytes memory code = bytes.concat(shippedCode(name), arguments);
+    function deployShipped(string memory name, bytes memory arguments) internal returns (address) {
+        return deployBytes(name, bytes.concat(shippedCode(name), arguments));
+    }
+
+    function deployBytes(string memory name, bytes memory code) internal returns (address deployed) {
         assembly ("memory-safe") {
             deployed := create(0, add(code, 32), mload(code))
         }

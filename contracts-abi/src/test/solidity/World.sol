@@ -137,10 +137,14 @@ abstract contract World is SortedKeys {
         return Inbox(deployShipped("Inbox", abi.encode(outbox, guardian)));
     }
 
-    function connect(Side storage here, Side storage there) internal {
+    function openStream(Side storage here, Side storage there) internal {
         if (isVersion2()) here.outbox.open(there.id, address(there.outbox), address(there.inbox));
         here.inbox.addSource(there.id, there.registry.tableUpdate(EPOCH));
         here.outbox.setPrice(there.id, 0, 550_000);
+    }
+
+    function connect(Side storage here, Side storage there) internal {
+        openStream(here, there);
         if (bindsBridges()) here.bridge.bindPeer(there.id, address(there.bridge));
         here.bridge.registerHome(address(here.token));
         here.bridge.registerHome(address(0));
@@ -164,16 +168,25 @@ abstract contract World is SortedKeys {
         for (uint256 i = 0; i < logs.length; i++) {
             if (logs[i].topics[0] != Streams.Sent.selector) continue;
             uint64 source = logs[i].emitter == address(a.outbox) ? A : B;
-            Entry memory e;
-            e.index = uint64(uint256(logs[i].topics[2]));
-            e.sender = address(uint160(uint256(logs[i].topics[3])));
-            bytes32 acc;
-            (e.recipient, e.gasLimit, e.flags, e.deadline, e.fee, e.payload, acc) =
-                abi.decode(logs[i].data, (address, uint32, uint8, uint64, uint96, bytes, bytes32));
+            (Entry memory e, bytes32 acc) = entryIn(logs[i]);
             assertEq(e.index, sent[source].length + 1, "indexes are contiguous");
             sent[source].push(e);
             accs[source].push(acc);
         }
+    }
+
+    /// @dev Returns the entry of a `Sent` event, and the stream's accumulator after it.
+    function entryIn(Vm.Log memory sentLog) internal pure returns (Entry memory e, bytes32 acc) {
+        e.index = uint64(uint256(sentLog.topics[2]));
+        e.sender = address(uint160(uint256(sentLog.topics[3])));
+        (e.recipient, e.gasLimit, e.flags, e.deadline, e.fee, e.payload, acc) =
+            abi.decode(sentLog.data, (address, uint32, uint8, uint64, uint96, bytes, bytes32));
+    }
+
+    function hashOf(uint64 source, uint64 to, Entry memory e) internal pure returns (bytes32) {
+        bytes32 payload = keccak256(e.payload);
+        bytes memory head = abi.encode(source, to, e.index, e.sender, e.recipient);
+        return keccak256(bytes.concat(head, abi.encode(e.gasLimit, e.flags, e.deadline, e.fee, payload)));
     }
 
     /// @dev All entries from one index to another, both inclusive.
@@ -197,13 +210,7 @@ abstract contract World is SortedKeys {
         Entry[] memory entries = entriesOf(source, count + 1, last);
         uint64 to = source == A ? B : A;
         all = new bytes32[](entries.length);
-        for (uint256 i = 0; i < all.length; i++) {
-            Entry memory e = entries[i];
-            bytes32 payload = keccak256(e.payload);
-            all[i] = keccak256(
-                abi.encode(source, to, e.index, e.sender, e.recipient, e.gasLimit, e.flags, e.deadline, e.fee, payload)
-            );
-        }
+        for (uint256 i = 0; i < all.length; i++) all[i] = hashOf(source, to, entries[i]);
     }
 
     /// @dev A certificate by the validators in a mask, for everything up to a count.
@@ -220,6 +227,20 @@ abstract contract World is SortedKeys {
         c.header = keccak256(abi.encode("header", c.sequence));
         bytes32 digest = inboxFor(source).attestationDigest(source, c.epoch, c.sequence, uint64(count), acc, c.header);
         (c.signers, c.signatures) = sign(secretsOf(source, c.epoch), digest, mask);
+    }
+
+    /// @dev Certifies entries as the next ones that an Inbox accepts from a source, whether or not the source has sent them.
+    function certifyNext(uint64 source, uint64 to, Entry[] memory entries, uint256[] memory signers)
+        internal
+        view
+        returns (Certificate memory c)
+    {
+        Inbox inbox = sideOf(to).inbox;
+        bytes32 acc;
+        (, c.sequence, c.epoch, acc) = inbox.stream(source);
+        for (uint256 i = 0; i < entries.length; i++) acc = keccak256(abi.encodePacked(acc, hashOf(source, to, entries[i])));
+        bytes32 digest = inbox.attestationDigest(source, c.epoch, ++c.sequence, entries[entries.length - 1].index, acc, 0);
+        (c.signers, c.signatures) = sign(signers, digest, ALL);
     }
 
     /// @dev The keys of those who validate a chain in an epoch, as its own StakeRegistry says.
@@ -253,7 +274,7 @@ abstract contract World is SortedKeys {
         signers[i / 4] = bytes1((uint8(signers[i / 4]) & ~uint8(3 << shift)) | uint8(code << shift));
     }
 
-    function sideOf(uint64 chain) internal view returns (Side storage) {
+    function sideOf(uint64 chain) internal view virtual returns (Side storage) {
         return chain == A ? a : b;
     }
 
