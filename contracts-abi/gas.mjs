@@ -10,6 +10,7 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
   AbiCoder, Interface, SigningKey, computeAddress, concat, dataSlice, getBytes, id, keccak256, solidityPacked, toBeHex, ZeroHash,
+  MaxUint256, ZeroAddress,
 } from 'ethers';
 
 const home = import.meta.dirname;
@@ -26,6 +27,10 @@ const FLAG_SYSTEM = 0x80n;
 const FEE = 10n ** 15n;
 const MESSAGE_GAS_LIMIT = 200_000n;
 const HOLDER_SEED = 1_000_000;
+const AMOUNT = 1_234_567_890_123_456_789n;
+const TRANSFER_FIELDS = ['uint64', 'address', 'uint256', 'address', 'address'];
+const MODE_LOCK = 0;
+const MODE_ERC7802 = 1;
 
 async function findFreePort() {
   const server = net.createServer();
@@ -124,10 +129,7 @@ function signCertificate(validators, digest, sequence, header) {
 const holder = (i) => toBeHex(HOLDER_SEED + i, 20);
 
 function createEntry(world, index, recipient, fee) {
-  const payload = solidityPacked(
-    ['uint64', 'address', 'uint256', 'address', 'address'],
-    [SOURCE, world.homeToken, 1_234_567_890_123_456_789n, dataSlice(id('sender'), 12), recipient],
-  );
+  const payload = solidityPacked(TRANSFER_FIELDS, [SOURCE, world.homeToken, AMOUNT, dataSlice(id('sender'), 12), recipient]);
   return {
     index,
     sender: world.peer,
@@ -191,6 +193,50 @@ async function createWorld(chain) {
   return { owner, validators, outbox, inbox, bridge, peer, homeToken, count: 0n, sequence: 0n, acc: ZeroHash };
 }
 
+/** Returns the gas of one transfer's four steps, through the TokenBridge with a rate limit and through a route. */
+async function compareWithRoute(chain) {
+  const world = await createWorld(chain);
+  const { owner, outbox, bridge, peer, homeToken } = world;
+  // Both take deposits only while the other chain trusts a validator set of this one.
+  await outbox.send('announce', 1n, encodeTable(world.validators, 1n));
+  const token = await deploy(chain, 'TestToken', 'Token', 'T');
+  await token.send('mint', owner, 100n * AMOUNT);
+  await bridge.send('registerHome', token.address);
+  const wrapped = await bridge.read('bridged', SOURCE, homeToken);
+  for (const address of [token.address, wrapped]) await bridge.send('setLimit', address, SOURCE, 100n * AMOUNT, 1n);
+  const deployRoute = async (mode, address) => {
+    const route = await deploy(chain, 'TokenRoute', outbox.address, owner, ZeroAddress, ZeroAddress, [mode, address, 18, 'Routed', 'R']);
+    await route.send('link', SOURCE, peer, 18, mode !== MODE_LOCK, 100n * AMOUNT, 1n);
+    return route;
+  };
+  const [locking, minting] = [await deployRoute(MODE_LOCK, token.address), await deployRoute(MODE_ERC7802, ZeroAddress)];
+  for (const { address } of [bridge, locking]) await token.send('approve', address, MaxUint256);
+
+  const gasOf = async (sending) => Number((await sending).gasUsed);
+  const viaBridge = (address, amount) => gasOf(bridge.send('send', address, SOURCE, owner, amount, 0n, 0n, '0x', owner));
+  const viaRoute = (route, amount) => gasOf(route.send('send', SOURCE, owner, amount, 0n, owner));
+  const arrive = ({ address }, origin, originToken, amount) => {
+    const payload = solidityPacked(TRANSFER_FIELDS, [origin, originToken, amount, owner, owner]);
+    return submit(world, [{ ...createEntry(world, ++world.count, owner, 0n), recipient: address, payload }]);
+  };
+  // Half returns, so that no balance falls to zero.
+  const roundTrip = async () => ({
+    lock: { tokenBridge: await viaBridge(token.address, 2n * AMOUNT), route: await viaRoute(locking, 2n * AMOUNT) },
+    mint: {
+      tokenBridge: await arrive(bridge, SOURCE, homeToken, 2n * AMOUNT),
+      route: await arrive(minting, SOURCE, homeToken, 2n * AMOUNT),
+    },
+    burn: { tokenBridge: await viaBridge(wrapped, AMOUNT), route: await viaRoute(minting, AMOUNT) },
+    unlock: {
+      tokenBridge: await arrive(bridge, DESTINATION, token.address, AMOUNT),
+      route: await arrive(locking, SOURCE, homeToken, AMOUNT),
+    },
+  });
+  // The first round fills every counter and balance.
+  await roundTrip();
+  return roundTrip();
+}
+
 async function measure() {
   const chain = await startChain();
   try {
@@ -206,7 +252,7 @@ async function measure() {
         gasWithFee: await deliver(world, messages, 1, FEE),
       });
     }
-    return { rows, tableGas: await takeUpTable(world) };
+    return { rows, tableGas: await takeUpTable(world), transferGas: await compareWithRoute(chain) };
   } finally {
     chain.stop();
   }
@@ -215,7 +261,7 @@ async function measure() {
 const share = (gas, messages) => Math.ceil(gas / messages);
 const help = `Usage: mallard gas [--json FILE]
 Measure the delivery gas per message, with a certificate from 67 of 100 equal validators, and the gas for adopting
-the next validator set.
+the next validator set. Also compare a token route's transfer with the TokenBridge's.
   --json FILE   also write the results as JSON`;
 
 function fail(message) {
@@ -240,7 +286,7 @@ if (args.includes('--help') || args.includes('-h')) {
   process.exit(0);
 }
 const json = jsonFile(args);
-const { rows, tableGas } = await measure();
+const { rows, tableGas, transferGas } = await measure();
 console.log('gas per message (and of the transaction)');
 console.log('messages            to one holder          to many holders               with a fee');
 for (const { messages, ...gas } of rows) {
@@ -248,6 +294,12 @@ for (const { messages, ...gas } of rows) {
   console.log(String(messages).padStart(8) + cells.join(''));
 }
 console.log(`a new validator set of ${VALIDATORS} validators: ${tableGas}`);
+console.log('\ngas of one transfer under a rate limit');
+console.log('step               TokenBridge       route');
+const steps = { lock: 'send: lock', mint: 'deliver: mint', burn: 'send: burn', unlock: 'deliver: unlock' };
+for (const [step, { tokenBridge, route }] of Object.entries(transferGas)) {
+  console.log(steps[step].padEnd(18) + String(tokenBridge).padStart(12) + String(route).padStart(12));
+}
 if (json) {
   const column = (name) => Object.fromEntries(rows.map((row) => [row.messages, share(row[name], row.messages)]));
   const report = {
@@ -255,6 +307,7 @@ if (json) {
     perMessageGasToManyHolders: column('gasToManyHolders'),
     perMessageGasWithFee: column('gasWithFee'),
     stakeTableGas: tableGas,
+    transferGas,
   };
   fs.writeFileSync(json, `${JSON.stringify(report, null, 2)}\n`);
 }
