@@ -72,7 +72,7 @@ public final class ChainArguments {
   }
 
   /** Returns whether the command was given a chain or ledger file by URL. */
-  public static boolean hasUrl(CommandLine command) {
+  static boolean hasUrl(CommandLine command) {
     return Stream.of(ChainSource.class, ChainSource.Successor.class, ChainSource.OrText.class)
         .flatMap(converter -> matched(command, converter).stream())
         .flatMap(argument -> argument.stringValues().stream())
@@ -129,6 +129,10 @@ public final class ChainArguments {
       return stored.get();
     }
     Path file = store.add(url.download(expected), url.toString());
+    if (!Fingerprint.of(file).equals(expected)) {
+      note(url + " matches its fingerprint. Its copy " + file + " is used, with the token routes and gas pools that it lists.");
+      return file;
+    }
     note(url + " matches its fingerprint, and is stored as " + file + ".");
     Optional<URI> rpc = chainIn(file).map(ChainDescriptor::publicRpc);
     if (rpc.isPresent()) {

@@ -3,6 +3,7 @@ package dev.mallard.app.cli;
 import dev.mallard.app.setup.LedgerFile;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.chain.Fingerprint;
+import dev.mallard.bridge.family.chain.ListingFile;
 import dev.mallard.bridge.family.chain.PrivateRpcFile;
 import dev.mallard.config.SecretFile;
 import dev.mallard.stake.RsmId;
@@ -61,10 +62,23 @@ record ChainFileStore(Path folder) {
         return file;
       } catch (IOException conflict) {
         // A concurrent command may have stored the same file.
-        return find(Fingerprint.of(content)).orElseThrow(() -> conflict);
+        return find(Fingerprint.of(content)).or(() -> findExtended(draft)).orElseThrow(() -> conflict);
       }
     } finally {
       Files.deleteIfExists(draft);
+    }
+  }
+
+  /** Returns the stored copy of a download, if its owner has only added to its listings. */
+  private Optional<Path> findExtended(Path download) {
+    try {
+      Path copy = folder.resolve("chain-" + idOf(download) + ".toml");
+      boolean isExtended =
+          new ListingFile(copy).otherText().equals(new ListingFile(download).otherText())
+              && Families.read(copy).applications().includes(Families.read(download).applications());
+      return Optional.of(copy).filter(_ -> isExtended);
+    } catch (IOException unreadable) {
+      return Optional.empty();
     }
   }
 

@@ -277,12 +277,22 @@ public final class NodeFolder {
     }
   }
 
-  /** Returns the folder's copy of a chain file, if it exists and its public content differs. */
+  /**
+   * Returns the folder's copy of a chain file, if it exists and its public content differs. Token routes and gas pools that the operator has added are no difference.
+   */
   public Optional<Path> differingCopy(ChainDescriptor chain) throws IOException {
     Path copy = folder.resolve(nameOf(chain));
-    return Files.notExists(copy) || publicText(Families.read(copy)).equals(publicText(chain))
+    if (Files.notExists(copy)) {
+      return Optional.empty();
+    }
+    ChainDescriptor own = Families.read(copy);
+    return unlistedText(own).equals(unlistedText(chain)) && own.applications().includes(chain.applications())
         ? Optional.empty()
         : Optional.of(copy);
+  }
+
+  private static String unlistedText(ChainDescriptor chain) {
+    return publicText(chain).replace(chain.applications().toToml(), "");
   }
 
   /** Returns a text that is the same with or without a private RPC URL. */

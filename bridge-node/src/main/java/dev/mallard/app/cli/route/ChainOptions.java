@@ -3,7 +3,6 @@ package dev.mallard.app.cli.route;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.app.cli.BridgeOptions;
-import dev.mallard.app.cli.ChainArguments;
 import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.app.cli.TransactionOptions;
@@ -103,13 +102,6 @@ final class ChainOptions extends CommandSupport {
     } catch (IllegalArgumentException invalid) {
       throw usageError(option + " '" + text + "': " + invalid.getMessage());
     }
-  }
-
-  /** Refuses a chain file that was given by URL, because a changed copy no longer matches that. */
-  void requireNoUrl() {
-    require(
-        !ChainArguments.hasUrl(command()),
-        "this command rewrites chain files, so it takes no URL: repeat it with the paths of the stored files");
   }
 
   /** Fails before any transaction if the chains' files could not be rewritten afterwards. */

@@ -45,7 +45,6 @@ final class ListingArguments extends CommandSupport {
   }
 
   ChainOptions files() {
-    files.requireNoUrl();
     return files;
   }
 

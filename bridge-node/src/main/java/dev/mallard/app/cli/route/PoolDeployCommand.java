@@ -66,7 +66,6 @@ final class PoolDeployCommand extends BaseCommand {
 
   @Override
   public Integer call() throws IOException {
-    files.requireNoUrl();
     PoolSetup.Request request =
         new PoolSetup.Request(
             sale.source(files),

@@ -136,7 +136,6 @@ final class RouteDeployCommand extends BaseCommand {
 
   @Override
   public Integer call() throws IOException {
-    files.requireNoUrl();
     RouteRequest request = request();
     AccountKey key = files.account(options);
     RouteSetup setup = RouteSetup.prepare(files.chains(), request, key, this::warn);

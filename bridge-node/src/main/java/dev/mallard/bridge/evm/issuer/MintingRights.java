@@ -111,7 +111,7 @@ public record MintingRights(
   }
 
   /**
-   * Suggests what the route's own limits can pay in a day, in the notation of Solidity and cast.
+   * Suggests the sum of the route's own limits, in the notation of Solidity and cast.
    */
   private static String dailyAmount(RouteEnd end) throws IOException {
     BigInteger sum = BigInteger.ZERO;

@@ -50,7 +50,10 @@ public record RouteEnd(
     for (RsmId remote : contract.linkedChains()) {
       contract.link(remote).ifPresent(link -> links.put(remote, link));
     }
-    TokenMetadata token = Erc20Metadata.read(chain, custody.get().token());
+    // An issuer's faulty token must not prevent a pause.
+    BridgeAddress held = custody.get().token();
+    TokenMetadata token =
+        held.equals(RouteContract.createdToken(address)) ? Erc20Metadata.read(chain, held) : Erc20Metadata.readOrUnknown(chain, held);
     return Optional.of(new RouteEnd(contract, custody.get(), token, contract.roles(), links));
   }
 

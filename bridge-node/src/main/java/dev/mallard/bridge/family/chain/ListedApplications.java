@@ -19,6 +19,11 @@ public record ListedApplications(List<BridgeAddress> routes, List<BridgeAddress>
     gasPools = gasPools.stream().distinct().toList();
   }
 
+  /** Returns whether this lists all that the other does. */
+  public boolean includes(ListedApplications other) {
+    return routes.containsAll(other.routes) && gasPools.containsAll(other.gasPools);
+  }
+
   /** Returns a copy that also lists the route. */
   public ListedApplications withRoute(BridgeAddress route) {
     return new ListedApplications(plus(routes, route), gasPools);

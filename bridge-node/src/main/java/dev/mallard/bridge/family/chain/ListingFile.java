@@ -27,16 +27,21 @@ public record ListingFile(Path path) {
     }
   }
 
+  /** Returns the file's text without the lists. It ends with a line break. */
+  public String otherText() throws IOException {
+    String text = LISTS.matcher(TextFile.read(path)).replaceAll("");
+    return text.endsWith("\n") ? text : text + "\n";
+  }
+
   /** Replaces the lists atomically. The file keeps its owner and permissions. */
   public void write(ListedApplications listed) throws IOException {
     requireWritable();
     Path file = path.toRealPath();
-    String rest = LISTS.matcher(TextFile.read(file)).replaceAll("");
     Path draft = Files.createTempFile(file.resolveSibling("."), ".listing-", "");
     try {
       Files.writeString(
           draft,
-          rest + (rest.endsWith("\n") ? "" : "\n") + listed.toToml(),
+          otherText() + listed.toToml(),
           StandardOpenOption.WRITE,
           StandardOpenOption.SYNC);
       SecretFile.copyAccess(file, draft);
