@@ -1,8 +1,11 @@
 package dev.mallard.watch;
 
 import dev.mallard.bridge.family.model.audit.AuditReport;
+import dev.mallard.bridge.family.model.audit.RouteReport;
+import dev.mallard.bridge.family.model.route.RouteRoles;
 import dev.mallard.bridge.family.model.token.RateLimit;
 import dev.mallard.bridge.flow.register.TokenSetup;
+import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Reports the changes of roles and rate limits between audits, also across a restart. */
 final class ChangeWatch {
@@ -88,7 +92,7 @@ final class ChangeWatch {
                 + " is now "
                 + setting.text()
                 + (before == null ? "; the token is new" : "; it was " + before.text()),
-            "check that the administrator meant to do this");
+            "check that the administrator, or a route's issuer, meant to do this");
     known.put(
         setting.id(),
         new Known(
@@ -140,6 +144,36 @@ final class ChangeWatch {
                       TokenSetup.describe(token.metadata(), rate.capacity(), rate.perSecond()))
                   .orElse("none")));
     }
+    report.routes().stream()
+        .filter(route -> route.chain().equals(chain.id()))
+        .forEach(route -> settings.addAll(settings(route, chain)));
     return settings;
+  }
+
+  private static List<Setting> settings(RouteReport route, AuditReport.Chain chain) {
+    String id = chain.id().toString();
+    String prefix = id + "-route-" + route.address().toHex();
+    String of = " of route " + route.address().toHex() + " on " + chain.label();
+    RouteRoles roles = route.roles();
+    String links =
+        route.links().stream()
+            .map(link -> link.peer().toHex() + " on chain " + link.chain())
+            .collect(Collectors.joining(", "));
+    return List.of(
+        new Setting(id, prefix + "-issuer", "the issuer" + of, roles.issuer().toHex()),
+        new Setting(id, prefix + "-guardian", "the guardian" + of, account(roles.guardian())),
+        new Setting(id, prefix + "-verifier", "the verifier" + of, account(roles.verifier())),
+        new Setting(
+            id, prefix + "-links", "the list of links" + of, links.isEmpty() ? "empty" : links),
+        new Setting(
+            id,
+            prefix + "-limit",
+            "the rate limit" + of,
+            route.limit().map(rate -> rate.capacity() + " " + rate.perSecond()).orElse("zero"),
+            route.describeLimit()));
+  }
+
+  private static String account(Optional<BridgeAddress> role) {
+    return role.map(BridgeAddress::toHex).orElse("none");
   }
 }

@@ -34,6 +34,7 @@ final class RouteWatch {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
   private static final int NAMES_MAX = 10;
+  private static final String SUBJECT_PREFIX = "route-";
 
   private final WatchContext context;
   private final StreamId stream;
@@ -78,11 +79,11 @@ final class RouteWatch {
       long refuted,
       boolean complete) {}
 
-  RouteWatch(WatchContext context, StreamId stream, WatchedRoute route) {
+  private RouteWatch(WatchContext context, StreamId stream, WatchedRoute route) {
     this.context = context;
     this.stream = stream;
     this.route = route;
-    this.subject = "route-" + route.address().toHex();
+    this.subject = subjectOf(route);
     this.states = new Poller<>(context, route.destination(), TIMEOUT);
     this.backlog = new PayoutBacklog(context.settings().auditInterval());
     this.recent = new RouteLane(context, route, backlog);
@@ -92,6 +93,21 @@ final class RouteWatch {
     this.checks = new Poller<>(context, route.key().stream().toList(), TIMEOUT);
     this.lastComplete = context.now();
     route.key().ifPresent(key -> key.onRole(RouteRole.UNREAD));
+  }
+
+  /** Starts to watch a stream's routes, and ends the alerts of those that are no longer listed. */
+  static List<RouteWatch> of(WatchContext context, WatchedStream stream) {
+    List<String> listed = stream.routes().stream().map(RouteWatch::subjectOf).toList();
+    Stream.of(AlertKind.values())
+        .flatMap(kind -> context.findAlerts(kind, SUBJECT_PREFIX).stream())
+        .map(Alert::subject)
+        .filter(subject -> !listed.contains(subject))
+        .forEach(subject -> context.report(subject + "-" + stream.id(), List.of()));
+    return stream.routes().stream().map(one -> new RouteWatch(context, stream.id(), one)).toList();
+  }
+
+  private static String subjectOf(WatchedRoute route) {
+    return SUBJECT_PREFIX + route.address().toHex();
   }
 
   /** Returns empty until a quorum has shown the link. Thread-safe. */

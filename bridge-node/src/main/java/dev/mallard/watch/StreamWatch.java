@@ -121,8 +121,7 @@ final class StreamWatch {
     this.proofs = new StandingProofs(context, stream, saved.proof());
     this.memory = new StreamMemory(context, stream);
     this.deadlines = new DeadlineWatch(context, stream, texts);
-    this.routes =
-        stream.routes().stream().map(route -> new RouteWatch(context, stream.id(), route)).toList();
+    this.routes = RouteWatch.of(context, stream);
   }
 
   /** Returns empty until a quorum has responded. Thread-safe. */

@@ -92,6 +92,20 @@ final class RouteDecisionTest extends StreamWatchTestBase {
   }
 
   @Test
+  void anAlertSurvivesARestartUnlessItsRouteIsNoLongerListed() throws IOException {
+    route.add(1, Outcome.CONFLICT);
+    poll(1);
+    route.failsToRead = true;
+    restart();
+    poll(1);
+    assertAlerts(AlertKind.FORGED_PAYOUTS);
+
+    listed.clear();
+    restart();
+    assertAlerts();
+  }
+
+  @Test
   void nothingIsConfirmedFromAnotherOutboxThanTheConnectionNames() {
     route.namesOutbox = false;
     route.add(1, Outcome.GENUINE);

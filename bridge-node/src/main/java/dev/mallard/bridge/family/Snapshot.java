@@ -1,6 +1,7 @@
 package dev.mallard.bridge.family;
 
 import dev.mallard.bridge.family.model.audit.AuditReport;
+import dev.mallard.bridge.family.model.audit.RouteAccounts;
 import dev.mallard.bridge.family.model.audit.StreamFault;
 import dev.mallard.bridge.family.model.audit.TokenAccounts;
 import dev.mallard.bridge.family.model.audit.TokenAccounts.Escrow;
@@ -15,6 +16,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -100,4 +102,15 @@ public interface Snapshot {
 
   /** Returns whether a rewind has undone an incoming entry. Requires that there was a rewind. */
   boolean isVoid(Hash32 entry) throws IOException;
+
+  /**
+   * Scans the listed routes' logs up to this block. That may take longer than a node keeps a
+   * block's state: {@link #advance} before reading them.
+   */
+  default void scanRoutes() throws IOException {}
+
+  /** Reads those listed routes that have a release's code. */
+  default List<RouteAccounts> routes() throws IOException {
+    return List.of();
+  }
 }

@@ -23,6 +23,8 @@ import java.io.InterruptedIOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,6 +43,9 @@ import org.slf4j.LoggerFactory;
 public final class ChainKey {
   private static final Logger LOG = LoggerFactory.getLogger(ChainKey.class);
 
+  /** How long a pause that is still pending keeps its nonce for the next attempt. */
+  private static final Duration PAUSE_RETRY_TIME = Duration.ofMinutes(1);
+
   private final AccountKey key;
   private final List<ChainDescriptor> endpoints;
   private final Path confirmations;
@@ -50,6 +55,7 @@ public final class ChainKey {
 
   private Optional<Runner> confirming = Optional.empty();
   private int pausesInFlight;
+  private Instant reservedUntil = Instant.EPOCH;
 
   /** Whether a pool may hold a confirmation, which can also be an earlier process's. */
   private boolean mayBeConfirming;
@@ -106,6 +112,11 @@ public final class ChainKey {
         }
         try {
           return execute(runner, plan);
+        } catch (IOException failure) {
+          if (plan.blocksPayer(failure)) {
+            onPausePending();
+          }
+          throw failure;
         } finally {
           endPause();
         }
@@ -123,6 +134,10 @@ public final class ChainKey {
     boolean replaces = mayBeConfirming;
     mayBeConfirming = false;
     return replaces;
+  }
+
+  private synchronized void onPausePending() {
+    reservedUntil = InstantSource.system().instant().plus(PAUSE_RETRY_TIME);
   }
 
   private synchronized void endPause() {
@@ -153,11 +168,12 @@ public final class ChainKey {
   }
 
   private synchronized boolean beginConfirmation(Runner runner) {
-    if (pausesInFlight == 0) {
+    boolean isFree = pausesInFlight == 0 && InstantSource.system().instant().isAfter(reservedUntil);
+    if (isFree) {
       confirming = Optional.of(runner);
       mayBeConfirming = true;
     }
-    return pausesInFlight == 0;
+    return isFree;
   }
 
   private synchronized void endConfirmation(boolean isMined) {

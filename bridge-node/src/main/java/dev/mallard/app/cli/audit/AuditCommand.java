@@ -37,6 +37,7 @@ import picocli.CommandLine.Option;
       "Needs no key and no bridge node; it trusts the RPC in each file.",
       "A stream that a node of --node or --config reports as halted for a reorg is a mismatch.",
       "It compares the code of each EVM contract with Mallard's releases.",
+      "It matches the payouts and refunds of the routes that the files list with the other chain's records.",
       "A missing rate limit, one that exposes a whole escrow, and escrow above the slashable stake, are warnings.",
       "Exits with 1 on a mismatch, and with 69 if a file or a chain cannot be read, or a check needs pruned blocks or a newer Mallard."
     })

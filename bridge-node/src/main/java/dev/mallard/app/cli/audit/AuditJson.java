@@ -1,7 +1,9 @@
 package dev.mallard.app.cli.audit;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.mallard.bridge.family.model.audit.AuditReport;
 import dev.mallard.bridge.family.model.audit.CodeCheck;
+import dev.mallard.bridge.family.model.audit.RouteReport;
 import dev.mallard.bridge.family.model.audit.Shortfall;
 import dev.mallard.bridge.family.model.audit.StreamProgress;
 import dev.mallard.bridge.family.model.guide.EscrowCover;
@@ -30,7 +32,8 @@ public record AuditJson(
     List<Exposure.MissingLimit> missingLimits,
     List<EscrowCover> connections,
     List<Shortfall> shortfalls,
-    List<ForgeryLoss> forgeryLosses) {
+    List<ForgeryLoss> forgeryLosses,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RouteReport> routes) {
 
   record Chain(
       RsmId chain,
@@ -79,7 +82,8 @@ public record AuditJson(
         report.shortfalls(),
         report.tokens().stream()
             .flatMap(token -> ForgeryLoss.of(token, report.chains()).stream())
-            .toList());
+            .toList(),
+        report.routes());
   }
 
   private static Chain chain(AuditReport.Chain chain) {

@@ -44,6 +44,7 @@ final class AuditText {
     report.chains().forEach(text::chain);
     text.streams(report.streams());
     report.tokens().forEach(text::token);
+    report.routes().forEach(route -> text.lines.addAll(RouteText.lines(route, report)));
     report.covers().forEach(cover -> text.lines.addAll(EscrowCoverText.lines(cover, report)));
     chainsWithoutStatus.forEach(text::chainWithoutStatus);
     text.verdict();

@@ -11,6 +11,7 @@ import dev.mallard.bridge.evm.recovery.Divergence;
 import dev.mallard.bridge.evm.recovery.FalseCertificates;
 import dev.mallard.bridge.evm.recovery.Rewind;
 import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.flow.recover.RouteAttention;
 import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -55,11 +56,16 @@ public final class RecoverCommand extends CommandGroup {
   int status(@Mixin StreamOptions streams, @Mixin EvidenceOptions evidence, @Mixin JsonOption json)
       throws IOException {
     List<StreamStatus> all = new ArrayList<>();
+    List<RouteAttention> tokenRoutes = new ArrayList<>();
     for (Route route : streams.routes()) {
       Optional<StreamStatus> status = StreamStatus.read(openChains(), route, evidence);
       status.ifPresent(all::add);
       if (!json.isChosen()) {
         status.ifPresent(one -> one.lines().forEach(json::printText));
+      }
+      for (RouteAttention one : status.map(StreamStatus::tokenRoutes).orElse(List.of())) {
+        tokenRoutes.add(one);
+        json.printText("  " + one.text());
       }
     }
     if (all.isEmpty()) {
@@ -71,7 +77,10 @@ public final class RecoverCommand extends CommandGroup {
     }
     json.print(
         new StreamStatus.Report(
-            isHealthy, all.stream().map(StreamStatus::report).toList(), streams.skipped()));
+            isHealthy,
+            all.stream().map(StreamStatus::report).toList(),
+            streams.skipped(),
+            tokenRoutes));
     return isHealthy ? ExitCode.OK : ExitCode.FAILED;
   }
 

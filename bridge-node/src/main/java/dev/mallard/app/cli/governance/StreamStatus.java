@@ -11,6 +11,7 @@ import dev.mallard.bridge.family.model.recover.RecoveryFacts;
 import dev.mallard.bridge.family.model.recover.RecoveryStep;
 import dev.mallard.bridge.flow.recover.RecoveryReport;
 import dev.mallard.bridge.flow.recover.RecoveryText;
+import dev.mallard.bridge.flow.recover.RouteAttention;
 import dev.mallard.bridge.flow.recover.Runbook;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -27,7 +28,12 @@ record StreamStatus(
   record Report(
       boolean ok,
       List<RecoveryReport> streams,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RsmId> skippedChains) {}
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RsmId> skippedChains,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RouteAttention> routes) {
+    Report(boolean ok, List<RecoveryReport> streams, List<RsmId> skippedChains) {
+      this(ok, streams, skippedChains, List.of());
+    }
+  }
 
   /** Reads a route's stream, or returns empty if its chains are not connected. */
   static Optional<StreamStatus> read(Chains chains, Route route, EvidenceOptions evidence)
@@ -53,6 +59,11 @@ record StreamStatus(
 
   boolean isPaused() {
     return facts.destination().payouts().isPaused();
+  }
+
+  /** Reads the token routes that need their issuers. */
+  List<RouteAttention> tokenRoutes() {
+    return RouteAttention.find(reader.from(), reader.to(), facts.history().isForged());
   }
 
   RecoveryReport report() {

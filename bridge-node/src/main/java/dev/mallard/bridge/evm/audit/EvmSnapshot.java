@@ -10,10 +10,12 @@ import dev.mallard.bridge.evm.client.ContractViews;
 import dev.mallard.bridge.evm.client.PinnedChain;
 import dev.mallard.bridge.evm.client.SentSearch;
 import dev.mallard.bridge.evm.recovery.DeliveryCalldata;
+import dev.mallard.bridge.evm.route.RouteContract;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.Snapshot;
 import dev.mallard.bridge.family.model.audit.AuditReport;
 import dev.mallard.bridge.family.model.audit.CodeCheck;
+import dev.mallard.bridge.family.model.audit.RouteAccounts;
 import dev.mallard.bridge.family.model.audit.StreamFault;
 import dev.mallard.bridge.family.model.audit.TokenAccounts;
 import dev.mallard.bridge.family.model.audit.TokenAccounts.Escrow;
@@ -38,7 +40,9 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -62,6 +66,7 @@ public final class EvmSnapshot implements Snapshot {
       Function<PinnedChain, Deployment> ports,
       BridgeHistory history,
       ContractInventory contracts,
+      Map<BridgeAddress, RouteHistory> routes,
       List<PinnedChain> blocks) {}
 
   private EvmSnapshot(PinnedChain pinned, Series series) throws IOException {
@@ -88,7 +93,14 @@ public final class EvmSnapshot implements Snapshot {
     BridgeHistory history = new BridgeHistory(block.file(), remote);
     Snapshot snapshot =
         new EvmSnapshot(
-            block, new Series(remote, ports, history, new ContractInventory(), new ArrayList<>()));
+            block,
+            new Series(
+                remote,
+                ports,
+                history,
+                new ContractInventory(),
+                new LinkedHashMap<>(),
+                new ArrayList<>()));
     if (scope == Scope.TOKENS) {
       history.extend(block);
     }
@@ -298,6 +310,32 @@ public final class EvmSnapshot implements Snapshot {
   @Override
   public boolean isVoid(Hash32 entry) throws IOException {
     return callView(pinned.inbox().isVoid(remote, entry.toBytes()));
+  }
+
+  @Override
+  public void scanRoutes() throws IOException {
+    for (RouteContract route : RouteContract.listed(pinned)) {
+      if (!series.routes().containsKey(route.address())) {
+        route
+            .custody()
+            .map(custody ->
+                new RouteHistory(pinned.file(), route.address(), custody, series.remote()))
+            .ifPresent(history -> series.routes().put(route.address(), history));
+      }
+    }
+    for (RouteHistory route : series.routes().values()) {
+      route.extend(pinned);
+    }
+  }
+
+  @Override
+  public List<RouteAccounts> routes() throws IOException {
+    scanRoutes();
+    List<RouteAccounts> routes = new ArrayList<>();
+    for (RouteHistory route : series.routes().values()) {
+      routes.add(route.accounts(pinned));
+    }
+    return routes;
   }
 
   private List<BigInteger> thirdChains() throws IOException {

@@ -5,6 +5,8 @@ import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.audit.Acknowledgement;
 import dev.mallard.bridge.family.model.audit.AuditReport;
 import dev.mallard.bridge.family.model.audit.CodeCheck;
+import dev.mallard.bridge.family.model.audit.Shortfall;
+import dev.mallard.bridge.family.model.audit.StreamProgress;
 import dev.mallard.bridge.family.model.connect.Administrator;
 import dev.mallard.bridge.family.model.guide.EscrowCover;
 import dev.mallard.bridge.family.model.guide.Governance.Kind;
@@ -13,6 +15,7 @@ import dev.mallard.bridge.flow.connect.Comparison;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -85,8 +88,8 @@ public final class Audit {
   private Optional<AuditReport> attempt(SnapshotSeries first, SnapshotSeries second)
       throws IOException {
     // Both scans must end before either block is chosen.
-    first.scan();
-    second.scan();
+    first.scanWithRoutes();
+    second.scanWithRoutes();
     ConsistentCut cut = ConsistentCut.of(first.next(), second.next());
     Deployment a = first.chain();
     Deployment b = second.chain();
@@ -108,7 +111,10 @@ public final class Audit {
     }
     checkAdministrator(a, b);
     checkAdministrator(b, a);
-    Solvency solvency = Solvency.read(cut, acknowledged);
+    Solvency solvency =
+        Solvency.read(
+            cut, acknowledged.stream().filter(one -> !RouteAudit.isAboutRoute(one, cut)).toList());
+    RouteAudit routes = RouteAudit.run(cut, acknowledged);
     List<EscrowCover> covers = readCovers(cut, solvency.tokens());
     solvency.check(findings);
     chains.forEach(this::checkCode);
@@ -134,16 +140,24 @@ public final class Audit {
     if (!cut.first().isCanonical() || !cut.second().isCanonical()) {
       return Optional.empty();
     }
+    // A route's findings do not keep the TokenBridge's shortfalls from being final.
+    boolean isRewinding = hasNotice(chains, Kind.REWIND);
+    List<Shortfall> shortfalls = new ArrayList<>(solvency.shortfalls(findings, isRewinding));
+    shortfalls.addAll(
+        routes.shortfalls(
+            !isRewinding && solvency.streams().stream().allMatch(StreamProgress::isGenuine)));
+    findings.addAll(routes.findings());
     return Optional.of(
         new AuditReport(
             chains,
             solvency.streams(),
             solvency.tokens(),
             covers,
-            solvency.shortfalls(findings, hasNotice(chains, Kind.REWIND)),
+            shortfalls,
             findings.mismatches(),
             findings.unverified(),
-            findings.warnings()));
+            findings.warnings(),
+            routes.reports()));
   }
 
   private static boolean hasNotice(List<AuditReport.Chain> chains, Kind kind) {

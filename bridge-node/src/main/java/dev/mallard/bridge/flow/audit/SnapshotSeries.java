@@ -25,9 +25,17 @@ public final class SnapshotSeries {
   }
 
   /** Scans the logs since the deployment, unless that is done or the chain cannot. */
-  void scan() throws IOException {
+  private void scan() throws IOException {
     if (last == null && chain.family().traits().capabilities().hasRangeQueries()) {
       last = chain.pin(remote, Snapshot.Scope.TOKENS);
+    }
+  }
+
+  /** Also scans the listed routes' logs, which only an audit needs. */
+  void scanWithRoutes() throws IOException {
+    scan();
+    if (last != null) {
+      last.scanRoutes();
     }
   }
 

@@ -113,6 +113,7 @@ final class JsonReportsTest {
                 List.of(new Shortfall("T", A, ACCOUNT, TWO, true, Optional.of("v"))),
                 List.of("m"),
                 List.of(),
+                List.of(),
                 List.of()),
             List.of(B)));
   }

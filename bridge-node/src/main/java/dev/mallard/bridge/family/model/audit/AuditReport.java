@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  *     streams are genuine
  * @param unverified one sentence for each check that could not be decided, or for what it needs
  * @param warnings weaknesses of the deployment that are not inconsistencies
+ * @param routes the listed token routes' contracts on both chains
  */
 public record AuditReport(
     List<Chain> chains,
@@ -36,7 +37,8 @@ public record AuditReport(
     List<Shortfall> shortfalls,
     List<String> mismatches,
     List<String> unverified,
-    List<String> warnings) {
+    List<String> warnings,
+    List<RouteReport> routes) {
   public AuditReport {
     chains = List.copyOf(chains);
     streams = List.copyOf(streams);
@@ -46,6 +48,7 @@ public record AuditReport(
     mismatches = List.copyOf(mismatches);
     unverified = List.copyOf(unverified);
     warnings = List.copyOf(warnings);
+    routes = List.copyOf(routes);
   }
 
   /** Returns whether every check was decided, and none found a mismatch. */
@@ -76,7 +79,8 @@ public record AuditReport(
         shortfalls,
         Stream.concat(mismatches.stream(), faults.stream().map(StreamFault::text)).toList(),
         unverified,
-        Stream.concat(warnings.stream(), moreWarnings.stream()).toList());
+        Stream.concat(warnings.stream(), moreWarnings.stream()).toList(),
+        routes);
   }
 
   /**

@@ -1,0 +1,242 @@
+package dev.mallard.bridge.evm.audit;
+
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.evm.client.ContractViews.callViewIfImplemented;
+
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.Erc20Metadata;
+import dev.mallard.bridge.evm.client.PinnedChain;
+import dev.mallard.bridge.evm.client.SentSearch;
+import dev.mallard.bridge.evm.route.RouteContract;
+import dev.mallard.bridge.family.model.audit.RouteAccounts;
+import dev.mallard.bridge.family.model.audit.RouteAccounts.Payment;
+import dev.mallard.bridge.family.model.route.HeldPayout;
+import dev.mallard.bridge.family.model.route.RouteCustody;
+import dev.mallard.bridge.family.model.route.RouteLink;
+import dev.mallard.bridge.family.model.route.RouteMode;
+import dev.mallard.bridge.family.model.route.RouteTransfer;
+import dev.mallard.bridge.family.model.token.TokenMetadata;
+import dev.mallard.chain.TokenTransfer;
+import dev.mallard.chain.evm.LogSearch;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.TokenRoute;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.web3j.abi.EventEncoder;
+import org.web3j.abi.datatypes.Event;
+import org.web3j.protocol.core.methods.response.Log;
+import org.web3j.utils.Numeric;
+
+/**
+ * The transfers, payouts and rejections of one route's contract, from its logs. Each block is
+ * scanned once. It keeps each transfer of the audited connection in memory.
+ */
+final class RouteHistory {
+  /** The number of blocks whose logs are in memory at once. */
+  private static final long WINDOW_BLOCKS = 10_000;
+
+  private final BridgeAddress address;
+  private final RouteCustody custody;
+  private final RsmId remote;
+  private final Map<Hash32, Consumer<Log>> readers = new HashMap<>();
+
+  private final Map<Long, RouteAccounts.Sent> sent = new HashMap<>();
+  private final List<Payment> paid = new ArrayList<>();
+  private final Map<Hash32, Long> rejections = new HashMap<>();
+
+  /** The payouts that wait, from any chain, by their ids. */
+  private final Map<BigInteger, Delay> waiting = new TreeMap<>();
+
+  /** What the contract has taken, less what it has paid, for all chains. */
+  private BigInteger net = BigInteger.ZERO;
+
+  private long nextBlock;
+
+  private record Delay(BigInteger chain, BigInteger index, boolean isRefund) {}
+
+  RouteHistory(ChainFile file, BridgeAddress address, RouteCustody custody, RsmId remote) {
+    this.address = address;
+    this.custody = custody;
+    this.remote = remote;
+    this.nextBlock = file.deploymentBlock();
+    on(
+        TokenRoute.TRANSFERSENT_EVENT,
+        TokenRoute::getTransferSentEventFromLog,
+        event -> net = net.add(event.amount));
+    on(
+        TokenRoute.RESERVEFUNDED_EVENT,
+        TokenRoute::getReserveFundedEventFromLog,
+        event -> net = net.add(event.amount));
+    on(
+        TokenRoute.TRANSFERRELEASED_EVENT,
+        TokenRoute::getTransferReleasedEventFromLog,
+        event ->
+            onPaid(
+                new Delay(event.source, event.index, /* isRefund= */ false),
+                event.recipient,
+                event.amount));
+    on(
+        TokenRoute.TRANSFERREFUNDED_EVENT,
+        TokenRoute::getTransferRefundedEventFromLog,
+        event ->
+            onPaid(
+                new Delay(event.destination, event.index, /* isRefund= */ true),
+                event.refundTo,
+                event.amount));
+    on(
+        TokenRoute.TRANSFERDELAYED_EVENT,
+        TokenRoute::getTransferDelayedEventFromLog,
+        event ->
+            waiting.put(event.id, new Delay(event.source, event.index, /* isRefund= */ false)));
+    on(
+        TokenRoute.REFUNDDELAYED_EVENT,
+        TokenRoute::getRefundDelayedEventFromLog,
+        event ->
+            waiting.put(event.id, new Delay(event.destination, event.index, /* isRefund= */ true)));
+    on(
+        TokenRoute.DELAYEDRELEASED_EVENT,
+        TokenRoute::getDelayedReleasedEventFromLog,
+        event -> onPaid(waiting.remove(event.id), event.recipient, event.amount));
+    on(
+        TokenRoute.DELAYEDCANCELLED_EVENT,
+        TokenRoute::getDelayedCancelledEventFromLog,
+        event -> waiting.remove(event.id));
+    on(
+        TokenRoute.TRANSFERREJECTED_EVENT,
+        TokenRoute::getTransferRejectedEventFromLog,
+        event -> {
+          if (isRemote(event.source)) {
+            rejections.put(Hash32.of(event.transfer), event.message.longValue());
+          }
+        });
+  }
+
+  private <T> void on(Event event, Function<Log, T> decoder, Consumer<T> reader) {
+    readers.put(topicOf(event), log -> reader.accept(decoder.apply(log)));
+  }
+
+  private static Hash32 topicOf(Event event) {
+    return Hash32.fromHex(EventEncoder.encode(event));
+  }
+
+  private boolean isRemote(BigInteger chain) {
+    return chain.equals(BigInteger.valueOf(remote.value()));
+  }
+
+  private void onPaid(@Nullable Delay cause, String recipient, BigInteger amount) {
+    net = net.subtract(amount);
+    if (cause != null && isRemote(cause.chain())) {
+      paid.add(payment(cause, recipient, amount, Optional.empty()));
+    }
+  }
+
+  private static Payment payment(
+      Delay cause, String recipient, BigInteger amount, Optional<HeldPayout> held) {
+    return new Payment(
+        cause.index().longValue(),
+        cause.isRefund(),
+        BridgeAddress.fromHex(recipient),
+        amount,
+        held);
+  }
+
+  /** Scans the logs that have not been read yet. A failed request leaves the history consistent. */
+  void extend(PinnedChain pinned) throws IOException {
+    var blocks = pinned.chain().blocks();
+    LogSearch ofRoute = blocks.logs(List.of(address), List.of(List.copyOf(readers.keySet())));
+    // Only the entry has a transfer's refund address.
+    LogSearch ofOutbox =
+        blocks.logs(
+            List.of(pinned.file().outbox()),
+            List.of(
+                List.of(topicOf(Outbox.SENT_EVENT)),
+                List.of(word(BigInteger.valueOf(remote.value()))),
+                List.of(),
+                List.of(word(new BigInteger(1, address.toBytes())))));
+    while (nextBlock <= pinned.block()) {
+      long last = Math.min(pinned.block(), nextBlock + WINDOW_BLOCKS - 1);
+      List<Log> entries = ofOutbox.all(nextBlock, last);
+      List<Log> events = ofRoute.all(nextBlock, last);
+      entries.forEach(log -> onSent(SentSearch.read(pinned.file(), log)));
+      for (Log log : events) {
+        readers.getOrDefault(Hash32.fromHex(log.getTopics().getFirst()), _ -> {}).accept(log);
+      }
+      nextBlock = last + 1;
+    }
+  }
+
+  private static Hash32 word(BigInteger value) {
+    return Hash32.of(Numeric.toBytesPadded(value, Hash32.HASH_BYTES));
+  }
+
+  private void onSent(SentSearch.Sent entry) {
+    // A rejection is too short to be read as a transfer.
+    TokenTransfer.read(entry.entry().payload())
+        .map(payload -> RouteTransfer.of(entry.id(), payload))
+        .ifPresent(transfer ->
+            sent.put(
+                entry.entry().index(),
+                new RouteAccounts.Sent(
+                    transfer,
+                    Hash32.of(RouteContract.keyOf(transfer)),
+                    BridgeAddress.of(entry.entry().recipient().toArray()))));
+  }
+
+  /** Reads the state at a pinned block, up to which the logs must have been scanned. */
+  RouteAccounts accounts(PinnedChain pinned) throws IOException {
+    RouteContract route = new RouteContract(pinned, address);
+    Map<RsmId, RouteLink> links = new LinkedHashMap<>();
+    for (RsmId chain : route.linkedChains()) {
+      route.link(chain).ifPresent(link -> links.put(chain, link));
+    }
+    List<Payment> payments = new ArrayList<>(paid);
+    BigInteger waitingTotal = BigInteger.ZERO;
+    for (Map.Entry<BigInteger, Delay> delay : waiting.entrySet()) {
+      var stored = callView(route.wrapper().delayed(delay.getKey()));
+      waitingTotal = waitingTotal.add(stored.component5());
+      Optional<HeldPayout> held =
+          isRemote(delay.getValue().chain())
+              ? route.held(remote, delay.getKey().longValue())
+              : Optional.empty();
+      if (held.isPresent()) {
+        payments.add(payment(delay.getValue(), stored.component3(), stored.component5(), held));
+      }
+    }
+    TokenMetadata reported = Erc20Metadata.readOrUnknown(pinned, custody.token());
+    return new RouteAccounts(
+        address,
+        custody,
+        new TokenMetadata("", reported.symbol(), OptionalInt.of(custody.decimals())),
+        route.roles(),
+        links,
+        route.limit(remote),
+        custody.mode() == RouteMode.LOCK || custody.mode() == RouteMode.RESERVE
+            ? Optional.of(
+                new RouteAccounts.Holding(balance(pinned), net.max(BigInteger.ZERO), waitingTotal))
+            : Optional.empty(),
+        Map.copyOf(sent),
+        payments,
+        Map.copyOf(rejections));
+  }
+
+  private BigInteger balance(PinnedChain pinned) throws IOException {
+    return custody.isNative()
+        ? pinned.balance(custody.token(), address)
+        : callViewIfImplemented(pinned.token(custody.token()).balanceOf(address.toHex()))
+            .orElse(BigInteger.ZERO);
+  }
+}

@@ -1,0 +1,416 @@
+package dev.mallard.bridge.flow.audit;
+
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.bridge.family.RoutePort;
+import dev.mallard.bridge.family.Snapshot;
+import dev.mallard.bridge.family.model.audit.Acknowledgement;
+import dev.mallard.bridge.family.model.audit.RouteAccounts;
+import dev.mallard.bridge.family.model.audit.RouteAccounts.Payment;
+import dev.mallard.bridge.family.model.audit.RouteReport;
+import dev.mallard.bridge.family.model.audit.Shortfall;
+import dev.mallard.bridge.family.model.route.RouteCustody;
+import dev.mallard.bridge.family.model.route.RouteLink;
+import dev.mallard.bridge.family.model.route.RouteMode;
+import dev.mallard.bridge.family.model.route.RouteTransfer;
+import dev.mallard.bridge.family.model.token.TokenId;
+import dev.mallard.chain.MessageId;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Audits the listed routes of one connection at a {@link ConsistentCut}. It matches single
+ * transfers, and compares a lock only with its own history, so a third chain's traffic cannot
+ * disturb it.
+ */
+final class RouteAudit {
+  private static final int NAMES_MAX = 10;
+
+  private final List<Acknowledgement> acknowledged;
+  private final Findings findings = new Findings();
+  private final List<RouteReport> reports = new ArrayList<>();
+  private final List<Shortfall> shortfalls = new ArrayList<>();
+
+  private record Side(Snapshot state, List<RouteAccounts> routes) {
+    RsmId id() {
+      return state.deployment().id();
+    }
+
+    String label() {
+      return state.deployment().label();
+    }
+
+    Optional<RouteAccounts> find(BridgeAddress address) {
+      return routes.stream().filter(route -> route.address().equals(address)).findFirst();
+    }
+  }
+
+  private record End(Side side, RouteAccounts route) {
+    String name() {
+      return "route " + route.address().toHex() + " on " + side.label();
+    }
+
+    Optional<RouteLink> linkWith(Side other) {
+      return Optional.ofNullable(route.links().get(other.id()));
+    }
+
+    /** Returns its transfer with an index, if that was sent to a contract. */
+    Optional<RouteAccounts.Sent> sentTo(End peer, long index) {
+      return Optional.ofNullable(route.sent().get(index))
+          .filter(sent -> sent.peer().equals(peer.route().address()));
+    }
+
+    /** Returns the chains that lock the token, as far as this contract knows. */
+    Stream<RsmId> locks() {
+      return Stream.concat(
+          Stream.of(side.id()).filter(_ -> route.custody().mode() == RouteMode.LOCK),
+          route.links().entrySet().stream()
+              .filter(link -> link.getValue().isLocking())
+              .map(Map.Entry::getKey));
+    }
+
+    /** Returns the indices of the transfers that it has paid or refunded, or is about to. */
+    Set<Long> settled(boolean isRefund) {
+      return route.payments().stream()
+          .filter(payment -> payment.isRefund() == isRefund)
+          .map(Payment::index)
+          .collect(Collectors.toSet());
+    }
+  }
+
+  private RouteAudit(List<Acknowledgement> acknowledged) {
+    this.acknowledged = acknowledged;
+  }
+
+  /** Runs the audit. It sends no request unless a chain file lists a route. */
+  static RouteAudit run(ConsistentCut cut, List<Acknowledgement> acknowledged) throws IOException {
+    RouteAudit audit = new RouteAudit(acknowledged);
+    Side first = new Side(cut.first(), cut.first().routes());
+    Side second = new Side(cut.second(), cut.second().routes());
+    audit.check(first, second);
+    audit.check(second, first);
+    return audit;
+  }
+
+  /**
+   * Returns whether an acknowledgement names a listed route, and not a token of the TokenBridge.
+   */
+  static boolean isAboutRoute(Acknowledgement one, ConsistentCut cut) {
+    return Stream.of(cut.first().deployment(), cut.second().deployment())
+        .anyMatch(chain ->
+            chain.routes().stream()
+                .anyMatch(route -> one.token().equals(new TokenId(chain.id(), route.address()))));
+  }
+
+  Findings findings() {
+    return findings;
+  }
+
+  List<RouteReport> reports() {
+    return reports;
+  }
+
+  /** Returns the losses. An acknowledgement is offered only once the amounts are final. */
+  List<Shortfall> shortfalls(boolean isFinal) {
+    return shortfalls.stream()
+        .map(one ->
+            isFinal || one.isAcknowledged()
+                ? one
+                : new Shortfall(
+                    one.symbol(),
+                    one.chain(),
+                    one.token(),
+                    one.amount(),
+                    /* isAcknowledged= */ false,
+                    Optional.empty()))
+        .toList();
+  }
+
+  private void check(Side own, Side other) {
+    for (RoutePort listed : own.state().deployment().routes()) {
+      own.find(listed.address())
+          .ifPresentOrElse(
+              route -> check(new End(own, route), other),
+              () ->
+                  findings
+                      .mismatches()
+                      .add(
+                          ("the listed route " + listed.address().toHex() + " on " + own.label())
+                              + " does not have the code of a release's TokenRoute for this Outbox and Inbox"));
+    }
+  }
+
+  private void check(End own, Side other) {
+    RouteAccounts route = own.route();
+    Optional<End> peer =
+        own.linkWith(other)
+            .flatMap(link -> other.find(link.peer()))
+            .map(found -> new End(other, found));
+    route
+        .links()
+        .forEach((chain, link) -> {
+          String links = own.name() + " links " + link.peer().toHex() + " on " + chainLabel(chain);
+          if (!chain.equals(other.id())) {
+            findings
+                .warnings()
+                .add(links + ", which this audit does not cover: audit that connection too");
+          } else if (peer.isEmpty()) {
+            findings
+                .warnings()
+                .add(links + ", which is not a listed route there, so its payouts are not checked");
+          }
+        });
+    peer.ifPresent(found -> checkLink(own, found));
+    Map<Payment, String> forged = peer.map(found -> forged(own, found)).orElse(Map.of());
+    checkAmounts(own, other, forged);
+    reports.add(
+        new RouteReport(
+            own.side().id(),
+            route.address(),
+            route.custody().mode().word(),
+            route.custody().token(),
+            route.token().symbol(),
+            route.custody().decimals(),
+            route.roles(),
+            route.links().entrySet().stream()
+                .map(link ->
+                    new RouteReport.Link(
+                        link.getKey(),
+                        link.getValue().peer(),
+                        link.getValue().decimals(),
+                        link.getValue().isLocking(),
+                        link.getValue().isPaused(),
+                        link.getKey().equals(other.id()) && peer.isPresent()))
+                .toList(),
+            route.limit().map(limit -> new RouteReport.Limit(limit.capacity(), limit.perSecond())),
+            route.holding(),
+            waiting(own, other, forged),
+            peer.map(found -> awaitingRejection(own, found)).orElse(List.of())));
+  }
+
+  private void checkLink(End own, End peer) {
+    RouteLink link = own.linkWith(peer.side()).orElseThrow();
+    RouteCustody there = peer.route().custody();
+    String links = own.name() + " links " + peer.name();
+    if (link.decimals() != there.decimals()) {
+      findings
+          .mismatches()
+          .add(
+              links
+                  + " with "
+                  + link.decimals()
+                  + " decimals, but its token has "
+                  + there.decimals());
+    }
+    if (link.isLocking() != (there.mode() == RouteMode.LOCK)) {
+      findings
+          .mismatches()
+          .add(
+              links
+                  + (link.isLocking() ? " as" : " as not")
+                  + " the lock, but its mode is "
+                  + there.mode().word());
+    }
+    Optional<BridgeAddress> back = peer.linkWith(own.side()).map(RouteLink::peer);
+    if (back.isEmpty()) {
+      findings
+          .warnings()
+          .add(links + ", which does not link it yet, so transfers to that chain fail");
+    } else if (!back.get().equals(own.route().address())) {
+      findings.mismatches().add(links + ", which links another contract: " + back.get().toHex());
+    }
+    List<String> locks =
+        Stream.concat(own.locks(), peer.locks()).distinct().map(id -> chainLabel(id)).toList();
+    boolean reportsPair =
+        !back.equals(Optional.of(own.route().address()))
+            || own.side().id().value() < peer.side().id().value();
+    if (locks.size() > 1 && reportsPair) {
+      findings
+          .mismatches()
+          .add(links + ", and together they have more than one lock: " + String.join(", ", locks));
+    }
+    if (own.route().roles().verifier().isEmpty() && peer.route().roles().verifier().isPresent()) {
+      findings
+          .warnings()
+          .add(
+              (own.name() + " has no verifier, although " + peer.name() + " has one:")
+                  + " tokens that are forged on one chain travel on in genuine entries");
+    }
+  }
+
+  /** Returns why the peer's records contradict a payment, for each that they do. */
+  private static Map<Payment, String> forged(End own, End peer) {
+    // Equal payments are distinct losses.
+    Map<Payment, String> forged = new IdentityHashMap<>();
+    Set<Long> paidThere = peer.settled(/* isRefund= */ false);
+    Set<Long> paidHere = new HashSet<>();
+    for (Payment payment : own.route().payments()) {
+      if (payment.isRefund()) {
+        boolean isRejected =
+            own.sentTo(peer, payment.index())
+                .filter(sent -> peer.route().rejections().containsKey(sent.key()))
+                .isPresent();
+        if (!isRejected) {
+          forged.put(
+              payment,
+              paidThere.contains(payment.index()) ? "both paid and refunded" : "never rejected");
+        }
+        continue;
+      }
+      Optional<RouteAccounts.Sent> sent =
+          peer.sentTo(own, payment.index()).filter(one -> pays(payment, one.transfer(), own, peer));
+      if (sent.isEmpty()) {
+        forged.put(payment, "never sent");
+      } else if (own.route().rejections().containsKey(sent.get().key())) {
+        forged.put(payment, "both paid and rejected for a refund");
+      } else if (!paidHere.add(payment.index())) {
+        forged.put(payment, "paid twice");
+      }
+    }
+    return forged;
+  }
+
+  private static boolean pays(Payment payment, RouteTransfer transfer, End own, End peer) {
+    BigInteger amount =
+        transfer
+            .amount()
+            .multiply(BigInteger.TEN.pow(own.route().custody().decimals()))
+            .divide(BigInteger.TEN.pow(peer.route().custody().decimals()));
+    return payment.recipient().equals(transfer.recipient()) && payment.amount().equals(amount);
+  }
+
+  private void checkAmounts(End own, Side other, Map<Payment, String> forged) {
+    RouteAccounts route = own.route();
+    Map<Boolean, List<Payment>> byWaiting =
+        route.payments().stream()
+            .filter(forged::containsKey)
+            .collect(Collectors.partitioningBy(payment -> payment.waiting().isPresent()));
+    List<Payment> waiting = byWaiting.getOrDefault(true, List.of());
+    List<Payment> paid = byWaiting.getOrDefault(false, List.of());
+    String contradicted = " that the records on " + other.label() + " contradict: ";
+    if (!waiting.isEmpty()) {
+      findings
+          .mismatches()
+          .add(
+              (own.name() + " has waiting payouts" + contradicted)
+                  + names(waiting, own, other, forged)
+                  + "; its issuer or guardian must cancel them");
+    }
+    List<String> losses = new ArrayList<>();
+    if (!paid.isEmpty()) {
+      losses.add(
+          own.name() + " has made payments" + contradicted + names(paid, own, other, forged));
+    }
+    BigInteger loss = paid.stream().map(Payment::amount).reduce(BigInteger.ZERO, BigInteger::add);
+    if (route.holding().isPresent()) {
+      RouteAccounts.Holding holding = route.holding().get();
+      String holds = own.name() + " holds " + route.token().format(holding.balance());
+      loss = loss.add(holding.shortfall());
+      if (holding.shortfall().signum() > 0) {
+        losses.add(holds + ", but owes " + route.token().format(holding.owed()));
+      } else if (holding.waiting().compareTo(holding.balance()) > 0) {
+        findings
+            .warnings()
+            .add(
+                holds
+                    + ", less than its waiting payouts of "
+                    + route.token().format(holding.waiting()));
+      }
+    }
+    checkLoss(own, other, loss, losses);
+  }
+
+  /** A loss is permanent, so the audit passes again once exactly that amount is acknowledged. */
+  private void checkLoss(End own, Side other, BigInteger loss, List<String> sentences) {
+    TokenId id = new TokenId(own.side().id(), own.route().address());
+    Optional<Acknowledgement> exact =
+        Optional.of(loss)
+            .filter(units -> units.signum() > 0)
+            .map(units -> new Acknowledgement(id, units));
+    boolean isAcknowledged = exact.filter(acknowledged::contains).isPresent();
+    (isAcknowledged ? findings.warnings() : findings.mismatches()).addAll(sentences);
+    exact.ifPresent(one ->
+        shortfalls.add(
+            new Shortfall(
+                "route " + own.route().address().toHex(),
+                own.side().id(),
+                own.route().address(),
+                loss,
+                isAcknowledged,
+                Optional.of(one.valueWith(other.id())))));
+    acknowledged.stream()
+        .filter(one -> one.token().equals(id) && exact.isEmpty())
+        .forEach(one ->
+            findings
+                .mismatches()
+                .add(
+                    Acknowledgement.OPTION
+                        + " "
+                        + one.value()
+                        + " names a route without a shortfall"));
+  }
+
+  private static String names(
+      List<Payment> payments, End own, Side other, Map<Payment, String> why) {
+    return payments.stream()
+            .limit(NAMES_MAX)
+            .map(payment ->
+                (own.route().token().format(payment.amount())
+                        + " to "
+                        + payment.recipient().toHex())
+                    + (" for " + transferOf(payment, own, other) + " (" + why.get(payment) + ")"))
+            .collect(Collectors.joining(", "))
+        + (payments.size() > NAMES_MAX ? " and " + (payments.size() - NAMES_MAX) + " more" : "");
+  }
+
+  private static String transferOf(Payment payment, End own, Side other) {
+    StreamId outgoing = new StreamId(own.side().id(), other.id());
+    return new MessageId(payment.isRefund() ? outgoing : outgoing.reverse(), payment.index())
+        .toString();
+  }
+
+  private static List<RouteReport.Waiting> waiting(
+      End own, Side other, Map<Payment, String> forged) {
+    return own.route().payments().stream()
+        .flatMap(payment ->
+            payment.waiting().stream()
+                .map(held ->
+                    new RouteReport.Waiting(
+                        held.id(),
+                        transferOf(payment, own, other),
+                        payment.isRefund(),
+                        payment.recipient(),
+                        payment.amount(),
+                        held.readyAt(),
+                        forged.containsKey(payment))))
+        .toList();
+  }
+
+  /** A rejection that has arrived without a refund must be sent again. */
+  private static List<RouteReport.Failed> awaitingRejection(End own, End peer) {
+    Set<Long> settled = new HashSet<>(own.settled(/* isRefund= */ true));
+    settled.addAll(peer.settled(/* isRefund= */ false));
+    long delivered = peer.side().state().streams().accepted().last();
+    long received = own.side().state().streams().accepted().last();
+    return own.route().sent().values().stream()
+        .filter(sent -> peer.route().rejections().getOrDefault(sent.key(), 0L) <= received)
+        .map(RouteAccounts.Sent::transfer)
+        .filter(one -> one.id().index() <= delivered && !settled.contains(one.id().index()))
+        .sorted(Comparator.comparingLong(one -> one.id().index()))
+        .map(one -> new RouteReport.Failed(one.id().toString(), one.refundTo(), one.amount()))
+        .toList();
+  }
+}
