@@ -254,7 +254,7 @@ final class RouteAudit {
   /** Returns why the peer's records contradict a payment, for each that they do. */
   private static Map<Payment, String> forged(End own, End peer) {
     // Equal payments are distinct losses.
-    Map<Payment, String> forged = new IdentityHashMap<>();
+    IdentityHashMap<Payment, String> forged = new IdentityHashMap<>();
     Set<Long> paidThere = peer.settled(/* isRefund= */ false);
     Set<Long> paidHere = new HashSet<>();
     for (Payment payment : own.route().payments()) {

@@ -78,8 +78,7 @@ record Solvency(
       if (token.unbacked().signum() > 0) {
         Acknowledgement exact = new Acknowledgement(token.id(), token.unbacked());
         boolean isAcknowledged = acknowledged.contains(exact);
-        RsmId first = cut.first().deployment().id();
-        RsmId other = first.equals(token.id().chain()) ? cut.second().deployment().id() : first;
+        RsmId other = token.wrapped().chain();
         found.add(
             new Shortfall(
                 token.symbol(),

@@ -195,7 +195,7 @@ final class SolvencyTest {
         Optional.empty(),
         solvency.shortfalls(findings, /* isRewinding= */ true).getFirst().value());
     assertEquals(
-        Optional.of("1:native:7"),
+        Optional.of("1:native:7@2"),
         solvency.shortfalls(findings, /* isRewinding= */ false).getFirst().value());
   }
 
