@@ -92,6 +92,7 @@ contract ReleasedCoreTest is RouteWorld, PoolWorld {
 
     function checkNoticeAndExpiry(uint16 minor) private {
         // This fails with the token's error once it has passed the route's own checks.
+        // solhint-disable-next-line check-send-result
         bytes memory sendToC = abi.encodeCall(TokenRoute.send, (C, BOB, 1 ether, 0, ALICE));
         sideOf(C).outbox.announceReplacement(A);
         relay(C, A);

@@ -237,6 +237,7 @@ contract RouteCustodyTest is RouteWorld, FiatTokens, IPaymentHook {
 
     function test_aTokenCannotSendDuringItsDeposit() public {
         lockHookToken();
+        // solhint-disable-next-line check-send-result
         (hookTarget, hookCall) = (address(routes[A]), abi.encodeCall(TokenRoute.send, (B, BOB, 1 ether, 0, ALICE)));
         vm.expectRevert(TokenRoute.Reentered.selector);
         this.sendExternally(A, B, 1 ether);
@@ -257,6 +258,7 @@ contract RouteCustodyTest is RouteWorld, FiatTokens, IPaymentHook {
         uint256 fee = routes[B].quote(A);
         hoax(ALICE, fee);
         vm.expectPartialRevert(IERC20Errors.ERC20InsufficientAllowance.selector);
+        // solhint-disable-next-line check-send-result
         routes[B].send{value: fee}(A, BOB, 1 ether, 0, ALICE);
         vm.expectRevert(XErc20Model.IXERC20_NotHighEnoughLimits.selector);
         this.sendExternally(B, A, 51 ether);

@@ -66,6 +66,7 @@ contract RouteGasTest is RouteWorld, FiatTokens {
         uint256 fee = sideOf(source).bridge.quote(to, 0, 0);
         vm.deal(ALICE, 1 ether);
         vm.prank(ALICE, ALICE);
+        // solhint-disable-next-line check-send-result
         sideOf(source).bridge.send{value: fee}(token, to, ALICE, tokens * 1 ether, 0, 0, "", ALICE);
         return vm.lastCallGas().gasTotalUsed;
     }
@@ -74,6 +75,7 @@ contract RouteGasTest is RouteWorld, FiatTokens {
         (uint256 fee, uint256 amount) = (routes[source].quote(to), tokens * 10 ** routes[source].decimals());
         vm.deal(ALICE, 1 ether);
         vm.prank(ALICE, ALICE);
+        // solhint-disable-next-line check-send-result
         routes[source].send{value: fee}(to, ALICE, amount, 0, ALICE);
         return vm.lastCallGas().gasTotalUsed;
     }

@@ -301,6 +301,7 @@ abstract contract RouteHandler is Campaign, RouteWorld, IPaymentHook {
         uint256 fee = routes[source].quote(to);
         uint64 deadline = draw(seed, "deadline", 3) == 0 ? uint64(time()) : 0;
         // Native dust would come back to the refund account, and look like a refund.
+        // solhint-disable-next-line check-send-result
         bytes memory data = abi.encodeCall(TokenRoute.send, (to, t.recipient, source == C ? t.amount : asked, deadline, t.refundTo));
         data = abi.encodeCall(holder.execute, (address(routes[source]), source == C ? fee + t.amount : fee, data));
         (ok, data) = address(holder).call{value: fee}(data);

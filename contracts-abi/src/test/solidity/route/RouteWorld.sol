@@ -90,6 +90,7 @@ abstract contract RouteWorld is ThreeChains {
         vm.startPrank(sender);
         if (token == NATIVE) value += t.amount;
         else if (route.mode() != RouteCustody.Mode.Erc7802) IERC20(token).approve(address(route), t.amount);
+        // solhint-disable-next-line check-send-result
         t.index = route.send{value: value}(t.to, t.recipient, t.amount, deadline, t.refundTo);
         vm.stopPrank();
         return t;

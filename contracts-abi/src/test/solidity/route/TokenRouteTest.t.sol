@@ -25,6 +25,7 @@ contract TokenRouteTest is RouteWorld {
         vm.prank(SUBMITTER);
         a.token.approve(address(routes[A]), 1 ether);
         uint256 amount = 10 ** routes[source].decimals();
+        // solhint-disable-next-line check-send-result
         return tryCall(source, 2 ether, abi.encodeCall(TokenRoute.send, (to, recipient, amount, 0, refundTo)));
     }
 
@@ -58,6 +59,7 @@ contract TokenRouteTest is RouteWorld {
         a.token.approve(address(routes[A]), ALL);
         vm.expectEmit(address(routes[A]));
         emit TokenRoute.TransferSent(B, 1, ALICE, address(a.token), BOB, 3 ether);
+        // solhint-disable-next-line check-send-result
         routes[A].send{value: 1 ether}(B, BOB, 3 ether + 5, 0, THIEF);
         vm.stopPrank();
         assertEq(THIEF.balance, 1 ether - fee, "the change goes to the refund address");
@@ -81,6 +83,7 @@ contract TokenRouteTest is RouteWorld {
         assertEq(trySend(A, B, BOB, address(0)), TokenRoute.RefundToMissing.selector);
         address[4] memory sinks = [address(routes[A]), address(a.token), address(a.inbox), address(a.outbox)];
         for (uint256 i = 0; i < 4; i++) assertEq(trySend(A, B, BOB, sinks[i]), TokenRoute.RecipientNotAllowed.selector);
+        // solhint-disable-next-line check-send-result
         bytes memory data = abi.encodeCall(TokenRoute.send, (B, BOB, 1 ether, 0, ALICE));
         assertEq(tryCall(A, routes[A].quote(B) - 1, data), TokenRoute.ValueTooLow.selector);
         assertEq(tryCall(C, routes[C].quote(B) + 1 ether - 1, data), TokenRoute.ValueTooLow.selector);
