@@ -75,7 +75,7 @@ jobs:
   symbolic:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag'
     runs-on: ubuntu-24.04
-    timeout-minutes: 30
+    timeout-minutes: 40
     container:
       image: buildpack-deps:bookworm
     steps:
@@ -87,3 +87,4 @@ jobs:
           node-version: '22'
       - run: .ci/symbolic
       - run: .ci/symbolic --mutants
+      - run: .ci/route-mutants

@@ -2,11 +2,10 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
-import { createRequire } from 'node:module';
 import path from 'node:path';
+import { compileMutant } from '../mutants/compile.mjs';
 
 const home = path.join(import.meta.dirname, '../../contracts-abi');
-const sourceFolder = path.join(home, 'src/main/solidity');
 const reportFile = path.join(home, 'target/symbolic/report.json');
 /** Halmos's exit code for a check that has a counterexample. */
 const counterexample = 1;
@@ -45,24 +44,6 @@ const mutants = [
   },
 ];
 
-/** @param {(typeof mutants)[number]} mutant */
-function compileMutant({ contract, file, from, to }) {
-  /** @param {string} name */
-  const read = (name) => {
-    const source = fs.readFileSync(path.join(name.startsWith('@') ? path.join(home, 'node_modules') : sourceFolder, name), 'utf8');
-    return name === file ? source.replace(from, to) : source;
-  };
-  assert.equal(fs.readFileSync(path.join(sourceFolder, file), 'utf8').split(from).length, 2, `${file} must have once: ${from}`);
-  const main = `${contract}.sol`;
-  const outputSelection = { [main]: { [contract]: ['evm.bytecode.object'] } };
-  const settings = { viaIR: true, optimizer: { enabled: true }, evmVersion: 'prague', outputSelection };
-  const input = JSON.stringify({ language: 'Solidity', sources: { [main]: { content: read(main) } }, settings });
-  const solc = createRequire(path.join(home, 'package.json'))('solc');
-  const output = JSON.parse(solc.compile(input, { import: (/** @type {string} */ name) => ({ contents: read(name) }) }));
-  assert(output.contracts?.[main], JSON.stringify(output.errors, null, 2));
-  return output.contracts[main][contract].evm.bytecode.object;
-}
-
 /**
  * @param {Record<string, string>} replaced creation code to use in place of the shipped one, by contract
  * @param {string[]} options
@@ -97,7 +78,7 @@ fs.rmSync(path.dirname(reportFile), { recursive: true, force: true });
 if (mode) {
   for (const mutant of mutants) {
     const options = ['--early-exit', '--match-test', `^(${mutant.checks.join('|')})`];
-    const results = runHalmos({ [mutant.contract]: compileMutant(mutant) }, options);
+    const results = runHalmos({ [mutant.contract]: compileMutant(`${mutant.contract}.sol`, mutant) }, options);
     const failed = results.filter(({ exitcode }) => exitcode === counterexample);
     assert.deepEqual(namesOf(failed), [...mutant.checks].sort(), 'a check has not failed on its mutant');
   }
