@@ -130,7 +130,11 @@ public final class ChainArguments {
     }
     Path file = store.add(url.download(expected), url.toString());
     if (!Fingerprint.of(file).equals(expected)) {
-      note(url + " matches its fingerprint. Its copy " + file + " is used, with the token routes and gas pools that it lists.");
+      note(
+          url
+              + " matches its fingerprint. Its copy "
+              + file
+              + " is used, with the token routes and gas pools that it lists.");
       return file;
     }
     note(url + " matches its fingerprint, and is stored as " + file + ".");

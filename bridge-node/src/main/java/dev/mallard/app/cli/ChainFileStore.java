@@ -62,7 +62,9 @@ record ChainFileStore(Path folder) {
         return file;
       } catch (IOException conflict) {
         // A concurrent command may have stored the same file.
-        return find(Fingerprint.of(content)).or(() -> findExtended(draft)).orElseThrow(() -> conflict);
+        return find(Fingerprint.of(content))
+            .or(() -> findExtended(draft))
+            .orElseThrow(() -> conflict);
       }
     } finally {
       Files.deleteIfExists(draft);
@@ -75,7 +77,9 @@ record ChainFileStore(Path folder) {
       Path copy = folder.resolve("chain-" + idOf(download) + ".toml");
       boolean isExtended =
           new ListingFile(copy).otherText().equals(new ListingFile(download).otherText())
-              && Families.read(copy).applications().includes(Families.read(download).applications());
+              && Families.read(copy)
+                  .applications()
+                  .includes(Families.read(download).applications());
       return Optional.of(copy).filter(_ -> isExtended);
     } catch (IOException unreadable) {
       return Optional.empty();

@@ -278,7 +278,8 @@ public final class NodeFolder {
   }
 
   /**
-   * Returns the folder's copy of a chain file, if it exists and its public content differs. Token routes and gas pools that the operator has added are no difference.
+   * Returns the folder's copy of a chain file, if it exists and its public content differs. Token
+   * routes and gas pools that the operator has added are no difference.
    */
   public Optional<Path> differingCopy(ChainDescriptor chain) throws IOException {
     Path copy = folder.resolve(nameOf(chain));
@@ -286,7 +287,8 @@ public final class NodeFolder {
       return Optional.empty();
     }
     ChainDescriptor own = Families.read(copy);
-    return unlistedText(own).equals(unlistedText(chain)) && own.applications().includes(chain.applications())
+    return unlistedText(own).equals(unlistedText(chain))
+            && own.applications().includes(chain.applications())
         ? Optional.empty()
         : Optional.of(copy);
   }

@@ -7,12 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.family.chain.ChainListing;
+import dev.mallard.bridge.family.chain.ListedApplications;
+import dev.mallard.bridge.family.chain.ListingFile;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -76,6 +79,30 @@ final class SavedChainFileTest {
     assertTrue(refusal("```toml\n" + CHAIN.toToml() + "```\n").contains("Markdown code fence"));
     assertTrue(refusal(with("id", "\u00a01")).contains("U+00A0"));
     assertTrue(refusal(with("rpc", "“http://host”")).contains("typographic quotes"));
+  }
+
+  @Test
+  void aListingReplacesOnlyItsOwnLines() throws IOException {
+    String text = "# My own note\n" + CHAIN.toToml();
+    String edited = "routes = [ # [old]\n  \"" + CHAIN.inbox().toHex() + "\",\n] # checked\n";
+    Files.writeString(file(), edited + text);
+    Files.setPosixFilePermissions(file(), PosixFilePermissions.fromString("rw-r-----"));
+    ListedApplications listed = ListedApplications.NONE.withGasPool(CHAIN.outbox());
+    new ListingFile(file()).write(listed);
+    assertEquals(CHAIN.with(listed), ChainFile.read(file()));
+    assertEquals("rw-r-----", PosixFilePermissions.toString(Files.getPosixFilePermissions(file())));
+    new ListingFile(file()).write(ListedApplications.NONE);
+    assertEquals(text, Files.readString(file()));
+  }
+
+  @Test
+  void aNodesCopyMayListMoreThanTheGivenFileButNotLess() throws IOException {
+    NodeFolder node = new NodeFolder(folder, new SecureRandom());
+    ListedApplications own = ListedApplications.NONE.withRoute(CHAIN.inbox());
+    node.writeChain(CHAIN.with(own));
+    assertEquals(Optional.empty(), node.differingCopy(CHAIN));
+    assertTrue(node.differingCopy(CHAIN.with(own.withGasPool(CHAIN.outbox()))).isPresent());
+    assertTrue(node.differingCopy(CHAIN.withGateway(CHAIN.inbox())).isPresent());
   }
 
   @Test

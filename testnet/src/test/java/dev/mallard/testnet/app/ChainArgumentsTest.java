@@ -7,9 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.mallard.app.cli.ChainArguments;
 import dev.mallard.app.cli.Terminal;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.family.chain.Fingerprint;
+import dev.mallard.bridge.family.chain.ListedApplications;
+import dev.mallard.bridge.family.chain.ListingFile;
 import dev.mallard.chain.TextFile;
 import dev.mallard.fixture.StubHttpServer;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.mirror.CertificateAuthority;
 import java.io.IOException;
 import java.net.URI;
@@ -128,6 +132,20 @@ final class ChainArgumentsTest {
       assertEquals(chain(1, "Alpha"), Files.readString(present));
       Files.delete(present);
     }
+  }
+
+  @Test
+  void aCopyServesItsUrlWhileItsOwnerOnlyAddsListings() throws IOException {
+    String route = "0x" + "ab".repeat(20);
+    String url = publish("/a", chain(1, "Alpha") + "routes = [\"" + route + "\"]\n");
+    resolve("pause --chain " + url);
+    Path copy = folder.resolve("chain-1.toml");
+    ListedApplications published = ChainFile.read(copy).applications();
+    new ListingFile(copy).write(published.withGasPool(BridgeAddress.fromHex(route)));
+    assertEquals(List.of(copy), resolve("pause --chain " + url).findOption("--chain").getValue());
+    assertContains(refused(publish("/b", chain(1, "Beta"))), "differs from");
+    new ListingFile(copy).write(ListedApplications.NONE);
+    assertContains(refused(url), "differs from");
   }
 
   @Test

@@ -6,6 +6,7 @@ import static dev.mallard.testnet.app.HolderChains.OTHER;
 import static dev.mallard.testnet.app.HolderChains.address;
 import static dev.mallard.testnet.app.HolderChains.tokens;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.Mallard;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
@@ -18,6 +19,8 @@ import dev.mallard.fixture.RawAmounts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.app.HolderChains.Result;
 import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.repeat.Interrupter;
+import dev.mallard.testnet.repeat.ObservedChain;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -102,6 +105,30 @@ final class RouteCommandsTest {
     asIssuer("route deploy --lock 71=native --reserve 72=1 --limit 1")
         .expect(1, "cannot be replaced");
     assertEquals(nonces, nonces());
+  }
+
+  @Test
+  void aRepeatDaysAfterAKillFindsTheUnlistedContract() throws Exception {
+    List<BigInteger> before = nonces();
+    try (Interrupter cli = new Interrupter(chains.folder)) {
+      for (HolderChains.Chain chain : List.of(chains.a, chains.b)) {
+        cli.observe(new ObservedChain.Evm(chain.anvil.rpcUrl(), chain.client));
+      }
+      String line =
+          NATIVE_ROUTE
+              + " --limit 1 --yes --key "
+              + admin
+              + " "
+              + String.join(" ", bridge.files("--chain"));
+      assertTrue(cli.run(line, () -> Interrupter.Point.AFTER_INCLUSION).isKilled());
+      assertEquals(original, files());
+      cli.ageRecords(Duration.ofDays(2));
+      cli.run(line).expect(0);
+    }
+    assertEquals(
+        before.stream().map(BigInteger.TWO::add).toList(),
+        nonces(),
+        "a deployment and a link on each chain");
   }
 
   @Test
@@ -338,6 +365,27 @@ final class RouteCommandsTest {
     assertEquals(List.of("true", "true"), status("gas-pool").findValuesAsString("paused"));
     asIssuer("gas-pool resume --at 72").expect(0);
     assertEquals(List.of("true", "false"), status("gas-pool").findValuesAsString("paused"));
+  }
+
+  @Test
+  void aRefundThatAPauseHasStoppedIsRetried() throws Exception {
+    asIssuer(SALE).expect(0);
+    GasPool pool =
+        chains.a.client.load(GasPool::load, listed(bridge.a).gasPools().getFirst().toHex());
+    BigInteger amount = tokens(1).divide(BigInteger.TEN);
+    chains.a.send(
+        OTHER,
+        pool,
+        tokens(1),
+        pool.buy(chains.b.id, address(OTHER), amount, tokens(1), BigInteger.ZERO));
+    String purchase = bridge.a.lastMessageId(bridge.b);
+    asIssuer("gas-pool pause").expect(0);
+    bridge.deliver(purchase);
+    bridge.deliver(bridge.b.lastMessageId(bridge.a));
+    asIssuer("gas-pool resume").expect(0);
+    BigInteger before = chains.a.client.balance(address(OTHER));
+    bridge.run("retry " + purchase).expect(0);
+    assertEquals(before.add(amount.shiftLeft(1)), chains.a.client.balance(address(OTHER)));
   }
 
   @Test

@@ -226,7 +226,7 @@ public final class Interrupter implements AutoCloseable {
         chain.sendWithoutBlock(path, body);
         chain.raiseFees();
         withUnderpriced.add(chain);
-        ageRecords();
+        ageRecords(STUCK_AGE);
       }
       case AFTER_INCLUSION -> {
         chain.sendWithoutBlock(path, body);
@@ -245,8 +245,8 @@ public final class Interrupter implements AutoCloseable {
   }
 
   /** Backdates the recent records, so that a repeat finds their transactions stuck. */
-  private void ageRecords() throws IOException {
-    long latest = Instant.now().minus(STUCK_AGE).toEpochMilli();
+  public void ageRecords(Duration age) throws IOException {
+    long latest = Instant.now().minus(age).toEpochMilli();
     Map<Path, String> records = new HashMap<>();
     collect(folder.resolve("state/transactions/open"), records);
     for (Map.Entry<Path, String> file : records.entrySet()) {

@@ -217,6 +217,14 @@ final class EveryCommandTest {
                     .filter(line -> line.startsWith("Wrote "))
                     .count());
           }
+          if (command.line().startsWith("route deploy --lock ")) {
+            String batches =
+                command.cli().run(command.line() + ExportLoop.options(account)).expect(75).out();
+            assertEquals(
+                2,
+                batches.lines().filter(line -> line.startsWith("Wrote ")).count(),
+                "one run writes each chain's batch");
+          }
           boolean isDone =
               command.export(
                   account,

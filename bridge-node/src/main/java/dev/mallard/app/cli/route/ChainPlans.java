@@ -1,7 +1,5 @@
 package dev.mallard.app.cli.route;
 
-import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
-
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.bridge.family.chain.ChainNames;

@@ -110,9 +110,7 @@ public record MintingRights(
     return new MintingRights(objection.isEmpty(), available, objection);
   }
 
-  /**
-   * Suggests the sum of the route's own limits, in the notation of Solidity and cast.
-   */
+  /** Suggests the sum of the route's own limits, in the notation of Solidity and cast. */
   private static String dailyAmount(RouteEnd end) throws IOException {
     BigInteger sum = BigInteger.ZERO;
     for (RsmId remote : end.links().keySet()) {

@@ -53,7 +53,9 @@ public record RouteEnd(
     // An issuer's faulty token must not prevent a pause.
     BridgeAddress held = custody.get().token();
     TokenMetadata token =
-        held.equals(RouteContract.createdToken(address)) ? Erc20Metadata.read(chain, held) : Erc20Metadata.readOrUnknown(chain, held);
+        held.equals(RouteContract.createdToken(address))
+            ? Erc20Metadata.read(chain, held)
+            : Erc20Metadata.readOrUnknown(chain, held);
     return Optional.of(new RouteEnd(contract, custody.get(), token, contract.roles(), links));
   }
 

@@ -40,10 +40,7 @@ public record ListingFile(Path path) {
     Path draft = Files.createTempFile(file.resolveSibling("."), ".listing-", "");
     try {
       Files.writeString(
-          draft,
-          otherText() + listed.toToml(),
-          StandardOpenOption.WRITE,
-          StandardOpenOption.SYNC);
+          draft, otherText() + listed.toToml(), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
       SecretFile.copyAccess(file, draft);
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     } finally {
