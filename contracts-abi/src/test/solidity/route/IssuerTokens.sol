@@ -2,6 +2,7 @@
 pragma solidity 0.8.37;
 
 // IssuerTokens.java compiles this file too, so it imports only OpenZeppelin's contracts.
+import {AccessControl} from "@openzeppelin/contracts/access/AccessControl.sol";
 import {Ownable} from "@openzeppelin/contracts/access/Ownable.sol";
 import {ERC20} from "@openzeppelin/contracts/token/ERC20/ERC20.sol";
 import {ERC20Bridgeable} from "@openzeppelin/contracts/token/ERC20/extensions/draft-ERC20Bridgeable.sol";
@@ -28,6 +29,21 @@ contract Erc7802Token is ERC20Bridgeable, Ownable {
 
     function _checkTokenBridge(address caller) internal view override {
         if (!isBridge[caller]) revert NotABridge(caller);
+    }
+}
+
+/// @title OpenZeppelin's ERC-7802 token, whose bridges hold a role
+contract Erc7802RoleToken is ERC20Bridgeable, AccessControl {
+    constructor() ERC20("Bridgeable", "BRG") {
+        _grantRole(DEFAULT_ADMIN_ROLE, msg.sender);
+    }
+
+    function supportsInterface(bytes4 id) public view override(ERC20Bridgeable, AccessControl) returns (bool) {
+        return super.supportsInterface(id);
+    }
+
+    function _checkTokenBridge(address caller) internal view override {
+        _checkRole(keccak256("TOKEN_BRIDGE_ROLE"), caller);
     }
 }
 

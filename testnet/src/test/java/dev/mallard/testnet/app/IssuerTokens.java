@@ -114,6 +114,11 @@ final class IssuerTokens {
     return compiled(file, RouteMode.ERC7802, "Erc7802Token", decimals);
   }
 
+  /** Deploys an ERC-7802 token whose bridges need {@code TOKEN_BRIDGE_ROLE}. */
+  static BridgeAddress erc7802WithRoles(Path file) throws IOException {
+    return BridgeAddress.fromHex(deploy(file, "0x" + compile("Erc7802RoleToken")));
+  }
+
   /** Deploys the model of xERC20, with the symbol XT. */
   static Token xErc20(Path file, int decimals) throws IOException {
     return compiled(file, RouteMode.XERC20, "XErc20Model", decimals);

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.app.Mallard;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.ChainTime;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.family.chain.ListedApplications;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.config.input.Eip55;
@@ -36,6 +37,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.web3j.abi.FunctionEncoder;
+import org.web3j.abi.datatypes.Address;
 import org.web3j.crypto.Hash;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -210,6 +213,20 @@ final class RouteCommandsTest {
       bridge.deliver(bridge.sendByRoute(tokens(1))).expect(0);
       assertEquals(1, token.balanceOf(BridgeAddress.fromHex(address(HOLDER))).signum());
     }
+  }
+
+  @Test
+  void theNamedRoleGrantsMinting() throws Exception {
+    String token = IssuerTokens.erc7802WithRoles(bridge.b.file()).toHex();
+    Result deployed = asIssuer("route deploy --lock 71=native --limit 10 --mint 72=" + token);
+    String role = deployed.expect(0).find("grantRole[(]0x(\\w+), ");
+    Address route = new Address(deployed.find("grantRole[(]\\w+, (\\w+)[)]"));
+    String call =
+        Hash.sha3String("grantRole(bytes32,address)").substring(0, 10)
+            + role
+            + FunctionEncoder.encodeConstructor(List.of(route));
+    chains.b.client.transact(Wallet.open(chains.b.client, ADMIN), token, BigInteger.ZERO, call);
+    read("route status").expect(0, "minting rights: granted");
   }
 
   @Test

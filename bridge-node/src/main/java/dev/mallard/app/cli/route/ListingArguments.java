@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +78,7 @@ final class ListingArguments extends CommandSupport {
     } catch (IOException failure) {
       warn("the linked contracts stay listed: " + failure.getMessage());
     }
-    if (!listing.stream().allMatch(chain -> address.equals(contracts.get(chain)))) {
+    if (!listing.stream().allMatch(chain -> Objects.equals(contracts.get(chain), address))) {
       throw new Refusal(describeAmbiguous("contracts"));
     }
     files.requireWritable(contracts.keySet());

@@ -148,7 +148,7 @@ public final class PoolSetup {
                 + (": if you control that account, add --sponsor " + chain + "=ADDRESS"));
       }
       Optional<BridgeAddress> peer = pool.peer(other(chain));
-      if (peer.isPresent() && !peer.get().equals(deployed.get(other(chain)))) {
+      if (peer.isPresent() && !peer.equals(Optional.ofNullable(deployed.get(other(chain))))) {
         throw new Refusal(
             ("the pool "
                     + pool.label()
