@@ -29,7 +29,9 @@ export interface Call {
   value?: bigint;
   /** The wallet's estimate, if it is left out. */
   gas?: bigint;
-  /** Left out if only an externally owned account can make the call. */
+  /** Whether the account must be the transaction's origin, which rules out a batch. */
+  needsEoa?: true;
+  /** May be left out if only an externally owned account can make the call. */
   effect?: Effect;
 }
 
@@ -58,7 +60,7 @@ export interface Entry {
 }
 
 /** One kind of event of one contract, restricted by indexed arguments. */
-function events<T>(address: Address, abi: Abi, eventName: string, args: Record<string, unknown>) {
+export function events<T>(address: Address, abi: Abi, eventName: string, args: Record<string, unknown>) {
   const topics = encodeEventTopics({ abi, eventName, args }) as (Hex | null)[];
   const fits = (log: Log) =>
     isSame(log.address, address) && topics.every((topic, i) => !topic || isSame(topic, log.topics[i] ?? ''));
@@ -71,11 +73,11 @@ function events<T>(address: Address, abi: Abi, eventName: string, args: Record<s
   };
 }
 
-export function approveCall({ bridge }: Chain, account: Address, token: Address, amount: bigint): Call {
-  const approvals = events<{ value: bigint }>(token, erc20Abi, 'Approval', { owner: account, spender: bridge });
+export function approveCall(spender: Address, account: Address, token: Address, amount: bigint): Call {
+  const approvals = events<{ value: bigint }>(token, erc20Abi, 'Approval', { owner: account, spender });
   return {
     to: token,
-    data: encodeFunctionData({ abi: erc20Abi, functionName: 'approve', args: [bridge, amount] }),
+    data: encodeFunctionData({ abi: erc20Abi, functionName: 'approve', args: [spender, amount] }),
     effect: {
       filter: approvals.filter,
       find: (logs) => approvals.in(logs).flatMap(({ value }) => (value === amount ? [`${token}:${value}`] : [])),
@@ -126,11 +128,12 @@ export function messageCall(
   return { to: chain.outbox, data, value, effect: { filter: sent.filter, find } };
 }
 
-export function releaseCall({ abi }: Deployment, { bridge }: Chain, id: bigint): Call {
-  const released = events(bridge, abi.bridge, 'DelayedReleased', { id });
+/** @param holder the TokenBridge or a token route */
+export function releaseCall(abi: Abi, holder: Address, id: bigint): Call {
+  const released = events(holder, abi, 'DelayedReleased', { id });
   return {
-    to: bridge,
-    data: encodeFunctionData({ abi: abi.bridge, functionName: 'release', args: [id] }),
+    to: holder,
+    data: encodeFunctionData({ abi, functionName: 'release', args: [id] }),
     effect: { filter: released.filter, find: (logs) => released.in(logs).map(() => `${id}`) },
   };
 }
@@ -145,8 +148,8 @@ export function gatewayRetryCall(gateway: Address, source: number, index: number
   return withRetryGas(gateway, encodeFunctionData({ abi, args: [BigInt(source), BigInt(index), entryHash, payload] }));
 }
 
-function withRetryGas(to: Address, data: Hex): Call {
-  return { to, data, gas: RETRY_GAS + (BYTE_GAS * BigInt(data.length - 2)) / 2n };
+export function withRetryGas(to: Address, data: Hex): Call {
+  return { to, data, needsEoa: true, gas: RETRY_GAS + (BYTE_GAS * BigInt(data.length - 2)) / 2n };
 }
 
 /** An entry among the logs of the transaction that sent it. */
@@ -155,8 +158,13 @@ export function entryIn({ abi }: Deployment, { outbox }: Chain, logs: Log[], des
   return events<Entry>(outbox, abi.outbox, 'Sent', args).in(logs)[0];
 }
 
-/** The account that sent a transfer, from the logs of its transaction. */
-export function senderIn({ abi }: Deployment, { bridge }: Chain, logs: Log[], destination: number, index: number) {
+/**
+ * The account that sent a transfer, from the logs of its transaction.
+ *
+ * @param route the token route that sent it, if the TokenBridge did not
+ */
+export function senderIn({ abi }: Deployment, { bridge }: Chain, route: Address | undefined, logs: Log[], destination: number, index: number) {
   const args = { destination: BigInt(destination), index: BigInt(index) };
-  return events<{ sender: Address }>(bridge, abi.bridge, 'TransferSent', args).in(logs)[0]?.sender;
+  const [address, ownAbi = []] = route ? [route, abi.route] : [bridge, abi.bridge];
+  return events<{ sender: Address }>(address, ownAbi, 'TransferSent', args).in(logs)[0]?.sender;
 }

@@ -14,6 +14,7 @@ import type { Unknown } from './types.js';
  * - `unknown`: the call may or may not have been sent; look it up before you repeat it
  * - `status-unknown`: no node knows what became of a message; the field `unknown` says why
  * - `refused`: a contract refuses it; nothing was sent, or the transaction reverted
+ * - `payout-refused`: the token or the recipient refuses a route's due payout; `releaseOrCancel` ends it
  * - `chain-away`: the wallet can't reach its chain
  * - `unexpected`: anything else, such as an exception in a callback; see `cause`
  */
@@ -28,6 +29,7 @@ export type ErrorKind =
   | 'unknown'
   | 'status-unknown'
   | 'refused'
+  | 'payout-refused'
   | 'chain-away'
   | 'unexpected';
 
@@ -42,6 +44,8 @@ export interface ErrorDetails {
   data?: Hex;
   /** Why the node does not know a message or its status. */
   unknown?: Unknown | undefined;
+  /** The wei that the account should add, with a margin, for a route's call that it cannot pay. */
+  shortfall?: bigint;
   /** The exception behind it. */
   cause?: unknown;
 }
@@ -54,16 +58,17 @@ export class MallardError extends Error {
   readonly contractError: string | undefined;
   readonly data: Hex | undefined;
   readonly unknown: Unknown | undefined;
+  readonly shortfall: bigint | undefined;
 
   constructor(
     readonly kind: ErrorKind,
     message: string,
     readonly remedy: string,
-    { status, problem, contractError, data, unknown, cause }: ErrorDetails = {},
+    { status, problem, contractError, data, unknown, shortfall, cause }: ErrorDetails = {},
   ) {
     super(message, cause === undefined ? {} : { cause });
     [this.status, this.problem, this.contractError, this.data] = [status, problem, contractError, data];
-    this.unknown = unknown;
+    [this.unknown, this.shortfall] = [unknown, shortfall];
   }
 }
 

@@ -1,9 +1,10 @@
 import { type Address, type Hex, isHex, stringToHex, zeroAddress } from 'viem';
 import type { Call, Entry } from './calls.js';
 import { entryIn, gatewayRetryCall, messageCall, releaseCall, retryCall, transferCall } from './calls.js';
-import { guardMethods, MallardError, rethrow } from './errors.js';
+import { guardMethods, MallardError, rethrow, toMallardError } from './errors.js';
 import { isEvm, readParty } from './families.js';
 import {
+  type CheckedTransfer,
   checkFields,
   isSame,
   readAccount,
@@ -12,14 +13,19 @@ import {
   readMessageId,
   readOptionalAccount,
   readOptionalAddress,
+  readPurchase,
+  readPurchaseAmount,
   readTransfer,
 } from './input.js';
 import { fallbackFor } from './lookup.js';
 import { endsOf, isToGateway, namesAsSender, SentMessage, sleep } from './message.js';
 import { NodeApi, noNode, type Query } from './node.js';
+import { purchaseCall, routeTransferCall } from './route-calls.js';
+import { RouteTransfer } from './route-transfer.js';
+import { findPair, isPurchase, purchaseIn, requirePool } from './routes.js';
 import { withStatus } from './status.js';
-import { findToken, roundDown, smallestAmount } from './tokens.js';
-import { checkAmount, checkWarnings, fitToDestination } from './transfer-checks.js';
+import { decimalsOn, roundDown, routeToken, smallestAmount } from './tokens.js';
+import { checkAmount, checkToken, checkWarnings, fitToDestination } from './transfer-checks.js';
 import type {
   Chain,
   Deployment,
@@ -30,11 +36,13 @@ import type {
   MessageRequest,
   NativeToken,
   Peers,
+  PurchaseRequest,
   Quote,
   QuoteWarning,
   SendStep,
   Status,
   Token,
+  TokenRoute,
   TransferRequest,
   Unknown,
 } from './types.js';
@@ -45,6 +53,7 @@ export { applicationAddress } from './families.js';
 export { isSame } from './input.js';
 export { fromKey } from './key.js';
 export { type FollowOptions, SentMessage } from './message.js';
+export { needsRejection } from './routes.js';
 export { assetAddress } from './tokens.js';
 export type { Wallet } from './wallet.js';
 export type * from './types.js';
@@ -86,6 +95,11 @@ export interface TransferOptions extends SendOptions {
    * contracts could never pass them on.
    */
   toContract?: boolean;
+}
+
+export interface RefundOptions extends Pick<SendOptions, 'onStep'> {
+  /** Sends the request even if there has been one before, as after a cancelled refund. Each costs a fee. */
+  again?: boolean;
 }
 
 /** Connects to the bridge by way of one of its nodes. */
@@ -152,10 +166,12 @@ export class Mallard {
 
   /** Price, time and balances of a transfer, and what stands in its way. */
   async quote(request: TransferRequest, account?: Address | string, signal?: AbortSignal): Promise<Quote> {
-    const { from, to, token, amount, recipientText: recipient, callGas, callData } = readTransfer(request);
+    const transfer = readTransfer(request);
+    const { from, to, token, amount, route, recipientText: recipient, callGas, callData } = transfer;
+    checkToken(this.deployment, transfer); // An older node would not quote the route.
     const call = request.call && { callGas, dataBytes: (callData.length - 2) / 2 };
     const sender = readOptionalAccount('account', account)?.address;
-    const query = { from, to, token, amount, account: sender, recipient, ...call };
+    const query = { from, to, token, amount, route, account: sender, recipient, ...call };
     return this.#quote(query, signal);
   }
 
@@ -166,9 +182,16 @@ export class Mallard {
     return this.#quote({ ...query, account: sender });
   }
 
+  /** Quotes a purchase of `amount` wei of the destination's native token. Without a `gas`, its warnings say why. */
+  async quoteGas(request: { from: number | bigint; to: number | bigint; amount: bigint }, signal?: AbortSignal): Promise<Quote> {
+    const query = readPurchaseAmount(request);
+    requirePool(this.deployment, query.from, query.to);
+    return this.#quote(query, signal, '/v1/gas');
+  }
+
   /** Drops the warning that the node cannot track a route if a fallback node can. */
-  async #quote(query: Query, signal?: AbortSignal): Promise<Quote> {
-    const quote = await this.#node.get<Quote>('/v1/quote', query, signal);
+  async #quote(query: Query, signal?: AbortSignal, path = '/v1/quote'): Promise<Quote> {
+    const quote = await this.#node.get<Quote>(path, query, signal);
     const others = quote.warnings?.filter(({ code }) => code !== 'route-untracked');
     if (others?.length === quote.warnings?.length) return quote;
     return (await fallbackFor(this.#node, `${query.from}-${query.to}`, signal)) ? { ...quote, warnings: others } : quote;
@@ -179,8 +202,8 @@ export class Mallard {
    * for gas; the wallet switches to the source chain to estimate it.
    */
   async maxAmount(request: Omit<TransferRequest, 'amount'>): Promise<bigint> {
-    const { from, to, token } = readTransfer({ ...request, amount: 1n });
-    const smallest = { ...request, amount: smallestAmount(findToken(this.deployment, from, token), from, to) };
+    const any = readTransfer({ ...request, amount: 1n });
+    const smallest = { ...request, amount: smallestAmount(checkToken(this.deployment, any), any.from, any.to) };
     const transfer = fitToDestination(this.deployment, readTransfer(smallest));
     const { wallet, chain, account } = await this.#open(transfer.from);
     const quote = await this.quote(smallest, account);
@@ -188,7 +211,7 @@ export class Mallard {
     const [balance, value] = [BigInt(quote.balance ?? 0), BigInt(quote.value ?? 1)];
     if (transfer.token !== zeroAddress) return roundDown(balance, smallest.amount);
     await wallet.comeHere();
-    const gas = await wallet.gasReserve(account, transferCall(this.deployment, chain, account, transfer, value));
+    const gas = await wallet.gasReserve(account, this.#transferCall(chain, account, transfer, value));
     const most = balance - (value - smallest.amount) - gas;
     return most > 0n ? roundDown(most, smallest.amount) : 0n;
   }
@@ -201,13 +224,48 @@ export class Mallard {
     const { wallet, chain, account } = sender;
     const quote = checkWarnings(await this.quote(request, account), !!options.toContract);
     checkAmount(quote, transfer.amount);
-    const { allowance, value = 0, warnings } = quote;
+    const { value = 0, warnings } = quote;
+    const end = transfer.route && findPair(this.deployment, transfer.from, transfer.to, transfer.route)?.source;
+    const allowance = !end ? quote.allowance : end.needsApproval ? (quote.allowance ?? 0) : undefined;
+    const spender = transfer.route ?? chain.bridge;
     for (const warning of warnings) await options.onWarning?.(warning);
     await wallet.comeHere();
     const approvals =
-      allowance === undefined ? [] : await wallet.approvals(account, transfer.token, BigInt(allowance), transfer.amount);
-    const call = transferCall(this.deployment, chain, account, transfer, BigInt(value));
+      allowance === undefined ? [] : await wallet.approvals(account, spender, transfer.token, BigInt(allowance), transfer.amount);
+    const call = this.#transferCall(chain, account, transfer, BigInt(value));
     return this.#send(sender, approvals, call, transfer.refundTo ?? account, options);
+  }
+
+  #transferCall(chain: Chain, account: Address, transfer: CheckedTransfer, value: bigint): Call {
+    return transfer.route
+      ? routeTransferCall(this.deployment, transfer.route, account, transfer, value)
+      : transferCall(this.deployment, chain, account, transfer, value);
+  }
+
+  /**
+   * Buys the gas that a quote offers. Resolves when the transaction is in a block. The purchase is a message of its own:
+   * `delivered` means that the recipient has the gas, and otherwise its receipt refunds the price.
+   */
+  async buyGas(request: PurchaseRequest, options: Pick<SendOptions, 'onStep'> = {}): Promise<SentMessage> {
+    checkFields('second argument', options, ['onStep']);
+    const purchase = readPurchase(request);
+    const { from, to, pool } = purchase;
+    requirePool(this.deployment, from, to, pool);
+    const sender = await this.#open(from);
+    const { wallet, account } = sender;
+    await wallet.comeHere();
+    const find = async (tx: Hex) => {
+      for (const message of (await this.messages({ tx, stream: `${from}-${to}` })).messages) {
+        if (isPurchase(this.deployment, message) && isSame(purchaseIn((await this.details(message)).payload).buyer, account))
+          return message;
+      }
+      return undefined;
+    };
+    const call = purchaseCall(this.deployment, account, purchase);
+    return this.#send(sender, [], call, pool, options, find).catch((error: MallardError) => {
+      if (error.contractError !== 'IsPaused') throw error;
+      throw new MallardError('refused', 'The gas pool is paused.', error.remedy, { contractError: 'IsPaused', cause: error });
+    });
   }
 
   /** Sends a message to a contract. Resolves when the transaction is in a block. */
@@ -306,18 +364,57 @@ export class Mallard {
 
   /** Pays out a delayed transfer to its recipient. Open to the recipient and to any externally owned account. */
   async release(message: Message | SentMessage): Promise<Hex> {
-    const waits = (await newest(message)).transfer?.waits;
+    const known = await newest(message);
+    if (known.transfer?.route) return this.#releaseOnRoute(new RouteTransfer(this.deployment, known));
+    const waits = known.transfer?.waits;
     if (!waits)
       throw new MallardError('refused', 'Nothing of this message waits to be paid out.', 'Look at its state.');
     const { wallet, chain, account } = await this.#open(waits.chain);
     await wallet.comeHere();
-    const call = releaseCall(this.deployment, chain, BigInt(waits.id));
-    for (let patience = CLOCK_SECONDS_MAX; patience > 0; patience--) {
-      const error = await wallet.tryOut(account, call).catch((refused: unknown) => refused);
-      if (!(error instanceof MallardError) || error.contractError !== 'NotReady') break;
-      await sleep(1_000);
-    }
+    const call = releaseCall(this.deployment.abi.bridge, chain.bridge, BigInt(waits.id));
+    await simulateWhenDue(wallet, account, call);
     return (await wallet.send(account, [], call)).transaction;
+  }
+
+  async #releaseOnRoute(transfer: RouteTransfer): Promise<Hex> {
+    const { wallet, account } = await this.#open(transfer.holder.chain);
+    await wallet.comeHere();
+    const call = await transfer.release(wallet);
+    const refusal = await simulateWhenDue(wallet, account, call);
+    if (refusal) throw transfer.explainRelease(refusal);
+    return (await wallet.send(account, [], call)).transaction;
+  }
+
+  /**
+   * Ends a route's due payout: pays it or, if the token or the recipient refuses, cancels it. `requestRefund` then
+   * returns the tokens. Only an externally owned account may.
+   */
+  async releaseOrCancel(message: Message | SentMessage): Promise<{ transaction: Hex; isPaid: boolean }> {
+    const transfer = new RouteTransfer(this.deployment, await newest(message));
+    const { wallet, account } = await this.#open(transfer.holder.chain);
+    await wallet.comeHereAsEoa(account);
+    const call = await transfer.releaseOrCancel(wallet);
+    await simulateWhenDue(wallet, account, call);
+    await wallet.requireFunds(account, call);
+    const { transaction, name } = await wallet.send(account, [], call);
+    return { transaction, isPaid: name === 'released' };
+  }
+
+  /**
+   * Has a route's failed, expired or cancelled transfer refunded, by rejecting it on its destination. Any externally
+   * owned account may, and pays a message fee there. Returns the message that carries the rejection to the source.
+   */
+  async requestRefund(message: Message | SentMessage, options: RefundOptions = {}): Promise<SentMessage> {
+    checkFields('second argument', options, ['onStep', 'again']);
+    const transfer = new RouteTransfer(this.deployment, await newest(message));
+    if (transfer.isRefund)
+      throw new MallardError('refused', 'This transfer’s refund has reached its source.', 'If it is delayed, release it.');
+    const { chain, address } = transfer.holder;
+    const sender = await this.#open(chain);
+    await sender.wallet.comeHereAsEoa(sender.account);
+    const call = await transfer.reject(sender.wallet, !!options.again);
+    await sender.wallet.requireFunds(sender.account, call);
+    return this.#send(sender, [], call, address, options, (hash) => this.messageOf(hash, chain, undefined, address));
   }
 
   /**
@@ -348,12 +445,13 @@ export class Mallard {
   }
 
   /** Lets the wallet list a token of a chain: it does so by itself only for those that it knows. */
-  async showToken(token: Token, chainId: number | bigint): Promise<void> {
+  async showToken(token: Token | TokenRoute, chainId: number | bigint): Promise<void> {
     const { wallet, chain } = await this.#open(readChainId('chainId', chainId));
-    const address = token.at.find((place) => place.chain === chain.id)?.address;
+    const listed = 'home' in token ? token : routeToken(token, chain.id);
+    const address = listed.at.find((place) => place.chain === chain.id)?.address;
     if (!address || address === zeroAddress) return;
     await wallet.comeHere();
-    await wallet.show(address as Address, token);
+    await wallet.show(address as Address, { ...listed, decimals: decimalsOn(listed, chain.id) });
   }
 
   status(signal?: AbortSignal): Promise<Status> {
@@ -384,23 +482,28 @@ export class Mallard {
       const remedy = this.#wallet ? 'Give an EIP-1193 provider, or a private key through `fromKey`.' : 'Connect one first.';
       throw new MallardError('no-wallet', 'There is no wallet.', remedy);
     }
-    const abi = [...this.deployment.abi.bridge, ...this.deployment.abi.outbox, ...this.deployment.abi.inbox];
+    const { bridge, outbox, inbox, route = [], gasPool = [] } = this.deployment.abi;
+    const abi = [...bridge, ...outbox, ...inbox, ...route, ...gasPool];
     const wallet = new WalletChain(this.#wallet, chain, nativeTokenOf(this.deployment, id), abi);
     return { wallet, chain, account: await wallet.account() };
   }
 
-  /** @param named the account that the message names as its sender or refund address */
+  /**
+   * @param named the account that the message names as its sender or refund address
+   * @param find asks the node for the call's message in a transaction
+   */
   async #send(
     { wallet, chain, account }: Sender,
     approvals: Call[],
     call: Call,
     named: Address,
     { onStep }: SendOptions,
+    find = (hash: Hex) => this.messageOf(hash, chain.id, undefined, account),
   ): Promise<SentMessage> {
     const { name, transaction } = await wallet.send(account, approvals, call, {
       onStep: (place, id) => onStep?.(stepOf(approvals.length - place, id)),
       findElsewhere: async (hash) => {
-        const message = await this.messageOf(hash, chain.id, undefined, account);
+        const message = await find(hash);
         return message && { name: message.id, transaction: hash };
       },
     });
@@ -466,6 +569,15 @@ function stepOf(callsAfter: number, id: string | undefined): SendStep {
   const reset = callsAfter > 1 && { isReset: true as const };
   if (id === undefined) return { step: callsAfter ? 'allow' : 'confirm', ...reset };
   return { step: callsAfter ? 'allowing' : 'sent', transaction: isHex(id) ? id : stringToHex(id), ...reset };
+}
+
+/** Simulates a release until the chain's clock has reached its time. Returns the last refusal, if there is one. */
+async function simulateWhenDue(wallet: WalletChain, account: Address, call: Call): Promise<MallardError | undefined> {
+  for (let seconds = 0; ; seconds++) {
+    const refusal = await wallet.tryOut(account, call).then(() => undefined, toMallardError);
+    if (refusal?.contractError !== 'NotReady' || seconds === CLOCK_SECONDS_MAX) return refusal;
+    await sleep(1_000);
+  }
 }
 
 async function newest(message: Message | SentMessage): Promise<Message> {

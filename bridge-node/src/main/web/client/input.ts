@@ -1,7 +1,7 @@
 import { type Address, getAddress, type Hex, maxUint64, maxUint256 } from 'viem';
 import { type AlgorandAccount, parseAlgorandAddress } from './algorand-address.js';
 import { MallardError } from './errors.js';
-import type { MessageRequest, TransferRequest } from './types.js';
+import type { MessageRequest, PurchaseRequest, TransferRequest } from './types.js';
 
 const UINT8_MAX = 255n;
 const UINT32_MAX = 2n ** 32n - 1n;
@@ -104,7 +104,7 @@ export function readOptionalAddress(name: string, value: unknown): Address | und
 export type CheckedTransfer = ReturnType<typeof readTransfer>;
 
 export function readTransfer(request: TransferRequest) {
-  checkFields('transfer', request, ['from', 'to', 'token', 'amount', 'recipient', 'call', 'deadline', 'refundTo']);
+  checkFields('transfer', request, ['from', 'to', 'token', 'amount', 'recipient', 'call', 'deadline', 'refundTo', 'route']);
   const { call } = request;
   if (call) checkFields('call', call, ['gas', 'data']);
   const recipient = readOptionalAccount('recipient', request.recipient);
@@ -119,6 +119,30 @@ export function readTransfer(request: TransferRequest) {
     callData: readBytes('call.data', call?.data ?? '0x'),
     deadline: readDeadline(request.deadline),
     refundTo: readOptionalAddress('refundTo', request.refundTo),
+    route: readOptionalAddress('route', request.route),
+  };
+}
+
+export function readPurchaseAmount(request: { from: number | bigint; to: number | bigint; amount: bigint }) {
+  checkFields('purchase', request, ['from', 'to', 'amount']);
+  const amount = readInteger('amount', request.amount, maxUint256);
+  return { from: readChainId('from', request.from), to: readChainId('to', request.to), amount };
+}
+
+export type CheckedPurchase = ReturnType<typeof readPurchase>;
+
+export function readPurchase(request: PurchaseRequest) {
+  checkFields('purchase', request, ['from', 'to', 'offer', 'recipient']);
+  const { offer } = request;
+  if (!offer) throw refused('There is no offer of gas.', 'Pass a quote’s `gas`, which it has only if a pool can sell.');
+  return {
+    from: readChainId('from', request.from),
+    to: readChainId('to', request.to),
+    recipient: readOptionalAddress('recipient', request.recipient),
+    pool: readAddress('offer.pool', offer.pool),
+    amount: readInteger('offer.amount', offer.amount, maxUint256),
+    price: readInteger('offer.price', offer.price, maxUint256),
+    value: readInteger('offer.value', offer.value, maxUint256),
   };
 }
 

@@ -112,6 +112,25 @@ export class SentMessage {
     return last ?? this.now();
   }
 
+  /**
+   * Waits until the source has recorded the refund of a route's transfer, which `Mallard.requestRefund` causes. Its
+   * `transfer.claim` is then `refunded`, or `delayed` until a release. Returns at once if the recipient was paid.
+   */
+  async awaitRefund({ signal, onAway }: FollowOptions = {}): Promise<Message> {
+    for (let pause = PAUSE_MILLIS_MIN; !signal?.aborted; pause = Math.min(2 * pause, PAUSE_MILLIS_MAX)) {
+      const message = await this.now(signal).catch((error: MallardError) => {
+        if (signal?.aborted) return;
+        if (!isPassing(error)) throw error;
+        if (isLasting(error.unknown)) throw unknownStatus(this.id, error.unknown as Unknown);
+        if (error.kind === 'node-away') onAway?.(error);
+      });
+      if (message) onAway?.(undefined);
+      if (message && (!message.transfer?.route || message.transfer.claim || message.status === 'delivered')) return message;
+      await sleep(pause, signal);
+    }
+    return this.#last ?? this.now();
+  }
+
   /** Whether the number still belongs to this message, and not to a stranger's. */
   #isThis(message: Message): boolean {
     const { sourceTransaction } = message;

@@ -130,8 +130,7 @@ export class PendingCall {
   }
 
   async #isContract(): Promise<boolean> {
-    const code = await this.#ask<Hex>('eth_getCode', this.#account, 'latest');
-    return code.length > 2 && !code.startsWith(DELEGATION);
+    return isContractCode(await this.#ask<Hex>('eth_getCode', this.#account, 'latest'));
   }
 
   #receiptOf(hash: string | undefined): Promise<Receipt | null> {
@@ -237,6 +236,11 @@ export class PendingCall {
     if (mined) return mined;
     throw new MallardError('replaced', `${cause} It makes a different call.`, 'Look it up before you try again.');
   }
+}
+
+/** Whether an account's code is a contract's. An account with an EIP-7702 delegation still has its key. */
+export function isContractCode(code: Hex): boolean {
+  return code.length > 2 && !code.startsWith(DELEGATION);
 }
 
 /** A backend that is still indexing, or has pruned its logs, may leave out the status or the logs. */

@@ -43,6 +43,7 @@ const SENTENCES: Record<string, [text: string, remedy: string]> = {
   NotDelayed: ['This has been paid out already.', 'Check the recipient’s balance.'],
   PaymentFailed: ['The account does not accept the native token.', 'Name another recipient or refund address.'],
   EntryIsVoid: ['This message was forged, and is void.', 'It cannot run again.'],
+  Unwinding: ['The bridge is recovering from a forgery on this route.', 'Try again when the recovery has ended.'],
   NotKept: ['This message cannot be retried.', 'It has already been executed, or was not sent as retryable.'],
   DeadlinePassed: ['Its deadline has passed.', 'Send it again.'],
   InsufficientGas: ['Insufficient gas.', 'Raise the gas limit.'],
@@ -51,6 +52,17 @@ const SENTENCES: Record<string, [text: string, remedy: string]> = {
     'Only an externally owned account (EOA) may do this.',
     'Use one: a smart account, or an account with EIP-7702 code, cannot.',
   ],
+  NotLinked: ['The token route does not reach this chain.', 'Choose another chain.'],
+  NotBacked: ['The route’s reserve takes back only as much as it has paid.', 'Send less.'],
+  InexactTransfer: ['The token charges a fee on transfers, which a route does not support.', 'Ask its issuer.'],
+  NotConfirmed: ['The route’s verifier has not confirmed this yet.', 'Wait. If it takes long, ask the token’s issuer.'],
+  StillWaiting: ['The transfer’s payout still waits, so it cannot be refunded.', 'Release it once it is due.'],
+  IsRefund: ['A refund cannot be cancelled.', 'It stays claimable: release it once the token allows that.'],
+  NotDelivered: ['The transfer has not arrived yet.', 'Wait for its outcome.'],
+  AlreadyPaid: ['The transfer has been paid, so it cannot be refunded.', 'Check the recipient’s balance.'],
+  NoOffer: ['The gas pool’s rate has expired.', 'Try again later for a new offer.'],
+  PriceAbove: ['The price of gas has risen since the offer.', 'Try again for a new offer.'],
+  AbovePurchaseCap: ['The purchase exceeds the gas pool’s cap.', 'Try again for a new offer.'],
   ERC20InsufficientBalance: ['Insufficient token balance.', 'Send less.'],
   ERC20InsufficientAllowance: ['Insufficient token allowance.', 'Approve the amount, then try again.'],
 };
@@ -60,9 +72,9 @@ const UNPRINTABLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu;
 const FOREIGN_CHARACTERS_MAX = 300;
 
 /** A contract's or an RPC's text, on one short line that is safe for terminals and cannot end its quotes. */
-function printable(text: string): string {
-  const shown = text.slice(0, FOREIGN_CHARACTERS_MAX).replace(UNPRINTABLE, '?').replace(/[“”]/g, '"');
-  return text.length > FOREIGN_CHARACTERS_MAX ? `${shown}…` : shown;
+export function printable(text: string, charactersMax = FOREIGN_CHARACTERS_MAX): string {
+  const shown = text.slice(0, charactersMax).replace(UNPRINTABLE, '?').replace(/[“”]/g, '"');
+  return text.length > charactersMax ? `${shown}…` : shown;
 }
 
 interface RpcError {

@@ -1,6 +1,17 @@
 import { type Address, numberToHex } from 'viem';
 import { isSame, readUint64 } from './input.js';
-import type { Deployment, Token } from './types.js';
+import { endOn } from './routes.js';
+import type { Deployment, Token, TokenRoute } from './types.js';
+
+/** A token of the TokenBridge, or that of a token route. */
+export type ListedToken = Token & { route?: TokenRoute };
+
+/** Describes a route's token like the TokenBridge's. As in a route's messages, its origin is the transfer's source. */
+export function routeToken(route: TokenRoute, source: number): ListedToken {
+  const at = route.at.map(({ chain, token }) => ({ chain, address: token }));
+  const { chain, token, decimals } = endOn(route, source) ?? (route.at[0] as TokenRoute['at'][number]);
+  return { symbol: route.symbol, name: route.name, decimals, home: { chain, address: token }, at, route };
+}
 
 /** Returns the address that stands for an Algorand asset in a quote. Asset 0 is ALGO. */
 export function assetAddress(id: number | bigint | string): Address {
@@ -16,8 +27,8 @@ export function addressOn(token: Token, chainId: number): Address | undefined {
   return asset ? assetAddress(asset.id) : token.at.find(({ chain }) => chain === chainId)?.address;
 }
 
-export function decimalsOn(token: Token, chainId: number): number {
-  return (assetOn(token, chainId) ?? token).decimals;
+export function decimalsOn(token: ListedToken, chainId: number): number {
+  return ((token.route ? endOn(token.route, chainId) : assetOn(token, chainId)) ?? token).decimals;
 }
 
 export function findToken({ tokens }: Deployment, chainId: number, address: Address): Token | undefined {

@@ -24,9 +24,15 @@ export type Chain = Schemas['DeployedChain'];
 export type Token = Schemas['Token'];
 export type Quote = Schemas['Quote'];
 export type QuoteWarning = Schemas['Warning'];
+export type TokenRoute = Schemas['TokenRoute'];
+export type RouteEnd = Schemas['RouteEnd'];
+export type GasPool = Schemas['GasPool'];
+export type GasOffer = Schemas['GasOffer'];
 
 /** Chains, contracts and tokens of a bridge. */
-export type Deployment = Omit<Schemas['Deployment'], 'abi'> & { abi: Record<'outbox' | 'inbox' | 'bridge', Abi> };
+export type Deployment = Omit<Schemas['Deployment'], 'abi'> & {
+  abi: Record<'outbox' | 'inbox' | 'bridge', Abi> & Partial<Record<'route' | 'gasPool', Abi>>;
+};
 
 export interface TransferRequest {
   /** Chain ids. */
@@ -44,6 +50,17 @@ export interface TransferRequest {
   deadline?: Date;
   /** Who gets back what fails; the sender, if nobody is named. */
   refundTo?: Address;
+  /** A token route's contract on the source, from `deployment.routes`. Without it, the TokenBridge carries the token. */
+  route?: Address;
+}
+
+export interface PurchaseRequest {
+  from: number | bigint;
+  to: number | bigint;
+  /** A quote's `gas`. The pool charges no more than its `price`. */
+  offer: GasOffer;
+  /** The account that gets the gas; by default the buyer. */
+  recipient?: Address;
 }
 
 export interface MessageRequest {

@@ -2,9 +2,9 @@ import { type Abi, type Address, decodeFunctionResult, encodeFunctionData, erc20
 import { approveCall, type Call, type Log } from './calls.js';
 import { MallardError, unknownOutcome } from './errors.js';
 import { sleep } from './message.js';
-import { type Mined, PendingCall, type Rpc } from './pending.js';
+import { isContractCode, type Mined, PendingCall, type Rpc } from './pending.js';
 import { explain, isUnsupported } from './reasons.js';
-import type { Chain, NativeToken, Token } from './types.js';
+import type { Chain, NativeToken } from './types.js';
 
 /** Some wallets never respond to a method that they do not know. */
 const CAPABILITIES_MILLIS_MAX = 3_000;
@@ -12,6 +12,8 @@ const CAPABILITIES_MILLIS_MAX = 3_000;
 const TRANSFER_GAS = 300_000n;
 /** Wallets raise both the estimated gas and its price, and the balance must cover their product. */
 const GAS_MARGIN = 4n;
+/** The margin for gas that has to be bought, which is smaller because gas pools cap their purchases. */
+const SHORTFALL_MARGIN = 3n;
 
 /** EIP-1193: what browsers' wallets offer. */
 export interface Wallet {
@@ -95,8 +97,26 @@ export class WalletChain implements Rpc {
     );
   }
 
+  /**
+   * Switches to this chain for a call that only an externally owned account may make. A simulation cannot show that,
+   * because it makes any account the origin. A smart account may be unable to switch, so its own chain is asked first.
+   */
+  async comeHereAsEoa(account: Address): Promise<void> {
+    const isContract = async () => isContractCode(await this.ask<Hex>('eth_getCode', account, 'latest'));
+    if (!(await isContract().catch(() => false))) {
+      await this.comeHere();
+      if (!(await isContract())) return;
+    }
+    throw new MallardError(
+      'refused',
+      'Only an externally owned account (EOA) may do this, and yours is a smart account.',
+      `Connect any EOA with gas on ${this.#chain.name}. The tokens still go to their owner.`,
+      { contractError: 'OnlyPlainAccount' },
+    );
+  }
+
   /** Adds a token to the wallet's list, under the contract's own symbol: wallets compare the two. */
-  async show(address: Address, token: Token): Promise<void> {
+  async show(address: Address, token: NativeToken): Promise<void> {
     const call = { abi: erc20Abi, functionName: 'symbol' } as const;
     const symbol = await this.ask<Hex>('eth_call', { to: address, data: encodeFunctionData(call) }, 'latest')
       .then((data) => decodeFunctionResult({ ...call, data }))
@@ -114,11 +134,11 @@ export class WalletChain implements Rpc {
     return this.ask('eth_call', requestOf(from, call), 'latest');
   }
 
-  /** The approvals that let the bridge take exactly an amount: none, one, or a reset to zero and then one. */
-  async approvals(from: Address, token: Address, allowance: bigint, amount: bigint): Promise<Call[]> {
+  /** The approvals that let a spender take exactly an amount: none, one, or a reset to zero and then one. */
+  async approvals(from: Address, spender: Address, token: Address, allowance: bigint, amount: bigint): Promise<Call[]> {
     if (allowance >= amount) return [];
-    const approve = approveCall(this.#chain, from, token, amount);
-    const reset = approveCall(this.#chain, from, token, 0n);
+    const approve = approveCall(spender, from, token, amount);
+    const reset = approveCall(spender, from, token, 0n);
     // USDT returns nothing; other tokens refuse by returning false.
     const check = async (call: Call) => {
       if (!/^0x0{64}$/.test(await this.tryOut(from, call))) return;
@@ -136,8 +156,27 @@ export class WalletChain implements Rpc {
 
   /** The wei to leave in the account for a call's gas. */
   async gasReserve(from: Address, call: Call): Promise<bigint> {
-    const gas = await this.ask<Hex>('eth_estimateGas', requestOf(from, call)).then(BigInt, () => TRANSFER_GAS);
+    const gas = await this.#estimate(from, call);
     return GAS_MARGIN * gas * BigInt(await this.ask<Hex>('eth_gasPrice'));
+  }
+
+  /** Refuses a call whose value and gas an externally owned account cannot pay. A contract's own refusal comes first. */
+  async requireFunds(from: Address, call: Call): Promise<void> {
+    await this.#check(from, call, false);
+    const [gas, price, balance] = await Promise.all([
+      call.gas ?? this.#estimate(from, call),
+      this.ask<Hex>('eth_gasPrice').then(BigInt),
+      this.ask<Hex>('eth_getBalance', from, 'latest').then(BigInt),
+    ]);
+    const { value = 0n } = call;
+    if (balance >= value + gas * price) return;
+    const shortfall = value + SHORTFALL_MARGIN * gas * price - balance;
+    const text = `The account has too little ${this.#coin.symbol} on ${this.#chain.name} for this transaction.`;
+    throw new MallardError('balance', text, 'Buy gas there, or use another account. Nothing was sent.', { shortfall });
+  }
+
+  #estimate(from: Address, call: Call): Promise<bigint> {
+    return this.ask<Hex>('eth_estimateGas', requestOf(from, call)).then(BigInt, () => TRANSFER_GAS);
   }
 
   /**
@@ -147,7 +186,7 @@ export class WalletChain implements Rpc {
     const { onStep, findElsewhere } = sending;
     const calls = [...approvals, call];
     await this.#check(from, call, approvals.length === 0);
-    if (!call.gas && (await this.#isAtomic(from))) {
+    if (!call.needsEoa && (await this.#isAtomic(from))) {
       const pending = await this.#expect(from, call);
       onStep?.(approvals.length);
       const id = await this.#sendBatch(from, calls);

@@ -4,9 +4,10 @@ import { type Hex as HexText, hexToBytes, slice } from 'viem';
 import type { MallardError, Message, MessageDetails, NativeToken } from '../client/index.js';
 import { isSame } from '../client/index.js';
 import { sleep } from '../client/message.js';
+import { isPurchase, purchaseIn } from '../client/routes.js';
 import { bridge, toError } from './bridge.js';
 import { useCell } from './cell.js';
-import { amountOf, chainOf, clock, coinOf, coinsOf, count, endsOf, nameOf, recipientOf, symbolOf, tokenOf } from './format.js';
+import { amountOf, chainOf, clock, coinOf, coinsOf, count, endsOf, nameOf, namesOf, recipientOf, symbolOf, tokenOf } from './format.js';
 import { isAtGateway } from './gateway.js';
 import { Hex } from './parts.js';
 import { outcomeOf, type Shown } from './words.js';
@@ -67,9 +68,17 @@ export function Details({ message, details, error }: { message: Shown } & Detail
   // A gateway's payload begins with the two applications.
   const application = (place: number) => isOfGateway && details && slice(details.payload, 20 * place, 20 * place + 20);
   const data = details?.result ?? (outcomeOf(message) === 'failed' ? message.error?.data : undefined);
+  const purchase = details && isPurchase(deployment, message) ? purchaseIn(details.payload) : undefined;
+  const namesThere = token?.route && namesOf(deployment, token, destination);
   const rows: [string, ComponentChildren][] = [
     ['Message ID', message.id],
     ['Amount', transfer && token && `${amountOf(transfer.amount, token.decimals, true)} ${symbolOf(deployment, token)}`],
+    [`Token on ${there}`, namesThere && `${namesThere.symbol}, with ${count(namesThere.decimals, 'decimal')}`],
+    ['Token route', hex(transfer?.route, source)],
+    ['Gas', purchase && `${coinsOf(`${purchase.amount}`, coinOf(deployment, destination), true)} on ${there}`],
+    ['Price', purchase && `${coinsOf(`${purchase.price}`, coin, true)} on ${here}`],
+    ['Buyer', hex(purchase?.buyer, source)],
+    ['Gas recipient', hex(purchase?.recipient, destination)],
     [sourceFamily && !nativeSender && !message.isSystem ? 'Sender (hashed)' : 'Sender', hex(nativeSender ?? sender, source)],
     ['Refund address', hex(sourceFamily ? transfer?.display?.refundTo : transfer?.refundTo, source)],
     ['Recipient', hex(recipientOf(message), destination)],

@@ -1,15 +1,16 @@
 import { getAddress, maxUint256, parseUnits, zeroAddress } from 'viem';
 import { ALGORAND_ADDRESS_LENGTH, parseAlgorandAddress } from '../client/algorand-address.js';
-import type { Chain, Deployment, NativeToken, Token } from '../client/index.js';
+import type { Chain, Deployment, NativeToken } from '../client/index.js';
 import { parseAddress, trim } from '../client/input.js';
-import { assetOn } from '../client/tokens.js';
-import { addressOn, count, nameOf, symbolOf } from './format.js';
+import { endOn } from '../client/routes.js';
+import { assetOn, type ListedToken } from '../client/tokens.js';
+import { addressOn, count, nameOf, symbolOf, tokensOf } from './format.js';
 
 /** The transfer form's state, which the URL holds. */
 export interface Fields {
   from: number;
   to: number;
-  token: Token | undefined;
+  token: ListedToken | undefined;
   amount: string;
   recipient: string;
   /** Why there is no token, though the address names one. */
@@ -20,6 +21,7 @@ export interface Fields {
 export function readFields(deployment: Deployment, query: URLSearchParams): Fields {
   const { chains, tokens, nodeChain = 0 } = deployment;
   const wanted = trim(query.get('token') ?? '').toLowerCase();
+  const wantedRoute = trim(query.get('route') ?? '').toLowerCase();
   const isNamed = (key: string, { id }: Chain) => !query.get(key) || Number(query.get(key)) === id;
   const ways = chains
     .filter((one) => isNamed('from', one))
@@ -30,23 +32,30 @@ export function readFields(deployment: Deployment, query: URLSearchParams): Fiel
     .sort((one, other) => Number(other.includes(nodeChain)) - Number(one.includes(nodeChain)));
   // An incomplete list may lack a token's wrapped address. The next best token must not take its place.
   const isIncomplete = deployment.isComplete === false;
-  const mayCross = (token: Token, from: number, to: number) =>
+  const mayCross = (token: ListedToken, from: number, to: number) =>
     isIncomplete && (!wanted || token.home.chain === from) ? token.home.chain === from : crosses(token, from, to);
-  const isWanted = (one: Token, from: number) =>
+  const isWanted = (one: ListedToken, from: number) =>
     [symbolOf(deployment, one), one.symbol, addressOn(one, from), assetOn(one, from)?.id].some(
       (name) => name?.toLowerCase() === wanted,
     );
-  const tokenOn = ([from = 0, to = 0]: number[]) =>
+  const bridgedOn = (from: number, to: number) =>
     // Two chains may both call their native token ETH: the source's own comes first.
     [...tokens.filter(({ home }) => home.chain === from), ...tokens].find(
       (one) => mayCross(one, from, to) && (!wanted || isWanted(one, from)),
     );
-  const way = isIncomplete && !wanted ? ways[0] : (ways.find(tokenOn) ?? ways[0]);
+  const routedOn = (from: number, to: number) =>
+    tokensOf(deployment, from).find(
+      (one) => one.route && crosses(one, from, to) && (!wantedRoute || namesRoute(wantedRoute, one, from)) && (!wanted || isWanted(one, from)),
+    );
+  // A link that names a token but no route means the TokenBridge: an issuer can choose any symbol.
+  const tokenOn = ([from = 0, to = 0]: number[]) =>
+    wantedRoute ? routedOn(from, to) : (bridgedOn(from, to) ?? (wanted || isIncomplete ? undefined : routedOn(from, to)));
+  const way = isIncomplete && !wanted && !wantedRoute ? ways[0] : (ways.find(tokenOn) ?? ways[0]);
   const [from = 0, to = 0] = way ?? chains.map(({ id }) => id);
   const best = way && tokenOn(way);
   const token = best && crosses(best, from, to) ? best : undefined;
   const onward = tokens.find((one) => ![from, to].includes(one.home.chain) && addressOn(one, from) && isWanted(one, from));
-  const missing = onward
+  const missing = onward && !wantedRoute
     ? `The requested token must first return to ${nameOf(deployment, onward.home.chain)}, its origin chain.`
     : isIncomplete
       ? 'The requested token is currently unavailable.'
@@ -57,7 +66,7 @@ export function readFields(deployment: Deployment, query: URLSearchParams): Fiel
     token,
     unknown: !way
       ? 'The requested route is not supported.'
-      : !token && wanted
+      : !token && (wanted || wantedRoute)
         ? missing
         : undefined,
     amount: query.get('amount') ?? '',
@@ -65,8 +74,20 @@ export function readFields(deployment: Deployment, query: URLSearchParams): Fiel
   };
 }
 
-/** A token crosses between its home and one other chain at a time. */
-export function crosses(token: Token, from: number, to: number): boolean {
+/** Returns how a link names a token's route: by its contract on the source or, if it has none there, as CHAIN:ADDRESS. */
+export function routeName({ route }: ListedToken, from: number): string {
+  const end = route && (endOn(route, from) ?? route.at[0]);
+  return end ? `${end.chain === from ? '' : `${end.chain}:`}${end.address}` : '';
+}
+
+function namesRoute(name: string, { route }: ListedToken, from: number): boolean {
+  const full = name.includes(':') ? name : `${from}:${name}`;
+  return !!route?.at.some(({ chain, address }) => `${chain}:${address.toLowerCase()}` === full);
+}
+
+/** The TokenBridge carries a token only from and to its origin chain, and a route between any of its linked chains. */
+export function crosses(token: ListedToken, from: number, to: number): boolean {
+  if (token.route) return !!endOn(token.route, from)?.destinations.includes(to);
   return [from, to].includes(token.home.chain) && [from, to].every((id) => addressOn(token, id));
 }
 

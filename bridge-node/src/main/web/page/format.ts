@@ -1,10 +1,17 @@
 import { formatUnits, isAddress, isHash, zeroAddress } from 'viem';
 import { algorandKindOf, isEvm } from '../client/families.js';
-import type { Chain, Deployment, Message, NativeToken, Token } from '../client/index.js';
+import type { Chain, Deployment, Message, NativeToken, TransferRequest } from '../client/index.js';
 import { isSame, nativeTokenOf } from '../client/index.js';
+import { endsOf } from '../client/message.js';
+import { printable } from '../client/reasons.js';
+import { endOn, findPair, isPurchase, isRejection } from '../client/routes.js';
+import { addressOn, decimalsOn, type ListedToken, routeToken, smallestAmount } from '../client/tokens.js';
 
-export { endsOf } from '../client/message.js';
-export { addressOn } from '../client/tokens.js';
+export { addressOn, endsOf };
+
+/** Bounds on an issuer's text, so that it cannot push the page's own words out of view. */
+const SYMBOL_CHARACTERS_MAX = 16;
+const NAME_CHARACTERS_MAX = 64;
 
 /** 1,234.5678: exact for people; to the last unit only if asked. */
 export function amountOf(units: bigint | string, decimals: number, isWhole = false): string {
@@ -88,9 +95,9 @@ export function chainOf({ chains }: Deployment, id: number): Chain | undefined {
   return chains.find((chain) => chain.id === id);
 }
 
-/** The chains that have a token bridge. A node that supports Algorand's names that network's genesis hash. */
-export function tokenChainsOf({ chains }: Deployment): Chain[] {
-  return chains.filter(({ bridge, genesisHash }) => bridge !== zeroAddress || genesisHash);
+/** The chains that have a token bridge or a token route. A node that supports Algorand's names that network's genesis hash. */
+export function tokenChainsOf({ chains, routes = [] }: Deployment): Chain[] {
+  return chains.filter(({ id, bridge, genesisHash }) => bridge !== zeroAddress || genesisHash || routes.some((route) => endOn(route, id)));
 }
 
 /** Whether the bridge is known to have no two chains between which tokens cross. */
@@ -133,18 +140,32 @@ export function recipientOf({ transfer, display, recipient }: Message): string {
   return transfer?.display?.recipient ?? transfer?.recipient ?? display?.recipient ?? recipient;
 }
 
-/** A native token is called what its chain calls it, whatever its wrapped token was named. */
-export function namesOf(deployment: Deployment, token: Token): NativeToken {
-  return token.home.address === zeroAddress ? nativeTokenOf(deployment, token.home.chain) : token;
+/** Returns a token's names and decimals on a chain. A native token is called what its own chain calls it. */
+export function namesOf(deployment: Deployment, token: ListedToken, chain = token.home.chain): NativeToken {
+  const decimals = decimalsOn(token, chain);
+  const origin = token.route ? chain : token.home.chain;
+  const isNative = (token.route ? addressOn(token, chain) : token.home.address) === zeroAddress;
+  const { symbol, name } = isNative ? nativeTokenOf(deployment, origin) : token;
+  if (!token.route) return { symbol, name, decimals };
+  return { symbol: printable(symbol.trim(), SYMBOL_CHARACTERS_MAX) || 'tokens', name: printable(name, NAME_CHARACTERS_MAX), decimals };
 }
 
-export function symbolOf(deployment: Deployment, token: Token): string {
+/** Returns the TokenBridge's tokens, and then the routes' as they are sent from a chain. */
+export function tokensOf({ tokens, routes = [] }: Deployment, from: number): ListedToken[] {
+  return [...tokens, ...routes.map((route) => routeToken(route, from))];
+}
+
+export function symbolOf(deployment: Deployment, token: ListedToken): string {
   return namesOf(deployment, token).symbol;
 }
 
 /** As people choose it: two chains may have tokens with the same symbol. */
-export function labelOf(deployment: Deployment, token: Token, from: number): string {
+export function labelOf(deployment: Deployment, token: ListedToken, from: number): string {
   const symbol = symbolOf(deployment, token);
+  if (token.route) {
+    const alike = tokensOf(deployment, from).filter((one) => one.route && addressOn(one, from) && symbolOf(deployment, one) === symbol);
+    return `${symbol} (route${alike.length > 1 ? ` ${shorten(endOn(token.route, from)?.address ?? '')}` : ''})`;
+  }
   const isAlone = deployment.tokens.filter((one) => symbolOf(deployment, one) === symbol).length === 1;
   return isAlone || token.home.chain === from ? symbol : `${symbol} from ${nameOf(deployment, token.home.chain)}`;
 }
@@ -158,18 +179,37 @@ export function explorerUrl(deployment: Deployment, chain: number, value: string
   return base.replace(/\/*(?=[?#]|$)/, `/${kind}/${value}`);
 }
 
-export function tokenOf({ tokens }: Deployment, { transfer }: Message): Token | undefined {
-  const home = transfer?.token;
+/** Returns a transfer's token. An unlisted route has none, even if it names one that the TokenBridge carries. */
+export function tokenOf(deployment: Deployment, message: Message): ListedToken | undefined {
+  const { tokens } = deployment;
+  const { token: home, route } = message.transfer ?? {};
+  if (route) {
+    const pair = findPair(deployment, ...endsOf(message), route);
+    return pair && isSame(pair.source.token, home?.homeToken ?? '') ? routeToken(pair.route, pair.source.chain) : undefined;
+  }
   return (
     home && tokens.find((token) => token.home.chain === home.homeChain && isSame(token.home.address, home.homeToken))
   );
 }
 
+/** Returns the smallest transfer with the same chains and token as a message's, for a quote. */
+export function smallestLike(deployment: Deployment, message: Message): TransferRequest | undefined {
+  const [from, to] = endsOf(message);
+  const known = tokenOf(deployment, message);
+  const token = known && addressOn(known, from);
+  const route = known?.route && endOn(known.route, from)?.address;
+  return token && { from, to, token, amount: smallestAmount(known, from, to), ...(route && { route }) };
+}
+
 /** "25 TST", or what the message is if it carries no tokens. */
 export function subjectOf(deployment: Deployment, message: Message): string {
   const { transfer } = message;
+  if (isPurchase(deployment, message)) return 'Gas purchase';
+  if (isRejection(deployment, message)) return 'Refund request';
   if (!transfer) return message.isSystem ? 'System message' : 'Message';
   const token = tokenOf(deployment, message);
   if (!token) return `Unlisted token ${shorten(transfer.token.homeToken)}`;
-  return `${amountOf(transfer.amount, token.decimals)} ${symbolOf(deployment, token)}`;
+  const symbol = symbolOf(deployment, token);
+  const isAmbiguous = token.route && deployment.tokens.some((one) => symbolOf(deployment, one) === symbol);
+  return `${amountOf(transfer.amount, token.decimals)} ${symbol}${isAmbiguous ? ' (route)' : ''}`;
 }

@@ -1,33 +1,28 @@
 import { useEffect, useState } from 'preact/hooks';
 import { type Address, type Hex as HexText, isHash, zeroAddress } from 'viem';
-import { isSame, type Mallard, type MallardError, type Message, type MessageDetails, type Unknown } from '../client/index.js';
+import { isSame, type MallardError, type Message, type MessageDetails } from '../client/index.js';
 import { parseAddress } from '../client/input.js';
 import { sleep } from '../client/message.js';
+import { needsRejection } from '../client/routes.js';
 import { isLasting } from '../client/status.js';
-import { smallestAmount } from '../client/tokens.js';
 import { Release } from './algorand/actions.js';
-import { bridge, isAway, toError } from './bridge.js';
+import { Ask } from './ask.js';
+import { bridge, toError } from './bridge.js';
 import { useCell } from './cell.js';
 import { Details, useDetails } from './details.js';
-import { addressOn, chainOf, duration, endsOf, nameOf, roughly, roundedUp, sentence, stageTime, subjectOf, symbolOf, tokenOf } from './format.js';
+import { useMessage } from './follow.js';
+import { useFollowUp } from './follow-ups.js';
+import { addressOn, chainOf, duration, endsOf, nameOf, namesOf, roughly, roundedUp, sentence, smallestLike, stageTime, subjectOf, tokenOf } from './format.js';
+import { GasOnArrival } from './gas.js';
 import { withGatewayOutcome } from './gateway.js';
 import { noteSent } from './own.js';
 import { Hex, Notice, Track, Trouble, useNow, Waiting } from './parts.js';
 import { useRefreshed } from './refresh.js';
 import { replaceRoute, route } from './route.js';
+import { RouteActions } from './route-actions.js';
 import { sendingError } from './transfer.js';
-import { chooseWallet } from './wallet-button.js';
 import { connected } from './wallets.js';
 import { explain, outcomeOf, STAGES, storyOf } from './words.js';
-
-const UNKNOWN_PAUSE_MILLIS = 10_000;
-
-interface Followed {
-  message?: Message;
-  /** Why the node does not have the message. */
-  missing?: Unknown | undefined;
-  error?: MallardError;
-}
 
 /** Follows one message; by its transaction until it has a number. */
 export function MessageView({ id }: { id: string }) {
@@ -103,40 +98,12 @@ function Unnumbered(props: { transaction: HexText; from: number; account: Addres
   );
 }
 
-/** The message as it changes. A reorganisation may give it another number: then the address changes too. */
-function useMessage(id: string, transaction?: HexText): Followed {
-  const mallard = useCell(bridge);
-  const [known, setKnown] = useState<Followed>({});
-  useEffect(() => {
-    const end = new AbortController();
-    setKnown({});
-    void (async () => {
-      const onAway = (error?: MallardError) => (isAway.value = !!error);
-      const onMissing = (missing?: Unknown) => setKnown((last) => ({ ...last, missing }));
-      let sent;
-      // A gap can still close, as when the other chain's nodes return, so an open page keeps asking.
-      while (!end.signal.aborted) {
-        try {
-          sent ??= mallard.message(id, transaction);
-          for await (const message of sent.stages({ signal: end.signal, onAway, onMissing })) {
-            if (message.id !== id) return replaceRoute(`#/message/${message.id}?tx=${message.sourceTransaction}`);
-            setKnown({ message });
-            if (message.isFinal) return;
-          }
-        } catch (thrown) {
-          const error = toError(thrown);
-          if (!end.signal.aborted && error.kind !== 'status-unknown') return setKnown((last) => ({ ...last, error }));
-        }
-        await sleep(UNKNOWN_PAUSE_MILLIS, end.signal);
-      }
-    })();
-    return () => end.abort();
-  }, [id, transaction, mallard]);
-  return known;
-}
-
 function Numbered({ id, transaction }: { id: string; transaction: HexText | undefined }) {
   const { message: followed, missing, error } = useMessage(id, transaction);
+  const newId = followed?.id !== id && followed?.id;
+  useEffect(() => {
+    if (newId) replaceRoute(`#/message/${newId}?tx=${followed?.sourceTransaction}`);
+  }, [newId]);
   // The events of an old message end at once, before the other chain's nodes have responded.
   const [message = followed] = useRefreshed(followed?.isFinal ? [followed] : []);
   const began = useState(Date.now)[0];
@@ -188,7 +155,9 @@ function Known({ delivered, now }: { delivered: Message; now: number }) {
   const detailed = useDetails(delivered);
   const message = withGatewayOutcome(deployment, delivered, detailed.details);
   const [source, destination] = endsOf(message);
-  const { mood, headline, text, steps } = storyOf(deployment, message);
+  const [shortfall, setShortfall] = useState<bigint>();
+  const rejection = useFollowUp('rejection', message);
+  const { mood, headline, text, steps } = storyOf(deployment, { ...message, isRefundRequested: rejection.isAlive });
   return (
     <article class="message">
       {query.has('earlier') && (
@@ -210,6 +179,16 @@ function Known({ delivered, now }: { delivered: Message; now: number }) {
         <Retry message={message} details={detailed.details} now={now} />
       ) : (
         <Help message={message} now={now} />
+      )}
+      {message.transfer?.route && <RouteActions message={message} rejection={rejection} onShortfall={setShortfall} now={now} />}
+      {message.transfer && (
+        <GasOnArrival
+          message={message}
+          isRefundRequested={rejection.isAlive}
+          shortfall={shortfall}
+          onFunded={() => setShortfall(undefined)}
+          now={now}
+        />
       )}
       <Details message={message} {...detailed} />
       <Life message={message} />
@@ -247,11 +226,9 @@ function TimeLeft({ message, now }: { message: Message; now: number }) {
   const mallard = useCell(bridge);
   const [seconds, setSeconds] = useState<number>();
   useEffect(() => {
-    const [from, to] = endsOf(message);
-    const known = tokenOf(mallard.deployment, message);
-    const token = known && addressOn(known, from);
-    if (!token) return;
-    void mallard.quote({ from, to, token, amount: smallestAmount(known, from, to) }).then(
+    const request = smallestLike(mallard.deployment, message);
+    if (!request) return;
+    void mallard.quote(request).then(
       (quote) => setSeconds(quote.seconds),
       () => undefined,
     );
@@ -280,7 +257,7 @@ function Help({ message, now }: { message: Message; now: number }) {
     return <p class="soft help">{`The tokens can be released in ${wait}. You can return to this page later.`}</p>;
   const chain = deployment.chains.find(({ id }) => id === waits?.chain);
   if (chain?.family === 'algorand') return <Release chain={chain} message={message} />;
-  if (waits)
+  if (waits && !message.transfer?.route)
     return <Ask key="release" label="Release tokens" done="Released" act={(mallard) => mallard.release(message)} />;
   if (message.untakenAnswer && message.sourceFamily)
     return <p class="soft help">Call the Inbox’s retry with that chain’s own tools: this page cannot build that call.</p>;
@@ -291,48 +268,15 @@ function Help({ message, now }: { message: Message; now: number }) {
   const isMine = !!wallet && !!message.transfer && isSame(message.transfer.recipient, wallet.account);
   if (!token || !isMine || outcomeOf(message) !== 'executed' || addressOn(token, destination) === zeroAddress)
     return null;
-  const label = `Add ${symbolOf(deployment, token)} to wallet`;
+  const label = `Add ${namesOf(deployment, token, destination).symbol} to wallet`;
   return (
     <Ask
       key="show"
       isAside
       label={label}
       done="Added to wallet"
-      act={(mallard) => mallard.showToken(token, destination)}
+      act={(mallard) => mallard.showToken(token.route ?? token, destination)}
     />
-  );
-}
-
-/** A button for what the wallet has to confirm. */
-function Ask(props: { label: string; done: string; isAside?: boolean; act: (mallard: Mallard) => Promise<unknown> }) {
-  const { label, done, isAside, act } = props;
-  const [state, setState] = useState<'busy' | 'done' | MallardError>();
-  const wallet = useCell(connected);
-  const ask = async () => {
-    if (!wallet) return chooseWallet();
-    setState('busy');
-    try {
-      await act(bridge.value.withWallet(wallet.wallet.provider));
-      setState('done');
-    } catch (error) {
-      setState(toError(error));
-    }
-  };
-  return (
-    <div class="help">
-      <button
-        class={isAside ? 'quiet' : 'main'}
-        disabled={state === 'busy' || state === 'done'}
-        onClick={() => void ask()}
-      >
-        {state === 'busy' ? 'Confirm in your wallet' : state === 'done' ? done : label}
-      </button>
-      {state instanceof Error && (
-        <Notice mood="bad" title={state.message}>
-          {state.remedy}
-        </Notice>
-      )}
-    </div>
   );
 }
 
@@ -353,7 +297,7 @@ function Life({ message }: { message: Message }) {
             </li>
           );
         })}
-        {message.waitsOn && !message.transfer?.waits && (
+        {message.waitsOn && !message.transfer?.waits && !needsRejection(message) && (
           <li class="next">
             <span>Now</span>
             <span>{sentence(message.waitsOn)}</span>

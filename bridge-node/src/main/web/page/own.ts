@@ -1,3 +1,4 @@
+import type { Address } from 'viem';
 import { type Log, senderIn } from '../client/calls.js';
 import { type Deployment, isSame, type Message } from '../client/index.js';
 import { sleep } from '../client/message.js';
@@ -64,7 +65,8 @@ async function hasSent(deployment: Deployment, message: Message, { wallet, accou
     const chain = chainOf(deployment, source);
     if (!chain || Number(await ask('eth_chainId')) !== source) return undefined;
     const receipt = (await ask('eth_getTransactionReceipt', [message.sourceTransaction])) as { logs: Log[] } | null;
-    return senderIn(deployment, chain, receipt?.logs ?? [], destination, message.index);
+    const route = message.transfer?.route as Address | undefined;
+    return senderIn(deployment, chain, route, receipt?.logs ?? [], destination, message.index);
   })().catch(() => undefined);
   const sender = await Promise.race([answer, sleep(PATIENCE_MILLIS)]);
   return sender ? isSame(sender, account) : undefined;

@@ -1,9 +1,10 @@
 import { useEffect, useState } from 'preact/hooks';
-import { formatUnits } from 'viem';
+import { type Address, formatUnits, zeroAddress } from 'viem';
 import { isEvm } from '../client/families.js';
 import type { Chain, Deployment, NativeToken, Overdue, Quote, QuoteWarning, SendStep } from '../client/index.js';
 import { isSame, MallardError, nativeTokenOf } from '../client/index.js';
-import { assetOn, decimalsOn, roundDown, smallestAmount } from '../client/tokens.js';
+import { endOn } from '../client/routes.js';
+import { assetOn, roundDown, smallestAmount } from '../client/tokens.js';
 import { EarlierTransfer, OptIn } from './algorand/actions.js';
 import { openAlgorand, sendFromAlgorand, signerOf } from './algorand/sending.js';
 import { SmartAccountWarning } from './algorand/smart-account.js';
@@ -11,12 +12,14 @@ import { AlgorandWalletRow, chooseAlgorandWallet } from './algorand/wallet-choic
 import { algorandConnection } from './algorand/wallets.js';
 import { bridge, deploymentError, toError, useAnswer } from './bridge.js';
 import { Cell, useCell } from './cell.js';
-import { crosses, type Fields, readAmount, readFields, readRecipient } from './fields.js';
-import { addressOn, amountOf, coinsOf, labelOf, nameOf, namesOf, roughly, roundedUp, shorten, tokenChainsOf, withChainNames } from './format.js';
+import { type Fields, readAmount, readFields, readRecipient, routeName } from './fields.js';
+import { addressOn, amountOf, coinsOf, nameOf, namesOf, roughly, roundedUp, shorten, tokenChainsOf, withChainNames } from './format.js';
+import { buyGasFor, GasChoice, NO_GAS, reserveFor } from './gas.js';
 import { noteSent } from './own.js';
 import { Account, Notice, Trouble, Waiting } from './parts.js';
 import { Recent } from './recent.js';
 import { noteQuery, replaceRoute, route } from './route.js';
+import { Carrier, TokenField, Trust } from './token-choice.js';
 import { chooseWallet } from './wallet-button.js';
 import { connected } from './wallets.js';
 import { withOverdue } from './warnings.js';
@@ -71,9 +74,7 @@ function Form({ deployment }: { deployment: Deployment }) {
   const lacksAccountThere = !!algorandEnd && !accountThere;
   const isOther = isAskedWhom || !!recipient || lacksAccountThere;
   const { isSeen, isChanged } = useLook(changes, !!(amount || recipient));
-  const [names, namesThere] = [from, to].map(
-    (id) => token && { ...namesOf(deployment, token), decimals: decimalsOn(token, id) },
-  );
+  const [names, namesThere] = [from, to].map((id) => token && namesOf(deployment, token, id));
   const { units, problem } = readAmount(amount, names);
   const smallest = smallestAmount(token, from, to);
   const { address: other, problem: recipientProblem, isTyped } = readRecipient(recipient, !!toAlgorand);
@@ -83,15 +84,22 @@ function Form({ deployment }: { deployment: Deployment }) {
   // Between EVM chains, the recipient is the sender by default.
   const payee = isOther ? other : algorandEnd && accountThere;
   const address = token && addressOn(token, from);
+  const routeEnd = token?.route && endOn(token.route, from);
   const request = address && {
     from,
     to,
     token: address,
     amount: units ?? smallest,
     ...(payee && { recipient: payee }),
+    ...(routeEnd && { route: routeEnd.address }),
   };
   const algorandRequest = { sender: account ?? '', to, asset: BigInt(address ?? 0), recipient: payee ?? '' };
-  const { quote, quoteError, refreshQuote } = useQuote(request, account);
+  const { quote, lastQuote, parties, quoteError, refreshQuote } = useQuote(request, account);
+  // The choice lapses when the chains, the token or an account change, or when a link changes the form.
+  const [gasChosenFor, chooseGasFor] = useState<string>();
+  const gasChoice = `${parties} ${changes}`;
+  const offer = gasChosenFor === gasChoice ? lastQuote?.gas : undefined;
+  const gasReserve = offer && address === zeroAddress ? reserveFor(offer) : 0n;
   const late = useOverdue().find(({ stream }) => stream === `${from}-${to}`);
   const isIncomplete = deployment.isComplete === false;
   /** Whether that was said. */
@@ -109,7 +117,8 @@ function Form({ deployment }: { deployment: Deployment }) {
     noteQuery('transfer', {
       from: isChosen ? `${from}` : named('from'),
       to: isChosen ? `${to}` : named('to'),
-      token: token ? (addressOn(token, from) ?? token.home.address) : named('token'),
+      token: token ? (addressOn(token, from) ?? (token.route ? '' : token.home.address)) : named('token'),
+      route: token ? routeName(token, from) : named('route'),
       amount,
       recipient,
     });
@@ -138,6 +147,7 @@ function Form({ deployment }: { deployment: Deployment }) {
       const message = await bridge.value.withWallet(wallet?.wallet.provider).transfer(request, { onStep, toContract });
       const { id, transaction = '' } = message;
       noteSent(account, id, transaction);
+      if (offer) void buyGasFor({ id, sourceTransaction: transaction }, { from, to, offer, recipient: (payee ?? account) as Address });
       if (route.value.view === 'message' && route.value.name === sentAs)
         replaceRoute(`#/message/${id}?tx=${transaction}`);
     } catch (thrown) {
@@ -153,9 +163,10 @@ function Form({ deployment }: { deployment: Deployment }) {
       return setError(new MallardError('refused', 'The recipient is missing.', 'Enter it first, then press Max.'));
     setStep('asking');
     try {
-      const most = fromAlgorand
+      const all = fromAlgorand
         ? await (await openAlgorand(fromAlgorand)).maxAmount(algorandRequest)
         : await bridge.value.withWallet(wallet?.wallet.provider).maxAmount(request);
+      const most = all > gasReserve ? roundDown(all - gasReserve, smallest) : 0n;
       if (most === 0n && BigInt(quote?.balance ?? 0) < smallest) {
         const least = `${amountOf(smallest, names.decimals, true)} ${names.symbol}`;
         throw new MallardError('balance', `Your balance is below ${least}.`, 'That is the minimum transfer.');
@@ -179,12 +190,17 @@ function Form({ deployment }: { deployment: Deployment }) {
   const rounded = units && names ? amountOf(roundDown(units, smallest), names.decimals, true) : '';
   const what = `${rounded} ${names?.symbol ?? ''}`.trim();
   const quoted = (quote?.warnings ?? []).filter(
-    ({ code }) => (units || !AMOUNT_WARNINGS.includes(code)) && (payee || code !== 'recipient-incomplete'),
+    ({ code }) => code !== NO_GAS && (units || !AMOUNT_WARNINGS.includes(code)) && (payee || code !== 'recipient-incomplete'),
   );
   const warnings = withOverdue(deployment, quoted, late);
   const ownOptIn = payee === accountThere && warnings.find(({ code }) => code === 'recipient-not-opted-in');
   const assetThere = token && assetOn(token, to)?.id;
-  const isStopped = warnings.some(({ code, isFatal }) => code === 'route-untracked' || (!!units && isFatal));
+  const lacksGasPrice = !!units && gasReserve > 0n && !!quote?.balance && BigInt(quote.balance) < BigInt(quote.value ?? 0) + gasReserve;
+  // Nothing is sent over a route before its holders' trust is on the page.
+  const isStopped =
+    warnings.some(({ code, isFatal }) => code === 'route-untracked' || (!!units && isFatal)) ||
+    lacksGasPrice ||
+    (!!account && !!routeEnd && !lastQuote?.route);
   const fieldError = isChecked && problem;
   return (
     <form class="transfer" onSubmit={(event) => void submit(event)} noValidate>
@@ -228,26 +244,7 @@ function Form({ deployment }: { deployment: Deployment }) {
             aria-describedby="amount-note"
             onInput={(e) => change({ amount: e.currentTarget.value })}
           />
-          <select
-            aria-label="Token"
-            value={address ?? ''}
-            onChange={(e) =>
-              change({
-                token: deployment.tokens.find(
-                  (one) => crosses(one, from, to) && addressOn(one, from) === e.currentTarget.value,
-                ),
-              })
-            }
-          >
-            {!token && <option value="">–</option>}
-            {deployment.tokens
-              .filter((one) => crosses(one, from, to))
-              .map((one) => (
-                <option key={addressOn(one, from)} value={addressOn(one, from)}>
-                  {labelOf(deployment, one, from)}
-                </option>
-              ))}
-          </select>
+          <TokenField token={token} from={from} to={to} onChange={(next) => change({ token: next })} />
           <p id="amount-note" class={fieldError ? 'wrong' : 'soft'}>
             {fieldError ||
               (unknown || (isIncomplete && !token) ? (
@@ -286,13 +283,14 @@ function Form({ deployment }: { deployment: Deployment }) {
           <div>
             <dt>Receive (est.)</dt>
             <dd>
-              {token ? `${what}${token.home.chain === to ? '' : ' (wrapped)'} on ${there}` : '–'}
+              {token ? `${rounded} ${namesThere?.symbol}${token.route || token.home.chain === to ? '' : ' (wrapped)'} on ${there}`.trim() : '–'}
               {namesThere && quote?.balanceThere && (
                 <small class="soft">Recipient’s balance: {coinsOf(quote.balanceThere, namesThere)}</small>
               )}
               {assetThere && assetThere !== '0' && <small class="soft">Asset {assetThere}</small>}
             </dd>
           </div>
+          {token && !!deployment.routes?.length && <Carrier token={token} to={to} />}
           <div>
             <dt>Fee</dt>
             <dd>
@@ -332,6 +330,22 @@ function Form({ deployment }: { deployment: Deployment }) {
             {withChainNames(deployment, remedy)}
           </Notice>
         ))}
+      {token?.route && lastQuote?.route && <Trust route={token.route} terms={lastQuote.route} />}
+      {lastQuote && (
+        <GasChoice
+          quote={lastQuote}
+          from={from}
+          to={to}
+          isChosen={!!offer}
+          isDisabled={!!step}
+          onChange={(isChosen) => chooseGasFor(isChosen ? gasChoice : undefined)}
+        />
+      )}
+      {lacksGasPrice && (
+        <Notice mood="bad" title="Your balance does not cover both the transfer and the gas purchase.">
+          Send less, or press Max.
+        </Notice>
+      )}
       {ownOptIn && toAlgorand && assetThere && names && (
         <OptIn chain={toAlgorand} asset={assetThere} symbol={names.symbol} onDone={refreshQuote} />
       )}
@@ -341,11 +355,11 @@ function Form({ deployment }: { deployment: Deployment }) {
       {fromAlgorand && account && !step && <EarlierTransfer chain={fromAlgorand} account={account} />}
       {(error ?? quoteError) && <Trouble error={(error ?? quoteError) as MallardError} what="Transfer" />}
       <button class="main" disabled={!!step || isStopped || !token || (!!account && !isSeen)}>
-        {step ? tellStep(step, names) : account ? `Send ${what}` : 'Connect a wallet'}
+        {step ? tellStep(step, names) : account ? `Send ${what}${offer ? ' and buy gas' : ''}` : 'Connect a wallet'}
       </button>
       {step && (
         <p role="status" class="soft hint">
-          {tellMore(step, what)}
+          {tellMore(step, what, routeEnd ? 'the token route' : 'the bridge')}
         </p>
       )}
     </form>
@@ -393,6 +407,7 @@ function tellTime(quote: Quote | undefined, warnings: QuoteWarning[]): string {
   if (warnings.some(({ code }) => code === 'route-untracked')) return 'unknown: this node does not serve the route';
   if (!quote) return '…';
   const { seconds, limitSeconds } = quote;
+  if (quote.route?.awaitsVerifier) return 'unknown: the payout waits for the route’s verifier';
   if (limitSeconds && limitSeconds >= 60) {
     const delivery = seconds && seconds >= 60 ? `, plus ${roughly(seconds)} for delivery` : '';
     return `${roundedUp(limitSeconds)}, because of the rate limit${delivery}`;
@@ -413,12 +428,12 @@ function tellStep(step: Step, token: NativeToken | undefined): string {
   }[step.step];
 }
 
-function tellMore(step: Step, what: string): string {
+function tellMore(step: Step, what: string, spender: string): string {
   if (step === 'asking') return 'If your wallet asks to switch networks, confirm it.';
   if (step === 'submitting') return 'Waiting for confirmation.';
   if (step.isReset) return 'This token needs its old allowance set to zero first. Then your wallet asks twice more.';
   return {
-    allow: `Approve exactly ${what} for the bridge. Then your wallet asks for the transfer.`,
+    allow: `Approve exactly ${what} for ${spender}. Then your wallet asks for the transfer.`,
     allowing: 'Waiting for confirmation. Then your wallet asks once more.',
     confirm: 'Nothing is sent before you confirm.',
     sent: '',
@@ -463,7 +478,10 @@ function Balance(props: { quote: Quote | undefined; token: NativeToken | undefin
   );
 }
 
-/** Asks anew when the request changes, and from time to time. */
+/**
+ * Requests a quote when the request changes, and periodically. `lastQuote` stays while only the amount changes, and
+ * always belongs to the current `parties`: the chains, the token and the accounts.
+ */
 function useQuote(request: Parameters<typeof bridge.value.quote>[0] | undefined, account: string | undefined) {
   const key = request && JSON.stringify({ ...request, amount: `${request.amount}`, account });
   const [settled, setSettled] = useState(key);
@@ -472,11 +490,20 @@ function useQuote(request: Parameters<typeof bridge.value.quote>[0] | undefined,
     return () => clearTimeout(timer);
   }, [key]);
   const mallard = useCell(bridge);
-  const ask = async (signal: AbortSignal) => (request ? mallard.quote(request, account, signal) : undefined);
+  const parties = JSON.stringify({ ...request, amount: undefined, account });
+  const [last, setLast] = useState<{ parties: string; quote: Quote }>();
+  const ask = async (signal: AbortSignal) => {
+    const quote = request && (await mallard.quote(request, account, signal));
+    // A quote that refuses the amount may lack the route's terms and the offer.
+    const isUsable = quote && !signal.aborted && quote.fee !== undefined;
+    if (isUsable) setLast({ parties, quote });
+    return quote;
+  };
   const [refreshes, setRefreshes] = useState(0);
   const { value, error } = useAnswer(ask, [settled, mallard, refreshes], QUOTE_MILLIS);
   const refreshQuote = () => setRefreshes(refreshes + 1);
-  return { quote: value, quoteError: error?.kind === 'node-away' ? undefined : error, refreshQuote };
+  const lastQuote = last?.parties === parties ? last.quote : undefined;
+  return { quote: value, lastQuote, parties, quoteError: error?.kind === 'node-away' ? undefined : error, refreshQuote };
 }
 
 /** Polls the node's status for overdue messages, unless it needs an API token that the page does not have. */

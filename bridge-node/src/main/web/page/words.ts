@@ -1,4 +1,5 @@
 import type { Deployment, Message, MessageStatus, Stage, Unknown } from '../client/index.js';
+import { isPurchase, isRejection, needsRejection } from '../client/routes.js';
 import { isLasting } from '../client/status.js';
 import { clock, endsOf, nameOf, sentence } from './format.js';
 
@@ -7,7 +8,11 @@ type Waits = NonNullable<NonNullable<Message['transfer']>['waits']>;
 export type Mood = 'busy' | 'good' | 'waits' | 'bad';
 
 /** A message with what the ERC-7786 gateway has done: it stores the failure, or the outcome has not been read. */
-export type Shown = Message & { gateway?: 'stored' | 'unknown' };
+export type Shown = Message & {
+  gateway?: 'stored' | 'unknown';
+  /** Whether this browser has sent a rejection of the route's transfer that has not failed. */
+  isRefundRequested?: boolean;
+};
 
 /** A message for people: where it is, and what that means. */
 export interface Story {
@@ -91,10 +96,12 @@ export function storyOf(deployment: Deployment, message: Shown): Story {
   const last = steps[3] as Step;
   if (isBad) last.state = 'bad';
   else if (status === 'payout-delayed') last.state = 'waits';
-  if (isBad && (transfer || wantsReceipt) && status !== 'cancelled' && !message.isReportedByClaim) {
+  const isPaidFor = !!transfer || isPurchase(deployment, message);
+  if (needsRejection(message)) steps.push({ label: 'Refund', state: message.isRefundRequested ? 'now' : 'waits' });
+  else if (isBad && (transfer || wantsReceipt) && status !== 'cancelled' && !message.isReportedByClaim && !transfer?.claim) {
     const isHeldUp = categoryOf(message) === 'delayed';
     const isDone = transfer ? status === 'refunded' : at('receipt') && !isHeldUp && !unknown;
-    const [open, done] = transfer ? ['Refund', 'Refunded'] : ['Notification', 'Sender notified'];
+    const [open, done] = isPaidFor ? ['Refund', 'Refunded'] : ['Notification', 'Sender notified'];
     const label = isDone ? done : open;
     steps.push({ label, state: isHeldUp ? 'waits' : isDone ? 'done' : now, at: paidAt('receipt') });
   }
@@ -130,6 +137,12 @@ function tell(deployment: Deployment, message: Shown, outcome: ReturnType<typeof
   const isBad = outcome === 'failed' || outcome === 'expired';
   const why = outcome === 'expired' ? 'It was delivered after its deadline.' : isBad ? reasonOf(message) : '';
   if (status === 'unknown' && unknown) return tellUnknown(message, unknown, destination, why);
+  const special = transfer?.route
+    ? tellRouteRefund(message, source, destination, why)
+    : isPurchase(deployment, message)
+      ? tellPurchase(message, source, destination, why)
+      : isRejection(deployment, message) && tellRejection(message, destination);
+  if (special) return special;
   if (transfer?.claim) {
     const cause = status === 'cancelled' ? 'The administrator cancelled the delayed payout.' : why;
     if (transfer.claim === 'refunded')
@@ -178,9 +191,58 @@ function tell(deployment: Deployment, message: Shown, outcome: ReturnType<typeof
   return { mood: 'busy', headline: 'Relaying', text: `Waiting for confirmation of its execution on ${destination}.` };
 }
 
+/** Describes a route's transfer that will not be paid. Returns nothing for any other. */
+function tellRouteRefund(message: Shown, source: string, destination: string, why: string): Omit<Story, 'steps'> | undefined {
+  const { transfer, status } = message;
+  const cause = status === 'cancelled' ? 'Its delayed payout or refund was cancelled.' : why;
+  if (transfer?.claim === 'refunded')
+    return { mood: 'bad', headline: 'Refunded', text: `${cause} The tokens were refunded on ${source}.` };
+  if (transfer?.claim && transfer.waits) return tellWaiting(transfer.waits, source, cause);
+  if (transfer?.claim) {
+    const text = `${cause} The route on ${source} holds the refund, because of its rate limit, a pause, its verifier or the token.`;
+    return { mood: 'waits', headline: 'Refund delayed', text };
+  }
+  if (!needsRejection(message)) return undefined;
+  if (message.isRefundRequested)
+    return { mood: 'busy', headline: 'Refund requested', text: `${cause} The request is on its way to ${source}.` };
+  const text = `${cause} A token route does not refund automatically. A request on ${destination} returns the tokens on ${source}.`;
+  return { mood: 'waits', headline: 'Refund needs a request', text };
+}
+
+/** Describes a gas purchase that has an outcome. Its receipt refunds the price of one that has failed. */
+function tellPurchase(message: Message, source: string, destination: string, why: string): Omit<Story, 'steps'> | undefined {
+  if (message.status === 'delivered')
+    return { mood: 'good', headline: 'Arrived', text: `The recipient has the gas on ${destination}.` };
+  if (!why) return undefined;
+  if (message.unknown)
+    return { mood: 'waits', headline: 'Refund unconfirmed', text: `${why} ${explain(message.id, message.unknown)}` };
+  if (message.untakenAnswer) {
+    const text = `${why} The gas pool on ${source} could not refund the price, because of a pause or its daily cap. Any externally owned account can retry.`;
+    return { mood: 'waits', headline: 'Refund needs a retry', text };
+  }
+  return stageOf(message, 'receipt')
+    ? { mood: 'bad', headline: 'Refunded', text: `${why} The price was refunded on ${source}, but not the fee.` }
+    : { mood: 'bad', headline: 'Refund pending', text: `${why} The price will be refunded on ${source}.` };
+}
+
+function tellRejection({ status }: Message, destination: string): Omit<Story, 'steps'> | undefined {
+  const text = `The route on ${destination} has accepted the request. The transfer’s own page shows its refund.`;
+  return status === 'delivered' ? { mood: 'good', headline: 'Arrived', text } : undefined;
+}
+
 /** @param refusal why they come back; empty for tokens on their way there */
-function tellWaiting({ why, untilMillis, isUnpayable }: Waits, chain: string, refusal: string): Omit<Story, 'steps'> {
+function tellWaiting({ why, untilMillis, isUnpayable, isConfirmed }: Waits, chain: string, refusal: string): Omit<Story, 'steps'> {
   const mood = 'waits';
+  if (isConfirmed) {
+    const text = `${refusal} The route’s verifier has confirmed it. Any account can release the tokens to their owner on ${chain}.`;
+    return { mood, headline: 'Ready to release', text };
+  }
+  if (why === 'verifier') {
+    const text =
+      `${refusal} The route on ${chain} holds the tokens until its verifier confirms that the message is genuine. ` +
+      'That takes at least until the other chain’s block is finalized, and longer while the verifier is offline.';
+    return { mood, headline: refusal ? 'Refund awaiting verifier' : 'Awaiting verifier', text };
+  }
   if (isUnpayable) {
     const text =
       `${refusal} ${chain} could not pay the refund: its owner must be opted in, funded and not frozen, the ` +
@@ -206,7 +268,7 @@ function tellWaiting({ why, untilMillis, isUnpayable }: Waits, chain: string, re
 export function reasonOf({ error, reason, destinationFamily, transfer }: Message): string {
   // Algorand's Inbox gives its own reasons in the same form as a recipient.
   const onAlgorand = transfer ? 'The bridge' : 'The Inbox or the recipient';
-  const author = destinationFamily === 'algorand' ? onAlgorand : 'The recipient';
+  const author = destinationFamily === 'algorand' ? onAlgorand : transfer?.route ? 'The token' : 'The recipient';
   // Whoever wrote the recipient chooses these words. They are plain ASCII, so that they can't end the quotes.
   if (error?.name === 'Error') return `${author} says: “${error.text.replace(/^it says: /, '')}”.`;
   return sentence(error?.text ?? reason ?? 'Its recipient gave no reason');

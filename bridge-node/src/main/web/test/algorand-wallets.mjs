@@ -1,9 +1,8 @@
 // Algorand wallets that sign with algosdk, and the steps that the browser tests share.
 import assert from 'node:assert/strict';
-import fs from 'node:fs';
-import path from 'node:path';
 import { base64ToBytes, bytesToBase64, decodeUnsignedTransaction } from 'algosdk';
 import { openPage } from './browser.mjs';
+import { checkLayout as checkAnyLayout } from './page-steps.mjs';
 
 /** Returns an ARC-1 wallet for the first account. A test may set `onSigned`, which runs before the wallet responds. */
 export function walletOf(...keys) {
@@ -76,17 +75,8 @@ export async function connectAlgorandWallet(page, name = 'Browser wallet') {
   await page.getByRole('button', { name: 'Change' }).waitFor();
 }
 
-/** Checks accessibility and overflow at two widths, and saves screenshots if PICTURES names a folder. */
-export async function checkLayout(page, name) {
-  await page.evaluate(fs.readFileSync(new URL('../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8'));
-  const { violations } = await page.evaluate(() => globalThis.axe.run());
-  assert.deepEqual(violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`), []);
-  for (const width of [360, 1180]) {
-    await page.setViewportSize({ width, height: 860 });
-    const folder = process.env.PICTURES;
-    if (folder) await page.screenshot({ path: path.join(folder, `algorand-${name}-${width}.png`), fullPage: true });
-    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} at ${width}`);
-  }
+export function checkLayout(page, name) {
+  return checkAnyLayout(page, `algorand-${name}`);
 }
 
 export async function closePage(page) {

@@ -22,6 +22,7 @@ import {
 import { detailsOf, listOf, localViewOf, searchOf } from './fake-explorer.mjs';
 import { escrowOf } from './fake-escrow.mjs';
 import { quoteOf } from './fake-quote.mjs';
+import { fakeRoutes } from './fake-routes.mjs';
 import { address, peersOf, statusOf } from './fake-status.mjs';
 
 const root = path.resolve(import.meta.dirname, '../../../../..');
@@ -53,8 +54,11 @@ const PLAN = [
 const LIMIT_MILLIS = 10_000;
 const unitsOf = ({ amount }) => BigInt(amount) / 10n ** 18n;
 
-/** @param history earlier transfers, as `[source, destination, token, amount, ageMillis, recipient]`; the first three are indexes */
-export async function startFakeNode({ port = 0, history } = {}) {
+/**
+ * @param history earlier transfers, as `[source, destination, token, amount, ageMillis, recipient]`; the first three are indexes
+ * @param hasRoutes whether the node lists token routes and gas pools; without them it responds like release 0.4.0
+ */
+export async function startFakeNode({ port = 0, history, hasRoutes = false } = {}) {
   const began = Date.now();
   const settings = { isHalfAway: false, notices: [], hasDetails: true, isRemoteSilent: false };
   const messages = [];
@@ -139,9 +143,11 @@ export async function startFakeNode({ port = 0, history } = {}) {
 
   const tell = (message) => listeners.forEach((listener) => listener(view(message)));
 
+  const routes = hasRoutes ? fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, tell, logOf }) : undefined;
+
   /** What is known of a message at this moment. */
   function view(message) {
-    const { sentMillis, isReleased, untaken, ...fields } = message;
+    const { sentMillis, isReleased, untaken, amend = (same) => same, ...fields } = message;
     const age = settings.isHalfAway ? Math.min(Date.now() - sentMillis, 1300) : Date.now() - sentMillis;
     const reached = PLAN.filter(([millis]) => millis <= age);
     const stages = reached.map(([millis, stage]) => ({
@@ -177,7 +183,7 @@ export async function startFakeNode({ port = 0, history } = {}) {
       answer.waitsOn = settings.isHalfAway
         ? 'It waits for validators of Southchain: half of their stake is offline.'
         : 'The next block of Southchain.';
-    return { ...answer, state, isFinal: state === 'receipt' && !untaken };
+    return amend({ ...answer, state, isFinal: state === 'receipt' && !untaken });
   }
 
   const me = '0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266';
@@ -244,8 +250,8 @@ export async function startFakeNode({ port = 0, history } = {}) {
       return find() ? json(known(find())) : fail(response, 404, 'This node knows no such message.');
     }
     switch (pathname) {
-      case '/v1/deployment':
-        return json({
+      case '/v1/deployment': {
+        const deployment = {
           chains: chains.map(({ id, name, rpc, outbox, inbox, registry, bridge }) => ({
             id,
             name,
@@ -260,15 +266,21 @@ export async function startFakeNode({ port = 0, history } = {}) {
           })),
           tokens,
           abi,
-        });
+        };
+        return json(routes?.amendDeployment(deployment) ?? deployment);
+      }
       case '/v1/bundles':
         return settings.isUntracked ? fail(response, 404, 'This node does not serve that stream.') : json({ bundles: [] });
       case '/v1/escrow':
         return json(escrowOf(chains));
       case '/v1/governance':
         return json({ chains: [{ chain: chains[0].id, isCurrent: true, notices: settings.notices }] });
-      case '/v1/quote':
-        return json(quoteOf(query, { chains, tokens, settings, balanceOf }));
+      case '/v1/quote': {
+        const quote = quoteOf(query, { chains, tokens, settings, balanceOf });
+        return json(routes?.amendQuote(query, quote) ?? quote);
+      }
+      case '/v1/gas':
+        return json(routes.quotePurchase(query));
       case '/v1/status':
         return json(statusOf(chains, settings.isHalfAway, began));
       case '/v1/peers':
@@ -338,12 +350,15 @@ export async function startFakeNode({ port = 0, history } = {}) {
       eth_maxPriorityFeePerGas: () => '0x1',
       eth_gasPrice: () => '0x8',
       eth_getCode: () => '0x',
+      eth_getBalance: () => numberToHex(settings.weiLeft ?? 10n ** 18n),
       eth_getLogs: () => [],
       eth_estimateGas: () => '0x30d40',
       eth_getTransactionByHash: () => null,
       eth_getTransactionReceipt: ([hash]) => chain.receipts.get(hash) ?? null,
     };
     if (method === 'eth_call') {
+      const routed = routes?.call(chain, params[0]);
+      if (routed) return reply(routed);
       const { functionName, args } = decodeFunctionData({ abi: calls, data: params[0].data });
       // The chain's clock is a little behind.
       if (functionName === 'release' && chain.triedAt === undefined) {
@@ -382,13 +397,15 @@ export async function startFakeNode({ port = 0, history } = {}) {
   }
 
   async function execute(chain, raw) {
-    const { to, data } = parseTransaction(raw);
+    const transaction = parseTransaction(raw);
+    const { to, data } = transaction;
     const from = await recoverTransactionAddress({ serializedTransaction: raw });
     const hash = keccak256(raw);
     const key = from.toLowerCase();
     chain.nonces[key] = (chain.nonces[key] ?? 0) + 1;
-    const logs = [];
-    const { functionName, args } = decodeFunctionData({ abi: calls, data });
+    const routed = routes?.execute(chain, from, transaction, hash);
+    const logs = routed ?? [];
+    const { functionName, args } = routed ? {} : decodeFunctionData({ abi: calls, data });
     if (functionName === 'approve') chain.allowed[key] = args[1];
     if (functionName === 'release') {
       for (const message of messages) message.isReleased = true;
@@ -427,6 +444,7 @@ export async function startFakeNode({ port = 0, history } = {}) {
   return {
     url,
     settings,
+    routes,
     cut: () => server.closeAllConnections(),
     /** A stranger sends tokens to himself, and names the victim for the refund. */
     forge() {
@@ -466,4 +484,4 @@ export async function startFakeNode({ port = 0, history } = {}) {
   };
 }
 
-if (process.argv[1] === import.meta.filename) console.log((await startFakeNode({ port: 8089 })).url);
+if (process.argv[1] === import.meta.filename) console.log((await startFakeNode({ port: 8089, hasRoutes: true })).url);

@@ -6,6 +6,7 @@ import path from 'node:path';
 import { after, before, test } from 'node:test';
 import { importClient, openPage, startBrowser } from './browser.mjs';
 import { startFakeWorld } from './fake-world.mjs';
+import { connectWallet, fact } from './page-steps.mjs';
 
 const FIRST_LOAD_BYTES_MAX = 300_000;
 const PATIENCE = { timeout: 60_000 };
@@ -47,12 +48,6 @@ async function open(hash = '', options) {
   return page;
 }
 
-async function connectWallet(page) {
-  await page.locator('header').getByRole('button', { name: 'Connect wallet' }).click();
-  await page.getByRole('button', { name: 'Test wallet' }).click();
-  await page.getByRole('button', { name: /^Wallet 0x/ }).waitFor();
-}
-
 async function fill(page, given) {
   await page.goto(
     `${world.url}/#/transfer?${new URLSearchParams(Object.entries(given).filter(([, value]) => value !== undefined))}`,
@@ -78,11 +73,6 @@ async function checkAccess(page, name) {
     violations.map(({ id, nodes }) => `${name}: ${id}: ${nodes.map(({ html }) => html).join(' ')}`),
     [],
   );
-}
-
-/** The text beside a term in a list of facts. */
-function fact(page, term) {
-  return page.locator(`.facts dt:text-is("${term}") + dd`).textContent(PATIENCE);
 }
 
 async function takePicture(page, name) {

@@ -48,8 +48,11 @@ try {
   node.settings.notices = [{ kind: 'replacement', remote: 31338, dueMillis: Date.now() + 30 * 86_400_000, text: '' }];
   await saveForm('governance');
 
+  const routesTest = path.join(import.meta.dirname, 'routes-page.test.mjs');
   const algorandTest = path.join(import.meta.dirname, 'algorand.test.mjs');
   const env = { ...process.env, PICTURES: scratch };
+  execFileSync(process.execPath, ['--test', '--test-name-pattern=only after a choice', routesTest], { env });
+  fs.copyFileSync(path.join(scratch, 'gas-form-1180.png'), path.join(folder, 'route.png'));
   execFileSync(process.execPath, ['--test', '--test-name-pattern=opt-in', algorandTest], { env });
   fs.copyFileSync(path.join(scratch, 'algorand-fake-1180.png'), path.join(folder, 'algorand.png'));
 } finally {

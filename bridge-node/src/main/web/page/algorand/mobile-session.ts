@@ -3,7 +3,7 @@ import { type BaseWallet, WalletId, WalletManager } from '@txnlab/use-wallet';
 import { base64ToBytes } from 'algosdk';
 import type { WalletTransaction } from '../../client/algorand/index.js';
 import { type Chain, MallardError } from '../../client/index.js';
-import { readStored, store } from './storage.js';
+import { readStored, store } from '../storage.js';
 
 /** Where both vendors' libraries keep the session, until either side ends it. */
 const SESSION_KEY = 'walletconnect';

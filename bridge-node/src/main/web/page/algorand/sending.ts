@@ -3,7 +3,7 @@
 import type { AlgorandBridge, AlgorandTransferRequest, AlgorandWallet } from '../../client/algorand/index.js';
 import type { Chain, SentMessage } from '../../client/index.js';
 import { bridge } from '../bridge.js';
-import { readStored, store } from './storage.js';
+import { readStored, store } from '../storage.js';
 import { type Connection, notLoaded } from './wallets.js';
 
 const nonces = new Map<string, bigint>();

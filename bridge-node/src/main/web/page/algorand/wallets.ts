@@ -4,7 +4,7 @@ import type { AlgorandWallet, WalletTransaction } from '../../client/algorand/in
 import { type Chain, MallardError } from '../../client/index.js';
 import { Cell } from '../cell.js';
 import type { MobileWalletId, MobileWalletSettings } from './mobile-session.js';
-import { readStored, store } from './storage.js';
+import { readStored, store } from '../storage.js';
 
 const STORAGE_KEY = 'mallard-algorand-wallet';
 /** Lute's code for a window that the user has closed. */

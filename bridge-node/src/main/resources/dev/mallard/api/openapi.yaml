@@ -293,6 +293,27 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/Quote" }
         default: { $ref: "#/components/responses/Problem" }
+  /v1/gas:
+    get:
+      operationId: quoteGas
+      tags: [bridge]
+      summary: The cheapest offer of the listed gas pools for an amount of the destination's native token.
+      description: Shares the rate limit of `/v1/quote`.
+      parameters:
+        - { name: from, in: query, required: true, description: The id of the chain on which the buyer pays., schema: { type: integer, minimum: 1 } }
+        - { name: to, in: query, required: true, description: The id of the chain on which the gas arrives., schema: { type: integer, minimum: 1 } }
+        - name: amount
+          in: query
+          required: true
+          description: In the destination's wei.
+          schema: { $ref: "#/components/schemas/Amount" }
+      responses:
+        "200":
+          description: The offer in `gas`, or the warning `no-gas-offer`.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Quote" }
+        default: { $ref: "#/components/responses/Problem" }
   /v1/messages:
     get:
       operationId: messages
@@ -812,12 +833,12 @@ components:
     GasOffer:
       type: object
       description: |
-        Present with the warning `recipient-without-gas` if a listed gas pool can sell. The purchase is a transaction of its own on the
+        Present with the warning `recipient-without-gas`, and in `/v1/gas`, if a listed gas pool can sell. The purchase is a transaction of its own on the
         source chain: call the pool's `buy(to, recipient, amount, price)` with `value`. Except for `amount`, all amounts are in the source's wei.
       required: [pool, amount, price, fee, value, total]
       properties:
         pool: { $ref: "#/components/schemas/Address" }
-        amount: { type: string, description: "The destination's native tokens, in wei: enough to send the tokens back at current prices, with a margin." }
+        amount: { type: string, description: "The destination's native tokens, in wei: the requested amount, or enough to send the tokens back at current prices, with a margin." }
         price: { type: string, description: The sponsor's price. It is refunded if the purchase fails. }
         fee: { type: string, description: The fee of the purchase's message. }
         value: { type: string, description: "The value to send: the price, the fee, and a margin for a rising fee; the excess is refunded." }
@@ -867,6 +888,7 @@ components:
             - refund-limit
             - token-limit
             - token-refuses
+            - no-gas-offer
         text: { type: string, description: A human-readable sentence. }
         remedy: { type: string, description: How to fix the problem. }
         isFatal: { type: boolean, description: "Whether the transaction must not be sent: it would fail or, with `stream-halted`, may never arrive." }

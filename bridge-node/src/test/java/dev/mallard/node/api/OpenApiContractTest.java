@@ -51,6 +51,7 @@ final class OpenApiContractTest {
           Map.entry(
               "quote",
               "/v1/quote?from=1&to=2&amount=1&token=0x0000000000000000000000000000000000000000"),
+          Map.entry("quoteGas", "/v1/gas?from=1&to=2&amount=1"),
           Map.entry("transfers", "/v1/transfers?limit=2&account=" + FakeMessageIndex.ACCOUNT),
           Map.entry("governance", "/v1/governance"),
           Map.entry("bundles", "/v1/bundles?stream=1-2&from=10"),

@@ -15,6 +15,7 @@ import dev.mallard.stake.RsmId;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,6 +87,17 @@ final class QuoteRoutesTest {
     JsonObject warning = rest.json(NATIVE_QUOTE).getJsonArray("warnings").getJsonObject(1);
     assertEquals("node-unwell", warning.getString("code"));
     assertFalse(warning.getString("text").contains("90 s old"), "no health details are revealed");
+  }
+
+  @Test
+  void aPurchaseIsQuotedByItsAmount() throws Exception {
+    for (String query : new String[] {"to=1&amount=0", "to=1", "to=2&amount=1"}) {
+      assertEquals(400, rest.get("/v1/gas?from=2&" + query).statusCode(), query);
+    }
+    rest.json("/v1/gas?from=2&to=1&amount=10");
+    assertEquals(
+        new QuoteRequest.OfPurchase(FakeNodeView.REMOTE, FakeNodeView.LOCAL, BigInteger.TEN),
+        guide.quoteRequests().getFirst());
   }
 
   @Test

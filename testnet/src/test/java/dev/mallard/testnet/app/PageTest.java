@@ -70,6 +70,12 @@ final class PageTest {
   }
 
   @Test
+  @Tag("daily")
+  void tokenRoutesPassAgainstAFakeNode() throws Exception {
+    new BrowserTests(temp).run(Map.of(), "npm", "run", "test:routes");
+  }
+
+  @Test
   void peraAndDeflySignThroughAFakeRelay() throws Exception {
     String[] command = {
       "node",

@@ -100,6 +100,8 @@ public final class ChainGuide implements BridgeGuide {
                   .outbox()
                   .quote(message, destination.file())
                   .withWarnings(destination.inbox().checkDelivery(message, source.file()));
+          case QuoteRequest.OfPurchase purchase ->
+              GasQuote.read(source, destination, purchase.amount()).toQuote();
           case TransferRequest transfer ->
               TransferQuote.read(transfer, source, destination, this::find);
         };

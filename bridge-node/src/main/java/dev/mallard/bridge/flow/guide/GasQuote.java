@@ -4,6 +4,7 @@ import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.chain.Currency;
 import dev.mallard.bridge.family.model.Refusal;
+import dev.mallard.bridge.family.model.guide.Quote;
 import dev.mallard.bridge.family.model.guide.Quote.GasOffer;
 import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.bridge.family.model.route.GasPoolTerms;
@@ -103,6 +104,20 @@ public record GasQuote(Optional<GasOffer> offer, List<String> obstacles) {
             + " on "
             + source.label()
             + ", including all fees.");
+  }
+
+  /** Returns the quote of a purchase without a transfer. */
+  Quote toQuote() {
+    if (offer.isPresent()) {
+      return Quote.ofPurchase(offer.get());
+    }
+    String reason = obstacles.stream().findFirst().orElse("none is listed between these chains");
+    return Quote.refused(
+        new Warning(
+            "no-gas-offer",
+            "No gas pool sells this amount: " + reason + ".",
+            "Try again later, or fund the account in another way.",
+            true));
   }
 
   /** Returns the warning of a recipient that lacks gas. */

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -108,7 +109,16 @@ public final class ChainRoutes {
     return List.of(
         Operation.get("/v1/deployment", new DocumentCache(this::deployment, queries)::send),
         Operation.get("/v1/escrow", new DocumentCache(this::escrow, queries)::send),
-        new Operation("/v1/quote", List.of(Operation.JSON), QuoteParameters.NAMES, this::quote),
+        new Operation(
+            "/v1/quote",
+            List.of(Operation.JSON),
+            QuoteParameters.NAMES,
+            exchange -> quote(exchange, QuoteParameters::read)),
+        new Operation(
+            "/v1/gas",
+            List.of(Operation.JSON),
+            QuoteParameters.PURCHASE_NAMES,
+            exchange -> quote(exchange, QuoteParameters::readPurchase)),
         Operation.get("/v1/messages/:id/details", this::details));
   }
 
@@ -138,10 +148,10 @@ public final class ChainRoutes {
     return new DocumentCache.Document(overview, overview.isComplete());
   }
 
-  private void quote(Exchange exchange) {
+  private void quote(Exchange exchange, Function<QuoteParameters, Optional<QuoteRequest>> parser) {
     if (queries.checkChains(exchange)) {
       Optional<QuoteRequest> request =
-          new QuoteParameters(exchange.parameters(), guide.chains(), view.traits()).read();
+          parser.apply(new QuoteParameters(exchange.parameters(), guide.chains(), view.traits()));
       if (exchange.checkParameters() && request.isPresent()) {
         StreamId stream = request.get().stream();
         queries.submit(

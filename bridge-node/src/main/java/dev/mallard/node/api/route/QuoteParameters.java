@@ -46,6 +46,9 @@ final class QuoteParameters {
           "dataBytes",
           "route");
 
+  /** The names of the query parameters of {@code /v1/gas}. */
+  static final Set<String> PURCHASE_NAMES = Set.of("from", "to", "amount");
+
   private static final int AMOUNT_BITS = 256;
 
   /**
@@ -83,10 +86,7 @@ final class QuoteParameters {
   /** Returns the quote request, or empty if any parameter is invalid. */
   Optional<QuoteRequest> read() {
     Optional<RsmId> from = chain("from");
-    Optional<RsmId> to = chain("to");
-    if (from.isPresent() && from.equals(to)) {
-      parameters.addError("to", "pass a chain that differs from the source chain");
-    }
+    Optional<RsmId> to = destination(from);
     Optional<AccountAddress> sender = party("account", from);
     Optional<BridgeAddress> account = sender.map(AccountAddress::address);
     Optional<AccountAddress> receiver = party("recipient", to);
@@ -140,6 +140,29 @@ final class QuoteParameters {
                 gas,
                 Bytes.wrap(new byte[(int) bytes]),
                 route));
+  }
+
+  /** Returns the request of {@code /v1/gas}, or empty if any parameter is invalid. */
+  Optional<QuoteRequest> readPurchase() {
+    Optional<RsmId> from = chain("from");
+    Optional<RsmId> to = destination(from);
+    Optional<BigInteger> amount =
+        parameters.required(
+            "amount",
+            "pass a positive integer amount in the destination's wei",
+            text -> amount(text).filter(wei -> wei.signum() > 0));
+    return parameters.errors().isEmpty()
+        ? Optional.of(
+            new QuoteRequest.OfPurchase(from.orElseThrow(), to.orElseThrow(), amount.orElseThrow()))
+        : Optional.empty();
+  }
+
+  private Optional<RsmId> destination(Optional<RsmId> from) {
+    Optional<RsmId> to = chain("to");
+    if (from.isPresent() && from.equals(to)) {
+      parameters.addError("to", "pass a chain that differs from the source chain");
+    }
+    return to;
   }
 
   private void refuse(List<String> names) {

@@ -84,6 +84,21 @@ public record Quote(
         Optional.empty());
   }
 
+  /** Returns the quote of a gas purchase, whose offer has its price. */
+  public static Quote ofPurchase(GasOffer offer) {
+    return new Quote(
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        0,
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(offer));
+  }
+
   /** Returns a quote without a price. */
   public static Quote refused(Warning reason) {
     return ofMessage(Optional.empty(), Optional.empty(), List.of(reason));

@@ -3,10 +3,12 @@ package dev.mallard.bridge.family.model.guide;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import java.math.BigInteger;
 import java.util.Optional;
 
-/** A message or transfer for which a client requests a quote. */
-public sealed interface QuoteRequest permits QuoteRequest.OfMessage, TransferRequest {
+/** A message, transfer or gas purchase for which a client requests a quote. */
+public sealed interface QuoteRequest
+    permits QuoteRequest.OfMessage, QuoteRequest.OfPurchase, TransferRequest {
   /** Returns the source chain. */
   RsmId from();
 
@@ -17,6 +19,13 @@ public sealed interface QuoteRequest permits QuoteRequest.OfMessage, TransferReq
   default StreamId stream() {
     return new StreamId(from(), to());
   }
+
+  /**
+   * A quote request for a purchase from a listed gas pool.
+   *
+   * @param amount in the destination's wei
+   */
+  record OfPurchase(RsmId from, RsmId to, BigInteger amount) implements QuoteRequest {}
 
   /**
    * A quote request for a message to a contract.

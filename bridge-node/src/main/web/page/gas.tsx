@@ -1,0 +1,162 @@
+// Tells a recipient without gas, and offers a gas pool's purchase: in the transfer form, and on the transfer's page.
+import type { JSX } from 'preact';
+import { useEffect } from 'preact/hooks';
+import type { Address } from 'viem';
+import type { GasOffer, MallardError, Message, PurchaseRequest, Quote } from '../client/index.js';
+import { isSame, nativeTokenOf } from '../client/index.js';
+import { needsRejection, sellsGas } from '../client/routes.js';
+import { bridge, toError, useAnswer } from './bridge.js';
+import { Cell, useCell } from './cell.js';
+import { FollowUpNotice } from './follow-up-notice.js';
+import { noteFollowUp, type TransferName, useFollowUp } from './follow-ups.js';
+import { coinsOf, endsOf, nameOf, shorten, smallestLike, withChainNames } from './format.js';
+import { Notice } from './parts.js';
+import { isReleasable } from './route-actions.js';
+import { connected } from './wallets.js';
+
+export const NO_GAS = 'recipient-without-gas';
+const QUOTE_MILLIS = 6_000;
+
+/** This tab's latest purchase, until it is in a block. It outlives the form that began it. */
+const attempt = new Cell<{ transferId: string; recipient?: Address | undefined; state: 'confirm' | 'sent' | MallardError } | undefined>(undefined);
+
+/** Returns the wei that a purchase needs in the account: its value with the margin, and twice its estimated gas. */
+export function reserveFor({ value, total, price, fee }: GasOffer): bigint {
+  return BigInt(value) + 2n * (BigInt(total) - BigInt(price) - BigInt(fee));
+}
+
+/** Buys gas with the connected wallet. The transfer's page shows the progress and any error. */
+export async function buyGasFor(transfer: TransferName, request: PurchaseRequest): Promise<void> {
+  const report = (state: 'confirm' | 'sent' | MallardError) => {
+    attempt.value = { transferId: transfer.id, recipient: request.recipient, state };
+  };
+  report('confirm');
+  try {
+    const mallard = bridge.value.withWallet(connected.value?.wallet.provider);
+    noteFollowUp('purchase', transfer, await mallard.buyGas(request, { onStep: ({ step }) => report(step === 'sent' ? step : 'confirm') }));
+    if (attempt.value?.transferId === transfer.id) attempt.value = undefined;
+  } catch (error) {
+    report(toError(error));
+  }
+}
+
+function useTerms(offer: GasOffer, from: number, to: number): { summary: string; breakdown: string } {
+  const { deployment } = useCell(bridge);
+  const here = (wei: string | bigint) => coinsOf(`${wei}`, nativeTokenOf(deployment, from));
+  const { pool, amount, price, fee, total } = offer;
+  const sponsor = deployment.gasPools?.find(({ chain, address }) => chain === from && isSame(address, pool))?.sponsor;
+  return {
+    summary: `${coinsOf(amount, nativeTokenOf(deployment, to))} on ${nameOf(deployment, to)} for about ${here(total)} on ${nameOf(deployment, from)}`,
+    breakdown:
+      `That is a price of ${here(price)}, a bridge fee of ${here(fee)}, and about ${here(BigInt(total) - BigInt(price) - BigInt(fee))} of gas ` +
+      `for a transaction of its own. The gas pool of sponsor ${shorten(sponsor ?? pool)} sells it, and refunds the price if it cannot pay.`,
+  };
+}
+
+interface ChoiceProps {
+  quote: Quote;
+  from: number;
+  to: number;
+  isChosen: boolean;
+  isDisabled: boolean;
+  onChange: (isChosen: boolean) => void;
+}
+
+/** Warns in the form that the recipient has no gas. If a pool can sell, the user may add the purchase. */
+export function GasChoice(props: ChoiceProps): JSX.Element | null {
+  const { deployment } = useCell(bridge);
+  const { warnings, gas } = props.quote;
+  const warning = warnings.find(({ code }) => code === NO_GAS);
+  if (!warning) return null;
+  return (
+    <Notice mood="waits" title={withChainNames(deployment, warning.text)}>
+      {gas ? <Checkbox {...props} offer={gas} /> : withChainNames(deployment, warning.remedy)}
+    </Notice>
+  );
+}
+
+function Checkbox({ offer, from, to, isChosen, isDisabled, onChange }: ChoiceProps & { offer: GasOffer }): JSX.Element {
+  const { summary, breakdown } = useTerms(offer, from, to);
+  return (
+    <>
+      <label class="choice">
+        <input type="checkbox" checked={isChosen} disabled={isDisabled} onChange={(event) => onChange(event.currentTarget.checked)} />
+        Also buy {summary}
+      </label>
+      <small>{breakdown} Your wallet asks for it after the transfer.</small>
+    </>
+  );
+}
+
+interface ArrivalProps {
+  message: Message;
+  isRefundRequested: boolean;
+  /** The wei that the account lacked for its last action. A transfer's quote only knows the cost of sending tokens back. */
+  shortfall: bigint | undefined;
+  onFunded: () => void;
+  now: number;
+}
+
+/** Shows a transfer's gas purchase. Offers one to a connected account that needs gas to act on the destination. */
+export function GasOnArrival({ message, isRefundRequested, shortfall, onFunded, now }: ArrivalProps): JSX.Element {
+  const mallard = useCell(bridge);
+  const account = useCell(connected)?.account;
+  const latest = useCell(attempt);
+  const purchase = useFollowUp('purchase', message);
+  const own = latest?.transferId === message.id ? latest : undefined;
+  const [from, to] = endsOf(message);
+  const mustAct = needsRejection(message) ? !isRefundRequested : message.transfer?.waits?.chain === to && isReleasable(message, now);
+  const hasReceived = message.status === 'delivered' && isSame(message.transfer?.recipient ?? '', account ?? '');
+  // Any sender can name this account as its refund address, so gas for another recipient is offered only after an own attempt.
+  const recipient = mustAct ? account : (own?.recipient ?? (hasReceived ? account : undefined));
+  const isBuying = typeof own?.state === 'string' || (purchase.isAlive && purchase.message?.status !== 'delivered');
+  const request = recipient && !isBuying && !message.sourceFamily && !message.destinationFamily && smallestLike(mallard.deployment, message);
+  const amount = mustAct ? shortfall : undefined;
+  const ask = async (signal: AbortSignal) => {
+    if (!request) return undefined;
+    if (!amount) return mallard.quote({ ...request, recipient }, account, signal);
+    return sellsGas(mallard.deployment, from, to) ? mallard.quoteGas({ from, to, amount }, signal) : { warnings: [] };
+  };
+  const { value: quote } = useAnswer<Quote | undefined>(ask, [mallard, !!request, recipient, account, amount], QUOTE_MILLIS);
+  const lacksGas = request && quote && (!!amount || quote.warnings.some(({ code }) => code === NO_GAS));
+  useEffect(onFunded, [account, purchase.message?.status === 'delivered']);
+  const whose = isSame(recipient ?? '', account ?? '') ? 'Your account' : 'The recipient';
+  return (
+    <div class="gas">
+      {own ? <Attempt state={own.state} /> : <FollowUpNotice name="Gas purchase" followUp={purchase} />}
+      {lacksGas && recipient && (
+        <Notice mood="waits" title={`${whose} has too little gas on ${nameOf(mallard.deployment, to)}.`}>
+          {quote.gas ? (
+            <Offer offer={quote.gas} from={from} to={to} onBuy={(offer) => void buyGasFor(message, { from, to, offer, recipient })} />
+          ) : (
+            `No gas pool sells enough now. Fund the account there${mustAct ? ', or ask any account with gas to open this page' : ''}.`
+          )}
+        </Notice>
+      )}
+    </div>
+  );
+}
+
+function Attempt({ state }: { state: 'confirm' | 'sent' | MallardError }): JSX.Element {
+  if (state === 'confirm') return <Notice mood="waits" title="Confirm the gas purchase in your wallet." />;
+  if (state === 'sent') return <Notice mood="waits" title="The gas purchase is waiting for confirmation." />;
+  const isUnknown = state.kind === 'unknown' || state.kind === 'replaced';
+  return (
+    <Notice mood="bad" title={isUnknown ? 'The outcome of the gas purchase is unknown.' : 'No gas was bought.'}>
+      {state.kind === 'rejected' ? 'The purchase was rejected in the wallet.' : `${state.message} ${state.remedy}`} The transfer is not
+      affected.
+    </Notice>
+  );
+}
+
+function Offer({ offer, from, to, onBuy }: { offer: GasOffer; from: number; to: number; onBuy: (offer: GasOffer) => void }): JSX.Element {
+  const { summary, breakdown } = useTerms(offer, from, to);
+  return (
+    <>
+      You can buy {summary}.<small>{breakdown}</small>
+      <button class="quiet" onClick={() => onBuy(offer)}>
+        Buy gas
+      </button>
+    </>
+  );
+}

@@ -1,0 +1,213 @@
+// Token routes and gas on arrival in a real browser, against a fake node. PICTURES=FOLDER keeps screenshots.
+import assert from 'node:assert/strict';
+import { after, afterEach, before, beforeEach, test } from 'node:test';
+import { parseEther } from 'viem';
+import { privateKeyToAddress } from 'viem/accounts';
+import { closePage, fill, press } from './algorand-wallets.mjs';
+import { importClient, openPage, startBrowser } from './browser.mjs';
+import { startFakeNode } from './fake-node.mjs';
+import { OFFER } from './fake-routes.mjs';
+import { awaitState, checkLayout, connectWallet, fact } from './page-steps.mjs';
+
+const KEY = '0xac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80';
+const ME = privateKeyToAddress(KEY);
+const OTHER = '0x70997970C51812dc3A010C7d01b50e0d17dc79C8';
+
+let browser, node, page, responses, lock, mint;
+
+before(async () => (browser = await startBrowser()));
+after(() => browser?.close());
+
+beforeEach(async () => {
+  const { connect, fromKey } = await importClient();
+  node = await startFakeNode({ hasRoutes: true, history: [] });
+  [lock, mint] = node.routes.routes[0].at;
+  const signer = fromKey(KEY)((await connect(node.url)).deployment.chains);
+  responses = {};
+  const request = async (asked) => (await responses[asked.method]?.(asked.params)) ?? signer.request(asked);
+  page = await openPage(browser, node.url, { request });
+  await connectWallet(page);
+});
+
+afterEach(() => closePage(page).finally(() => node.close()));
+
+const called = () => node.routes.calls.map(({ functionName }) => functionName);
+const buttons = () => page.locator('.help button, .gas button').allTextContents();
+const tokenField = () => page.getByLabel('Token', { exact: true });
+
+async function show(whole, options) {
+  const sent = node.routes.sendEarlier(whole, ME, options);
+  await page.goto(`${node.url}/#/message/${sent.id}`);
+  return sent;
+}
+
+test('a route’s token stands apart from the TokenBridge’s, and names whom holders trust', async () => {
+  await fill(page, { token: lock.token, amount: '2.0000019' });
+  assert.equal(await fact(page, 'Via'), 'The TokenBridge');
+  const options = await tokenField().locator('optgroup').evaluateAll((groups) => groups.map((one) => [...one.children].map(({ text }) => text)));
+  assert.ok(options[0].includes('T31337'));
+  assert.deepEqual(options[1], ['T31337 (route)', 'ETH (route)', '<img src=x>?WWWW… (route)']);
+  await tokenField().selectOption({ label: 'T31337 (route)' });
+  await page.getByRole('region', { name: 'Whom you trust' }).getByText('Holders trust the issuer').waitFor();
+  assert.match(await fact(page, 'Receive (est.)'), /^2\.000001 T31337 on Southchain/);
+  await page.getByText('Contracts and roles').click();
+  await checkLayout(page, 'route-form');
+  await press(page, 'Swap the chains');
+  assert.equal(new URLSearchParams(page.url().split('?')[1]).get('route'), mint.address);
+  await press(page, 'Swap the chains');
+  await press(page, 'Send 2.000001 T31337');
+  await awaitState(page, 'Arrived');
+  assert.equal(await page.getByRole('heading', { level: 1 }).textContent(), '2 T31337 (route)');
+  const asked = new Promise((resolve) => (responses.wallet_watchAsset = (params) => (resolve(params), true)));
+  await press(page, 'Add T31337 to wallet');
+  assert.deepEqual((await asked).options, { address: mint.token, symbol: 'T31337', decimals: 6 });
+  assert.deepEqual(called(), ['send']);
+});
+
+test('a route goes between two chains that both mint, and a link cannot name an unlisted one', async () => {
+  const deployment = await (await fetch(`${node.url}/v1/deployment`)).json();
+  deployment.chains.push({ ...deployment.chains[1], id: 31339, name: 'Westchain' });
+  deployment.routes[0].at.push({ ...mint, chain: 31339, decimals: 2, destinations: [mint.chain] });
+  deployment.routes[0].at[1].destinations.push(31339);
+  await page.route('**/v1/deployment', (route) => route.fulfill({ json: deployment }));
+  await page.route('**/v1/quote?*', (route) => route.fulfill({ json: { warnings: [] } }));
+  await fill(page, { from: mint.chain, to: 31339, route: mint.address, amount: '1.239' });
+  assert.match(await fact(page, 'Receive (est.)'), /^1\.23 T31337 on Westchain/);
+  for (const link of [{ route: OTHER }, { route: OTHER, token: lock.token }, { route: lock.address, token: OTHER }, { token: mint.token }]) {
+    await fill(page, { ...link, amount: '1' });
+    await page.getByText('The requested token is not supported on this route.').waitFor();
+    assert.equal(await tokenField().inputValue(), '');
+  }
+});
+
+test('lists show each chain’s decimals and symbol, and no unlisted route as a token', async () => {
+  node.routes.sendEarlier(7, ME, { from: 1, route: 1 });
+  node.routes.sendEarlier(8, ME, { route: 2 });
+  const unlisted = node.routes.sendEarlier(13, ME);
+  unlisted.transfer.route = OTHER;
+  await page.goto(`${node.url}/#/explorer`);
+  await page.getByRole('cell', { name: '7 xETH' }).waitFor();
+  await page.getByRole('cell', { name: '8 <img src=x>?WWWW…' }).waitFor();
+  await page.getByRole('row', { name: RegExp(`${unlisted.id}.*Unlisted token`) }).waitFor();
+  await checkLayout(page, 'route-explorer');
+  await page.getByRole('link', { name: unlisted.id }).click();
+  await page.getByText('This node does not list the transfer’s route.').waitFor();
+  assert.deepEqual(await buttons(), []);
+  await show(7, { from: 1, route: 1 });
+  assert.equal(await fact(page, 'Token on Northchain'), 'ETH, with 18 decimals');
+  await fill(page, { route: node.routes.routes[2].at[0].address, amount: '1' });
+  await page.getByRole('list', { name: 'Your transfers' }).getByText('7 xETH').first().waitFor();
+  await checkLayout(page, 'route-hostile');
+});
+
+test('gas is bought only after a choice, which lapses with another recipient', async () => {
+  Object.assign(node.settings, { lacksGas: true, isPoolClosed: true });
+  await fill(page, { route: lock.address, amount: '5' });
+  await page.getByText('The recipient has no gas on Southchain.').waitFor();
+  assert.equal(await page.getByRole('checkbox').count(), 0);
+  node.settings.isPoolClosed = false;
+  await page.reload();
+  const choice = page.getByRole('checkbox', { name: 'Also buy 0.002 ETH on Southchain for about 0.0033 ETH on Northchain' });
+  assert.equal(await choice.isChecked(), false);
+  await choice.check();
+  await press(page, 'Edit');
+  await page.getByLabel(/^Recipient address on/).fill(OTHER);
+  await page.getByRole('checkbox', { checked: false }).check();
+  await page.getByLabel('Amount').fill('6');
+  await page.getByText(/^Balance:/).waitFor();
+  await checkLayout(page, 'gas-form');
+  await press(page, 'Send 6 T31337 and buy gas');
+  await page.getByText('Gas purchase: Arrived').waitFor();
+  assert.deepEqual([called(), node.routes.calls[1].args[1]], [['send', 'buy'], OTHER]);
+  await page.reload();
+  await page.getByText('Gas purchase: Arrived').waitFor();
+  await checkLayout(page, 'gas-arrived');
+  await page.getByRole('link', { name: 'View the gas purchase' }).click();
+  await page.getByRole('heading', { name: 'Gas purchase' }).waitFor();
+  assert.deepEqual([await fact(page, 'Gas'), await fact(page, 'Price')], ['0.002 ETH on Southchain', '0.003 ETH on Northchain']);
+});
+
+test('“Max” leaves the cost of the chosen gas', async () => {
+  node.settings.lacksGas = true;
+  await fill(page, { route: node.routes.routes[1].at[0].address, amount: '4999.999' });
+  await page.getByRole('checkbox').check();
+  await page.getByText('does not cover both the transfer and the gas purchase').waitFor();
+  assert.ok(await page.locator('button.main').isDisabled());
+  await press(page, 'Max');
+  await page.getByRole('button', { name: /^Send 4,999\.996/, disabled: false }).waitFor();
+  assert.ok(parseEther(await page.getByLabel('Amount').inputValue()) + BigInt(OFFER.total) < parseEther('5000'));
+});
+
+test('a purchase that is declined is offered again, and one that fails is refunded', async () => {
+  Object.assign(node.settings, { lacksGas: true, isPoolEmpty: true });
+  responses.eth_sendTransaction = ([{ to }]) => (to === OFFER.pool ? Promise.reject({ code: 4001 }) : undefined);
+  await fill(page, { token: 'ETH', amount: '1' });
+  await page.getByRole('checkbox').check();
+  await press(page, 'Send 1 ETH and buy gas');
+  await page.getByText('No gas was bought.').waitFor();
+  responses = {};
+  await press(page, 'Buy gas');
+  await page.getByText('Gas purchase: Refunded').waitFor();
+  await page.getByText(/The gas pool is empty\. The price was refunded on Northchain/).waitFor();
+  await checkLayout(page, 'gas-refunded');
+});
+
+test('a holder without gas buys some, requests the refund, and releases it', async () => {
+  node.settings.lacksGas = true;
+  await show(14);
+  await awaitState(page, 'Refund needs a request');
+  await page.getByText('Your account has too little gas on Southchain.').waitFor();
+  await checkLayout(page, 'route-failed');
+  await press(page, 'Buy gas');
+  await page.getByText('Gas purchase: Arrived').waitFor();
+  await press(page, 'Request a refund');
+  await awaitState(page, 'Refund requested');
+  assert.deepEqual(await buttons(), []);
+  await checkLayout(page, 'route-requested');
+  await press(page, 'Release refund');
+  await awaitState(page, 'Refunded');
+  assert.deepEqual(node.routes.calls.map(({ functionName, to }) => [functionName, to]).slice(1), [['reject', mint.address], ['release', lock.address]]);
+  assert.deepEqual(await page.locator('.track b').allTextContents(), ['Sent', 'Finalized', 'Relayed', 'Failed', 'Refunded']);
+});
+
+test('a holder whose gas does not cover the request is offered the rest', async () => {
+  node.settings.weiLeft = 1_000n;
+  await show(13);
+  await press(page, 'Request a refund');
+  await page.getByText('The account has too little ETH on Southchain for this transaction.').waitFor();
+  await press(page, 'Buy gas');
+  await page.getByText('Gas purchase: Arrived').waitFor();
+  // The fee with its margin, and three times 200,000 gas at 8 wei, less the balance.
+  assert.equal(node.routes.calls[0].args[2], 50_000n + 4_800_000n - 1_000n);
+  assert.deepEqual(await buttons(), ['Request a refund']);
+  await press(page, 'Request a refund');
+  await awaitState(page, 'Refunded');
+});
+
+test('a payout awaits its verifier without a button, and is then released', async () => {
+  await fill(page, { route: lock.address, amount: '2000' });
+  await page.getByText('unknown: the payout waits for the route’s verifier').waitFor();
+  const { confirm } = await show(2000);
+  await awaitState(page, 'Awaiting verifier');
+  assert.deepEqual(await buttons(), []);
+  await checkLayout(page, 'route-verifier');
+  confirm();
+  await press(page, 'Release tokens');
+  await awaitState(page, 'Arrived');
+});
+
+test('a refused payout is cancelled and refunded, but not by a smart account', async () => {
+  await show(3000);
+  await press(page, 'Release tokens');
+  await page.getByText(/^The payout cannot be paid now/).waitFor();
+  await checkLayout(page, 'route-refused');
+  await press(page, 'Cancel the payout');
+  await awaitState(page, 'Refund needs a request');
+  responses.eth_getCode = () => '0x60';
+  await press(page, 'Request a refund');
+  await page.getByText(/yours is a smart account/).waitFor();
+  responses = {};
+  await press(page, 'Request a refund');
+  await awaitState(page, 'Refunded');
+  assert.deepEqual(called(), ['releaseOrCancel', 'reject']);
+});
