@@ -74,7 +74,6 @@ record TransferCheck(
     failure.ifPresent(report.out()::println);
     quote.transfer().ifPresent(report::amounts);
     quote.route().ifPresent(report::route);
-    boolean lacksGas = quote.warnings().stream().anyMatch(TransferCheck::isWithoutGas);
     GasQuote gas =
         order.flatMap(GasOrder::amount).isPresent()
             ? order.get().quote(source, chains.open(destination))
@@ -100,21 +99,10 @@ record TransferCheck(
                             false)
                         : warning)
                 .toList());
-    if (order.isEmpty() && quote.gas().isPresent()) {
-      report.gasOffer(quote.gas().get());
-      report.out().println("  To buy that gas with the transfer, add --buy-gas.");
-    } else if (order.isPresent() && !buys && (lacksGas || order.get().amount().isPresent())) {
-      isPossible &= report.warnings(List.of(GasOrder.unavailable(gas.obstacles())));
-    } else if (order.isPresent() && !buys && isPossible) {
-      report
-          .out()
-          .println(
-              "  The quote shows no need for gas, so none is bought; --buy-gas=AMOUNT buys it anyway.");
+    if (!buys) {
+      isPossible &= maySendWithoutGas(order, quote, gas);
     }
-    Optional<RoutePair> route =
-        request.route().isEmpty()
-            ? Optional.empty()
-            : RoutePair.at(request.route().get(), source, chains.open(destination));
+    Optional<RoutePair> route = routeOf(request);
     boolean isDeposit =
         route.isPresent()
             ? route.get().isDeposit()
@@ -135,15 +123,7 @@ record TransferCheck(
                 GasOrder.accept(
                     offer, source, destination, request.recipient().orElseThrow(), report));
     report.calls(transfer.calls());
-    Optional<Plan> optIn =
-        optsIn
-            ? Optional.of(
-                chains
-                    .open(destination)
-                    .as(key.orElseThrow())
-                    .tokenBridge()
-                    .optIn(quote.arrives().orElseThrow()))
-            : Optional.empty();
+    Optional<Plan> optIn = optsIn ? Optional.of(optIn(key.orElseThrow(), quote)) : Optional.empty();
     return Optional.of(new Passed(transfer, optIn, purchase));
   }
 
@@ -172,6 +152,38 @@ record TransferCheck(
       return Optional.empty();
     }
     return gas.offer().map(offer -> GasOrder.accept(offer, source, destination, recipient, report));
+  }
+
+  /** Reports why no gas is bought, and returns false if an order for it cannot be filled. */
+  private boolean maySendWithoutGas(Optional<GasOrder> order, Quote quote, GasQuote gas) {
+    if (order.isEmpty()) {
+      if (quote.gas().isPresent()) {
+        report.gasOffer(quote.gas().get());
+        report.out().println("  To buy that gas with the transfer, add --buy-gas.");
+      }
+      return true;
+    }
+    if (order.get().amount().isPresent()
+        || quote.warnings().stream().anyMatch(TransferCheck::isWithoutGas)) {
+      return report.warnings(List.of(GasOrder.unavailable(gas.obstacles())));
+    }
+    if (quote.warnings().stream().noneMatch(Quote.Warning::isFatal)) {
+      report
+          .out()
+          .println(
+              "  The quote shows no need for gas, so none is bought; --buy-gas=AMOUNT buys it anyway.");
+    }
+    return true;
+  }
+
+  private Plan optIn(AccountKey key, Quote quote) throws IOException {
+    return chains.open(destination).as(key).tokenBridge().optIn(quote.arrives().orElseThrow());
+  }
+
+  private Optional<RoutePair> routeOf(TransferRequest request) throws IOException {
+    return request.route().isEmpty()
+        ? Optional.empty()
+        : RoutePair.at(request.route().get(), source, chains.open(destination));
   }
 
   private static boolean isWithoutGas(Quote.Warning warning) {
