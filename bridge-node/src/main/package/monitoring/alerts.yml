@@ -104,6 +104,14 @@ groups:
           summary: "A payout of stream {{ $labels.stream }} has been due for {{ $value | humanizeDuration }}."
           remedy: "`mallard doctor` says why. Unless `mallard audit` finds a forgery, run `mallard release` with any funded key, and set or raise routine.release-budget."
 
+      - alert: MallardPayoutsUnconfirmed
+        expr: mallard_payouts_unconfirmed_seconds > 3600
+        for: 10m
+        labels: { severity: ticket }
+        annotations:
+          summary: "A payout of stream {{ $labels.stream }} has awaited a token route's verifier for {{ $value | humanizeDuration }}."
+          remedy: "Run `mallard release --list` and `mallard audit`, and tell the route's issuer: its verifier is offline, or finds a forgery."
+
       - alert: MallardPayoutsAbandoned
         expr: delta(mallard_payouts_abandoned[1d]) > 0
         labels: { severity: ticket }

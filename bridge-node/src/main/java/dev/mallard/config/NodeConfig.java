@@ -103,12 +103,17 @@ public record NodeConfig(
     return bridges;
   }
 
-  /** Returns this configuration with the given TokenBridges in place of its own. */
-  public NodeConfig withTokenBridges(Map<RsmId, BridgeAddress> bridges) {
+  /**
+   * Returns this configuration with the given TokenBridges in place of its own, and with the local
+   * chain's token routes.
+   */
+  public NodeConfig withTokenBridges(
+      Map<RsmId, BridgeAddress> bridges, List<BridgeAddress> routes) {
     ConfiguredChain own =
         Optional.ofNullable(bridges.get(chain.id()))
             .map(chain.familyConfig()::withBridge)
-            .orElse(chain.familyConfig());
+            .orElse(chain.familyConfig())
+            .withRoutes(routes);
     return new NodeConfig(
         identity,
         new Chain(chain.id(), own, chain.pollMillis(), chain.headAgeSecondsMax(), chain.rpcCa()),

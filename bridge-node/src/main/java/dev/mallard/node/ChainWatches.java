@@ -22,6 +22,7 @@ record ChainWatches(
     FeeWatch fees,
     CoverageWatch coverage,
     List<TransferWatch> transfers,
+    ListingWatch routes,
     Optional<RoutineService> routine)
     implements AutoCloseable {
 
@@ -40,6 +41,7 @@ record ChainWatches(
         new FeeWatch(contracts.fees()),
         new CoverageWatch(contracts.coverage(), InstantSource.system()),
         TransferWatch.attach(contracts.transfers(), index, config.chain().id(), config.streams()),
+        new ListingWatch(contracts.withRoutes()),
         Optional.of(new RoutineService(config, files, chain, key, InstantSource.system())));
   }
 
@@ -47,6 +49,7 @@ record ChainWatches(
     governance.start();
     fees.start();
     transfers.forEach(TransferWatch::start);
+    routes.start();
     coverage.start(view::identity, view::finalizedBlock);
     routine.ifPresent(service -> service.start(view));
   }
@@ -56,6 +59,7 @@ record ChainWatches(
     governance.close();
     fees.close();
     transfers.forEach(TransferWatch::close);
+    routes.close();
     coverage.close();
     routine.ifPresent(RoutineService::close);
     contracts.ifPresent(ContractServices::close);

@@ -81,6 +81,15 @@ public final class ContractServices implements AutoCloseable {
     return readers;
   }
 
+  /** Returns the chains whose files list a token route. */
+  List<WatchedChain> withRoutes() {
+    return chains()
+        .filter(chain ->
+            chain.file().filter(file -> !file.applications().routes().isEmpty()).isPresent())
+        .map(this::watch)
+        .toList();
+  }
+
   /** Returns the chains whose TokenBridge keeps records of transfers. */
   List<WatchedChain> transfers() {
     return chains()

@@ -9,13 +9,16 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.node.index.IndexCorrection;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus.Health;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The configuration with which a node runs.
@@ -95,6 +98,29 @@ record LiveConfig(
             .flatMap(remote -> remote.registry().stream())
             .flatMap(registry -> registry.rpcUrls().stream())
             .toList();
+  }
+
+  /** Returns the token routes that each chain file lists. */
+  Map<RsmId, List<BridgeAddress>> routes() {
+    return files.stream()
+        .collect(Collectors.toMap(ChainDescriptor::id, file -> file.applications().routes()));
+  }
+
+  /** Names the token routes that this configuration lists, and another does not. */
+  List<String> routesMissingIn(LiveConfig other) {
+    List<String> names = new ArrayList<>();
+    for (ChainDescriptor file : files) {
+      List<BridgeAddress> common = other.routes().getOrDefault(file.id(), List.of());
+      file.applications().routes().stream()
+          .filter(route -> !common.contains(route))
+          .forEach(route -> names.add("route " + route.toHex() + " of chain " + file.id()));
+    }
+    return names;
+  }
+
+  /** Makes the index use this configuration's TokenBridges and routes. */
+  void applyTo(IndexCorrection index) {
+    index.use(effective.streams(), effective.tokenBridges(), facts.bridges().keySet(), routes());
   }
 
   Set<RsmId> remotes() {

@@ -95,7 +95,7 @@ public final class MallardNode implements AutoCloseable, Reloadable {
     }
     NodeConfig config = live.effective();
     this.chain = local.view();
-    index.use(config.streams(), config.tokenBridges(), live.facts().bridges().keySet());
+    live.applyTo(index);
     ChainWatches watches = ChainWatches.open(config, files, store.messages(), chain, key.address());
     if (chain.hasPrivatePayloads()) {
       store.startErasing();

@@ -5,6 +5,7 @@ import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.bridge.flow.node.ContractFacts;
 import dev.mallard.bridge.flow.node.WatchedChain;
 import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.spi.ConfiguredChain;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.node.api.ApiServer;
 import dev.mallard.node.index.IndexCorrection;
@@ -87,13 +88,11 @@ final class Reconfiguration implements AutoCloseable {
 
   private List<String> describe(LiveConfig before, LiveConfig next, boolean hasRoundEnded) {
     List<String> lines = new ArrayList<>();
-    if (!before
-        .effective()
-        .chain()
-        .familyConfig()
-        .equals(next.effective().chain().familyConfig())) {
+    if (!ownSettings(before).equals(ownSettings(next))) {
       lines.add("the node uses the new settings of its own chain");
     }
+    next.routesMissingIn(before).forEach(route -> lines.add(route + " is listed"));
+    before.routesMissingIn(next).forEach(route -> lines.add(route + " is no longer listed"));
     for (RsmId chain : before.filesWithRpcDroppedBy(next)) {
       lines.add(
           "warning: quotes still use the removed RPC: also change rpc in the file of chain "
@@ -118,6 +117,10 @@ final class Reconfiguration implements AutoCloseable {
       }
     }
     return lines;
+  }
+
+  private static ConfiguredChain ownSettings(LiveConfig config) {
+    return config.effective().chain().familyConfig().withRoutes(List.of());
   }
 
   /**
@@ -160,7 +163,7 @@ final class Reconfiguration implements AutoCloseable {
       parts.chain().replace(connector.get());
       Optional.ofNullable(parts.upkeep().running()).ifPresent(RunningNode::onConnectorReplaced);
     }
-    parts.index().use(wanted.streams(), wanted.tokenBridges(), next.facts().bridges().keySet());
+    next.applyTo(parts.index());
     guide.ifPresent(parts.guide()::replace);
     replaceRoutes.run();
     if (config.needsNewWatches(next)) {
@@ -224,12 +227,7 @@ final class Reconfiguration implements AutoCloseable {
     }
     LiveConfig next = LiveConfig.of(seen.written(), seen.files(), facts, parts.index());
     if (next.effective().equals(seen.effective())) {
-      parts
-          .index()
-          .use(
-              seen.effective().streams(),
-              seen.effective().tokenBridges(),
-              facts.bridges().keySet());
+      next.applyTo(parts.index());
       publish(next);
     } else {
       CountDownLatch _ = adopt(next, /* mustRead= */ false);

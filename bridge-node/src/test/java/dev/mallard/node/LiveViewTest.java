@@ -84,6 +84,7 @@ class LiveViewTest {
                     new FeeWatch(Map.of()),
                     new CoverageWatch(Optional.empty(), InstantSource.system()),
                     List.of(),
+                    new ListingWatch(List.of()),
                     Optional.empty())),
             store,
             IndexStatus.UNTRACKED,

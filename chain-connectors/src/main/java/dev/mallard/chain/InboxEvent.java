@@ -7,8 +7,8 @@ import java.util.OptionalLong;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * An event that the local chain's Inbox or TokenBridge emitted. Nodes use events only to track and
- * display progress; safety never depends on them.
+ * An event that the local chain's Inbox, its TokenBridge or a listed token route emitted. Nodes use
+ * events only to track and display progress; safety never depends on them.
  */
 public sealed interface InboxEvent {
   /** Returns the block that contains the event. */
@@ -81,7 +81,8 @@ public sealed interface InboxEvent {
       implements InboxEvent {}
 
   /**
-   * The TokenBridge has delayed a token payout or refund.
+   * The TokenBridge or a route has delayed a token payout or refund. A route also reports one that
+   * it has {@linkplain TransferDelay#paidAtOnce paid at once}.
    *
    * @param index the index of the incoming entry that carried the tokens or, for a refund, of the
    *     outgoing entry that is refunded
@@ -91,7 +92,8 @@ public sealed interface InboxEvent {
       implements InboxEvent {}
 
   /**
-   * A delayed payout in the TokenBridge was released or cancelled. It may belong to any stream.
+   * A delayed payout was released, cancelled or {@linkplain #confirmed confirmed}. It may belong to
+   * any stream.
    *
    * <p>A negative id matches no delay, and reports a paid refund; see {@link #refundPaid}.
    *
@@ -106,6 +108,16 @@ public sealed interface InboxEvent {
      */
     public static DelayEnded refundPaid(BlockHead block, Hash32 transaction, long index) {
       return new DelayEnded(block, transaction, -index, TransferDelay.State.RELEASED);
+    }
+
+    /** Reports that a route's verifier has confirmed a payout, whose state stays an open one. */
+    public static DelayEnded confirmed(BlockHead block, Hash32 transaction, long id) {
+      return new DelayEnded(block, transaction, id, TransferDelay.State.PAUSE);
+    }
+
+    /** Returns whether this event is from {@link #confirmed}. */
+    public boolean isConfirmation() {
+      return end == TransferDelay.State.PAUSE;
     }
 
     /** Returns the outgoing entry, if this event is a {@link #refundPaid}. */

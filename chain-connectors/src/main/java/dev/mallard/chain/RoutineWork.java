@@ -4,6 +4,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.tuweni.bytes.Bytes;
 
@@ -58,10 +59,29 @@ public interface RoutineWork {
   /**
    * The payouts that are known to wait.
    *
-   * @param paused the remote chains among theirs whose payouts are paused
+   * @param paused the remote chains among theirs whose payouts the TokenBridge has paused
    * @param isComplete false if another call would read more at once
+   * @param pausedRoutes the same as {@code paused}, for each token route that has paused a chain
    */
-  record Payouts(List<DelayedPayout> waiting, Set<RsmId> paused, boolean isComplete) {}
+  record Payouts(
+      List<DelayedPayout> waiting,
+      Set<RsmId> paused,
+      boolean isComplete,
+      Map<BridgeAddress, Set<RsmId>> pausedRoutes) {
+    /** Creates a listing in which no route is paused. */
+    public Payouts(List<DelayedPayout> waiting, Set<RsmId> paused, boolean isComplete) {
+      this(waiting, paused, isComplete, Map.of());
+    }
+
+    /** Returns whether a payout's own contract has paused it. */
+    public boolean isPaused(DelayedPayout payout) {
+      return payout
+          .route()
+          .map(route -> pausedRoutes.getOrDefault(route, Set.of()))
+          .orElse(paused)
+          .contains(payout.remote());
+    }
+  }
 
   /**
    * Lists the payouts that wait in finalized blocks. A call makes a bounded number of requests, so
@@ -70,6 +90,14 @@ public interface RoutineWork {
    * @param heads the newest heads that the caller has seen
    */
   Payouts payouts(ChainHeads heads) throws ChainUnavailableException;
+
+  /**
+   * Returns whether a verifier has confirmed a payout since the last listing, as far as the
+   * connector has seen. Sends no request.
+   */
+  default boolean hasConfirmations(ChainHeads heads) {
+    return false;
+  }
 
   /** Releases a payout to its owner, if a simulation shows that this succeeds at a bounded cost. */
   Attempt release(DelayedPayout payout, Budget budget) throws ChainUnavailableException;

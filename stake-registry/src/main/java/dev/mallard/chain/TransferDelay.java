@@ -1,9 +1,16 @@
 package dev.mallard.chain;
 
+import dev.mallard.stake.BridgeAddress;
+import java.nio.ByteBuffer;
+
 /**
- * A delayed payout: tokens that have arrived but are held in the TokenBridge (TokenPayouts.sol).
+ * A delayed payout: tokens that have arrived but are held in the TokenBridge (TokenPayouts.sol) or
+ * in a token route.
  *
- * @param id the id to pass to the TokenBridge's {@code release} function
+ * <p>Release 0.4.0 must be able to store and decode a route's delays, so they have no further field
+ * or state. Read them through the methods of this record.
+ *
+ * @param id the id to pass to the TokenBridge's {@code release} function, or a {@link #routeId}
  * @param state the reason for the delay, or its outcome
  * @param untilMillis the chain time from which any account may release the tokens; 0 if no time is
  *     set
@@ -14,6 +21,21 @@ public record TransferDelay(long id, State state, long untilMillis) {
    * RoutePayouts.AWAITS_VERIFIER}).
    */
   public static final long AWAITS_VERIFIER_SECONDS = (1L << 40) - 1;
+
+  /** The highest number of a route's payout that an id can hold. */
+  public static final long ROUTE_NUMBER_MAX = (1L << 32) - 2;
+
+  /** The number of a payment without a delay. It is the highest, because nothing follows it. */
+  private static final long AT_ONCE = ROUTE_NUMBER_MAX + 1;
+
+  private static final int NUMBER_BITS = 32;
+
+  /** The bit of a tag that no id of a TokenBridge has. The bits below it come from the address. */
+  private static final int ROUTE_BIT = 1 << 30;
+
+  // A delay in the state PAUSE has no time, so these values take its place.
+  private static final long UNCONFIRMED = 1;
+  private static final long CONFIRMED = 2;
 
   /** The reason why a payout is delayed, or how the delay ended. */
   public enum State {
@@ -56,6 +78,77 @@ public record TransferDelay(long id, State state, long untilMillis) {
     }
   }
 
+  /**
+   * Returns the id of a route's payout. Each route counts from 1, so the id also holds the route's
+   * {@link #tagOf tag}.
+   *
+   * @throws IllegalArgumentException unless the number is from 1 to {@link #ROUTE_NUMBER_MAX}
+   */
+  public static long routeId(BridgeAddress route, long number) {
+    if (number < 1 || number > ROUTE_NUMBER_MAX) {
+      throw new IllegalArgumentException("invalid number of a route's payout: " + number);
+    }
+    return (tagOf(route) << NUMBER_BITS) | number;
+  }
+
+  /** Returns the positive number that stands for a route in its payouts' ids, on every node. */
+  public static long tagOf(BridgeAddress route) {
+    int folded = 0;
+    for (ByteBuffer words = ByteBuffer.wrap(route.toBytes()); words.hasRemaining(); ) {
+      folded = 31 * folded + words.getInt();
+    }
+    return ROUTE_BIT | (folded & (ROUTE_BIT - 1));
+  }
+
+  /** Returns the number that the {@code release} function of a payout's contract takes. */
+  public static long numberOf(long id) {
+    return isRouteId(id) ? id & AT_ONCE : id;
+  }
+
+  private static boolean isRouteId(long id) {
+    return ((id >>> NUMBER_BITS) & ROUTE_BIT) != 0;
+  }
+
+  /**
+   * Returns the record of a route's payout or refund that did not wait. Only nodes that list the
+   * route see its events, so a missing delay proves no payment.
+   */
+  public static TransferDelay paidAtOnce(BridgeAddress route) {
+    return new TransferDelay((tagOf(route) << NUMBER_BITS) | AT_ONCE, State.RELEASED, 0);
+  }
+
+  /** Returns the delay of a route's payout that the verifier has yet to confirm. */
+  public static TransferDelay forVerifier(long id) {
+    return new TransferDelay(id, State.PAUSE, UNCONFIRMED);
+  }
+
+  /** Returns this delay after the verifier's confirmation. */
+  public TransferDelay confirmed() {
+    return isOpen() && isOfRoute() ? new TransferDelay(id, State.PAUSE, CONFIRMED) : this;
+  }
+
+  public boolean isOfRoute() {
+    return isRouteId(id);
+  }
+
+  public boolean isOf(BridgeAddress route) {
+    return id >>> NUMBER_BITS == tagOf(route);
+  }
+
+  public boolean wasPaidAtOnce() {
+    return isOfRoute() && numberOf(id) == AT_ONCE;
+  }
+
+  /** Returns whether the payout waits for its route's verifier. */
+  public boolean awaitsVerifier() {
+    return isOfRoute() && state == State.PAUSE && untilMillis == UNCONFIRMED;
+  }
+
+  /** Returns whether the route's verifier has confirmed the payout, which is not released yet. */
+  public boolean isConfirmed() {
+    return isOfRoute() && state == State.PAUSE && untilMillis == CONFIRMED;
+  }
+
   /** Returns whether the payout is still pending: neither released nor cancelled. */
   public boolean isOpen() {
     return state == State.LIMIT || state == State.PAUSE;
@@ -63,6 +156,7 @@ public record TransferDelay(long id, State state, long untilMillis) {
 
   /** Returns a copy of this delay with the given final state. */
   public TransferDelay ended(State end) {
-    return new TransferDelay(id, end, untilMillis);
+    // Nodes must report the same delay, whether or not they have seen a confirmation.
+    return new TransferDelay(id, end, isOfRoute() ? 0 : untilMillis);
   }
 }

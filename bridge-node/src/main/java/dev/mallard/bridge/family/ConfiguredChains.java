@@ -3,14 +3,17 @@ package dev.mallard.bridge.family;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.chain.Currency;
 import dev.mallard.chain.Mistake;
+import dev.mallard.chain.TransferDelay;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -20,6 +23,9 @@ import java.util.stream.Collectors;
  */
 public final class ConfiguredChains {
   private static final String KEY = "api.chain-files";
+
+  /** A log query names all routes of a chain, and RPCs bound the addresses in a query ([G-4]). */
+  private static final int ROUTES_MAX = 100;
 
   private final NodeConfig config;
   private final List<Mistake> errors = new ArrayList<>();
@@ -78,7 +84,7 @@ public final class ConfiguredChains {
   private void read(Path file) {
     try {
       ChainDescriptor chain = Families.read(file);
-      Optional<String> remedy = remedy(chain);
+      Optional<String> remedy = remedy(chain).or(() -> routesRemedy(chain));
       if (remedy.isPresent()) {
         addError(file, remedy.get());
       } else {
@@ -87,6 +93,26 @@ public final class ConfiguredChains {
     } catch (IOException bad) {
       addError(file, "fix it: " + bad.getMessage());
     }
+  }
+
+  private static Optional<String> routesRemedy(ChainDescriptor chain) {
+    List<BridgeAddress> routes = chain.applications().routes();
+    if (routes.size() > ROUTES_MAX) {
+      return Optional.of("list at most " + ROUTES_MAX + " routes, not " + routes.size());
+    }
+    Map<Long, BridgeAddress> byTag = new HashMap<>();
+    for (BridgeAddress route : routes) {
+      BridgeAddress other = byTag.put(TransferDelay.tagOf(route), route);
+      if (other != null) {
+        return Optional.of(
+            "list only one of the routes "
+                + other.toHex()
+                + " and "
+                + route.toHex()
+                + ": their payouts would get the same ids");
+      }
+    }
+    return Optional.empty();
   }
 
   private void addError(Path file, String remedy) {

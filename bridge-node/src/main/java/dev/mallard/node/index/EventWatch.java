@@ -78,7 +78,7 @@ public final class EventWatch {
 
   void onEvent(InboxEvent event) {
     if (event instanceof InboxEvent.EntryFailed
-        || event instanceof InboxEvent.TransferDelayed
+        || (event instanceof InboxEvent.TransferDelayed delayed && !delayed.delay().wasPaidAtOnce())
         || (event instanceof InboxEvent.AnswerReceived answer && !answer.handled())) {
       watch();
     } else if (event instanceof InboxEvent.Retried) {

@@ -1,6 +1,7 @@
 package dev.mallard.node.index;
 
 import dev.mallard.node.store.index.MessageIndex;
+import dev.mallard.node.store.index.coverage.CoverageTable;
 import dev.mallard.picsou.internal.bundle.EntriesCodec;
 import dev.mallard.picsou.internal.journal.Journal;
 import dev.mallard.picsou.internal.kv.StoreException;
@@ -8,6 +9,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,14 +20,15 @@ import java.util.Set;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Corrects what the index has stored while a TokenBridge was unknown or wrong. Its messages then
- * lack their transfers, which the journal supplies while it has their bundles. If it is the local
- * TokenBridge, its events were not read, so the backfill must read the blocks again. Thread-safe.
+ * Corrects what the index has stored while a TokenBridge was unknown or wrong, or a token route was
+ * not listed. Its messages then lack their transfers, which the journal supplies while it has their
+ * bundles. If it is a local contract, its events were not read, so the backfill must read the
+ * blocks again. Thread-safe.
  */
 public final class IndexCorrection {
   /**
    * The progress record with the source's TokenBridge for which a stream is correct. A further byte
-   * says that the contracts have named it.
+   * says that the contracts have named it. The source's routes follow that byte.
    */
   private static final String RECORD = "token-bridge";
 
@@ -40,6 +43,10 @@ public final class IndexCorrection {
   /** The streams that have had one pass. A second finds the bundles that were not certified yet. */
   private final Set<StreamId> begun = new HashSet<>();
 
+  /** The streams that this process has indexed without a route that their source lists now. */
+  private final Set<StreamId> withoutRoute = new HashSet<>();
+
+  private Map<RsmId, List<BridgeAddress>> routes = Map.of();
   private List<StreamId> streams = List.of();
   private Set<RsmId> fromContracts = Set.of();
 
@@ -56,7 +63,7 @@ public final class IndexCorrection {
     for (StreamId stream : served) {
       index
           .progress(stream, RECORD)
-          .filter(record -> !onlyFromContracts || record.size() > BridgeAddress.ADDRESS_BYTES)
+          .filter(record -> !onlyFromContracts || isNamed(record))
           .ifPresent(record -> found.put(stream.source(), addressIn(record)));
     }
     return found;
@@ -66,23 +73,57 @@ public final class IndexCorrection {
     return BridgeAddress.of(record.slice(0, BridgeAddress.ADDRESS_BYTES).toArray());
   }
 
-  private Bytes recordOf(StreamId stream, BridgeAddress bridge) {
-    Bytes address = Bytes.wrap(bridge.toBytes());
-    return fromContracts.contains(stream.source())
-        ? Bytes.concatenate(address, Bytes.of(1))
-        : address;
+  private static boolean isNamed(Bytes record) {
+    return record.size() > BridgeAddress.ADDRESS_BYTES
+        && record.get(BridgeAddress.ADDRESS_BYTES) != 0;
   }
 
-  /** Makes the index use these TokenBridges. Call it before a new stream is indexed. */
+  private static List<BridgeAddress> routesIn(Bytes record) {
+    List<BridgeAddress> found = new ArrayList<>();
+    for (int at = BridgeAddress.ADDRESS_BYTES + 1;
+        at + BridgeAddress.ADDRESS_BYTES <= record.size();
+        at += BridgeAddress.ADDRESS_BYTES) {
+      found.add(addressIn(record.slice(at)));
+    }
+    return found;
+  }
+
+  private List<BridgeAddress> routesOf(StreamId stream) {
+    return routes.getOrDefault(stream.source(), List.of());
+  }
+
+  private Bytes recordOf(StreamId stream, BridgeAddress bridge) {
+    List<Bytes> parts = new ArrayList<>(List.of(Bytes.wrap(bridge.toBytes())));
+    boolean isNamed = fromContracts.contains(stream.source());
+    if (isNamed || !routesOf(stream).isEmpty()) {
+      parts.add(Bytes.of(isNamed ? 1 : 0));
+    }
+    routesOf(stream).forEach(route -> parts.add(Bytes.wrap(route.toBytes())));
+    return Bytes.concatenate(parts);
+  }
+
+  /** Makes the index use these TokenBridges and routes. Call it before a new stream is indexed. */
   public synchronized void use(
-      List<StreamId> served, Map<RsmId, BridgeAddress> known, Set<RsmId> named) {
+      List<StreamId> served,
+      Map<RsmId, BridgeAddress> known,
+      Set<RsmId> named,
+      Map<RsmId, List<BridgeAddress>> listed) {
     for (StreamId stream : streams) {
       BridgeAddress bridge = known.get(stream.source());
       if (bridge != null && !Objects.equals(bridge, bridges.get(stream.source()))) {
         outdated.add(stream);
         begun.remove(stream);
       }
+      if (!routesOf(stream).containsAll(listed.getOrDefault(stream.source(), List.of()))) {
+        withoutRoute.add(stream);
+        begun.remove(stream);
+      }
     }
+    routes.keySet().stream()
+        .filter(chain -> !listed.containsKey(chain))
+        .forEach(chain -> index.setRoutes(chain, List.of()));
+    routes = Map.copyOf(listed);
+    routes.forEach(index::setRoutes);
     streams = List.copyOf(served);
     bridges.putAll(known);
     fromContracts = Set.copyOf(named);
@@ -98,19 +139,39 @@ public final class IndexCorrection {
     boolean hasWorked = false;
     for (StreamId stream : streams) {
       BridgeAddress bridge = bridges.get(stream.source());
-      Optional<Bytes> record = index.progress(stream, RECORD);
-      Optional<BridgeAddress> stored = record.map(IndexCorrection::addressIn);
-      if (bridge != null && (outdated.contains(stream) || !stored.equals(Optional.of(bridge)))) {
-        hasWorked = true;
-        if (!parseTransfers(stream) || !begun.add(stream)) {
-          boolean hadEvents = !outdated.contains(stream) && stored.isEmpty() && isLocalAssumed;
-          finish(stream, bridge, stream.source().equals(local) && !hadEvents);
-        }
-      } else if (bridge != null && !record.equals(Optional.of(recordOf(stream, bridge)))) {
-        finish(stream, bridge, /* areEventsMissing= */ false);
-      }
+      hasWorked |= bridge != null && correct(stream, bridge, isLocalAssumed);
     }
     return hasWorked;
+  }
+
+  private boolean correct(StreamId stream, BridgeAddress bridge, boolean isLocalAssumed)
+      throws IOException {
+    Optional<Bytes> record = index.progress(stream, RECORD);
+    Optional<BridgeAddress> stored = record.map(IndexCorrection::addressIn);
+    boolean isLocal = stream.source().equals(local);
+    boolean lacksBridge = outdated.contains(stream) || !stored.equals(Optional.of(bridge));
+    // Earlier releases read no route, whatever the record says.
+    boolean wasRolledBack = index.progress(stream, CoverageTable.ROLLED_BACK).isPresent();
+    List<BridgeAddress> indexed =
+        record.filter(_ -> !wasRolledBack).map(IndexCorrection::routesIn).orElse(List.of());
+    boolean lacksRoute = withoutRoute.contains(stream) || !indexed.containsAll(routesOf(stream));
+    if (!lacksBridge && !lacksRoute) {
+      if (wasRolledBack || !record.equals(Optional.of(recordOf(stream, bridge)))) {
+        finish(stream, bridge, /* areEventsMissing= */ false);
+      }
+      return false;
+    }
+    if (lacksRoute && isLocal) {
+      // Until the blocks are read again, their gap tells clients to wait for the route's events.
+      Backfill.requireStored(index.write(facts -> facts.onBlocksUnread(stream.reverse())));
+    }
+    // A read that began before a reload may end after the first pass, without the route's events.
+    boolean needsSecondPass = parseTransfers(stream) || withoutRoute.contains(stream);
+    if (!needsSecondPass || !begun.add(stream)) {
+      boolean hadEvents = !outdated.contains(stream) && stored.isEmpty() && isLocalAssumed;
+      finish(stream, bridge, isLocal && lacksBridge && !hadEvents);
+    }
+    return true;
   }
 
   /** Returns whether any message lacked its transfer. */
@@ -144,8 +205,15 @@ public final class IndexCorrection {
             facts.onBlocksUnread(stream.reverse());
           }
           facts.onProgress(stream, RECORD, recordOf(stream, bridge));
+          facts.onProgress(stream, CoverageTable.ROLLED_BACK, Bytes.EMPTY);
+          boolean hasRoutes = !routesOf(stream).isEmpty() || !routesOf(stream.reverse()).isEmpty();
+          for (StreamId direction : List.of(stream, stream.reverse())) {
+            facts.onProgress(
+                direction, CoverageTable.CHECKSUM, hasRoutes ? Bytes.of(1) : Bytes.EMPTY);
+          }
         }));
     outdated.remove(stream);
+    withoutRoute.remove(stream);
     begun.remove(stream);
   }
 }

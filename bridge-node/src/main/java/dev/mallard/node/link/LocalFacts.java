@@ -80,7 +80,24 @@ record LocalFacts(RsmId chain, MessageIndex index, LocalHistory history) {
                 || message.awaitsClaim()
                 || (message.isAnswered() && !status.isResponseHandled())
             : !status.isBlockTime(MessageStage.EXECUTED) || message.isRetryable();
-    return (isOpen || message.delayedOn().equals(Optional.of(chain))) && hasLostEvents(message);
+    boolean isRouteOpen = isOutgoing ? lacksRefund(message) : lacksPayout(message);
+    return (isOpen || isRouteOpen || message.delayedOn().equals(Optional.of(chain)))
+        && hasLostEvents(message);
+  }
+
+  /**
+   * Returns whether a route's transfer was executed, and neither its payment nor a delay is known.
+   */
+  static boolean lacksPayout(MessageRecord message) {
+    return message.isOfListedRoute()
+        && message.status().isExecuted()
+        && message.status().delay().isEmpty();
+  }
+
+  private static boolean lacksRefund(MessageRecord message) {
+    return message.isOfListedRoute()
+        && !message.status().isExecuted()
+        && message.status().refund() != EntryFact.Refund.PAID;
   }
 
   /** Returns whether an unreadable block may follow a message's first local event. */

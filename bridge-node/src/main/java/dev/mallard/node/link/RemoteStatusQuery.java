@@ -133,10 +133,12 @@ public final class RemoteStatusQuery implements StatusPort {
     boolean isKnownRemotely =
         message.stream().destination().equals(local.chain())
             || message.status().outcome().isPresent();
-    if (isIncomplete(message) && remote.add(id, isKnownRemotely || local.hasLostEvents(message))) {
+    boolean isRoute = message.isOfListedRoute();
+    if (isIncomplete(message)
+        && remote.add(id, isKnownRemotely || local.hasLostEvents(message), isRoute)) {
       send(id, topology.remoteTable().replicas());
     }
-    if (local.mayBeLost(message) && siblings.add(id, /* needsResponse= */ false)) {
+    if (local.mayBeLost(message) && siblings.add(id, /* needsResponse= */ false, isRoute)) {
       send(id, topology.localPeers());
     }
   }
@@ -146,7 +148,7 @@ public final class RemoteStatusQuery implements StatusPort {
    * back-off allow.
    */
   public void request(MessageId message) {
-    if (remote.add(message, /* needsResponse= */ false)) {
+    if (remote.add(message, /* needsResponse= */ false, /* isRoute= */ false)) {
       send(message, topology.remoteTable().replicas());
     }
   }
@@ -234,7 +236,7 @@ public final class RemoteStatusQuery implements StatusPort {
     RsmId chain = topology.remoteTable().rsm();
     return message.delayedOn().equals(Optional.of(chain))
         || (message.stream().destination().equals(chain)
-            ? message.isRetryable()
+            ? message.isRetryable() || LocalFacts.lacksPayout(message)
             : awaitsHolder(message));
   }
 
@@ -242,13 +244,14 @@ public final class RemoteStatusQuery implements StatusPort {
   private boolean awaitsHolder(MessageRecord incoming) {
     MessageOutcome outcome = incoming.status();
     boolean isOversized =
-        incoming.transfer().isPresent()
-            && incoming.payloadBytes() > answeredBytesMax
+        incoming.transfer().isPresent() && incoming.payloadBytes() > answeredBytesMax;
+    boolean needsClaim =
+        (isOversized || incoming.isOfListedRoute())
             && outcome.outcome().isPresent()
             && !outcome.isExecuted();
     return outcome.untakenAnswer().isPresent()
         || incoming.awaitsClaim()
-        || (isOversized && outcome.refund() != Refund.PAID);
+        || (needsClaim && outcome.refund() != Refund.PAID);
   }
 
   private boolean mayHaveArrived(MessageRecord outgoing) {

@@ -2,6 +2,7 @@ package dev.mallard.node.link;
 
 import dev.mallard.chain.EntryFact.Refund;
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.Outcome;
 import dev.mallard.picsou.internal.limit.BoundedMap;
 import dev.mallard.picsou.internal.replica.Witnesses;
 import dev.mallard.picsou.internal.wire.PeerMessage.StatusResponse;
@@ -79,6 +80,13 @@ final class StatusRequests {
     private boolean acceptsRefundReports;
     private boolean wasAnswered;
     private boolean needsResponse;
+
+    /**
+     * Whether the message is a route's transfer, whose payout only the replicas that list the route
+     * report.
+     */
+    private boolean isRoute;
+
     private long readAtMillis;
     private long retryAtMillis;
     private int timeoutMillis = TIMEOUT_MILLIS;
@@ -106,11 +114,13 @@ final class StatusRequests {
    *
    * @param needsResponse whether silence cannot mean that the message is pending: the asked chain
    *     is known to have finalized a fact about it, or pruned local blocks may show that
+   * @param isRoute whether the message is known to be a listed route's transfer
    */
-  synchronized boolean add(MessageId message, boolean needsResponse) {
+  synchronized boolean add(MessageId message, boolean needsResponse, boolean isRoute) {
     long now = clockMillis.getAsLong();
     Request request = requests.computeIfAbsent(message, _ -> new Request(now));
     request.readAtMillis = now;
+    request.isRoute |= isRoute;
     request.isQueued = true;
     if (needsResponse && !request.needsResponse) {
       // The earlier requests may have preceded the fact.
@@ -169,9 +179,10 @@ final class StatusRequests {
     }
     request.responses.put(from, response);
     boolean isComplete =
-        hasQuorum(
-            responded(
-                request.responses, other -> other.agreesWith(response) && other.isComplete()));
+        !lacksPayout(from, request, response)
+            && hasQuorum(
+                responded(
+                    request.responses, other -> other.agreesWith(response) && other.isComplete()));
     request.wasAnswered |= isComplete;
     if (response.facts().isEmpty()) {
       if (isComplete) {
@@ -183,6 +194,17 @@ final class StatusRequests {
         && store.test(response)) {
       onStored(request, response, isComplete);
     }
+  }
+
+  /**
+   * Returns whether a replica of the destination has seen the execution but not the route's event.
+   */
+  private static boolean lacksPayout(ReplicaId from, Request request, StatusResponse response) {
+    return request.isRoute
+        && response.stream().destination().equals(from.rsm())
+        && response.facts().stream()
+            .anyMatch(fact ->
+                fact.outcome().equals(Optional.of(Outcome.EXECUTED)) && fact.delay().isEmpty());
   }
 
   /**
@@ -200,8 +222,13 @@ final class StatusRequests {
     request.refundReports.put(from, response);
     if (hasQuorum(responded(request.refundReports, response::agreesOnRefund))
         && store.test(response)) {
-      request.refundReports.clear();
-      request.acceptsRefundReports = false;
+      // Replicas that do not list a route report no refund, and must not shut out the others.
+      boolean mayBeUnlisted = request.isRoute && response.refund() == Refund.NONE;
+      request
+          .refundReports
+          .values()
+          .removeIf(other -> !mayBeUnlisted || other.agreesOnRefund(response));
+      request.acceptsRefundReports = mayBeUnlisted;
     }
   }
 
@@ -215,8 +242,10 @@ final class StatusRequests {
     // After an incomplete response, replicas without gaps may still report later events.
     if (isComplete) {
       // Otherwise a Byzantine replica could echo a lagging replica's outdated response.
-      request.responses.clear();
-      request.acceptsResponses = false;
+      // For a route, replicas that list it may still report a delayed refund.
+      boolean mayBeUnlisted = request.isRoute && response.facts().getLast().delay().isEmpty();
+      request.responses.values().removeIf(other -> !mayBeUnlisted || other.agreesWith(response));
+      request.acceptsResponses = mayBeUnlisted;
       request.attempts = 0;
       request.currentUntilMillis = now + CURRENT_MILLIS;
     }

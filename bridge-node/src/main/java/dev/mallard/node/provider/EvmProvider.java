@@ -86,7 +86,8 @@ public final class EvmProvider implements ConnectorProvider {
                 deploymentBlock.orElseThrow(),
                 proofs,
                 profile,
-                quorum));
+                quorum,
+                List.of()));
   }
 
   /**

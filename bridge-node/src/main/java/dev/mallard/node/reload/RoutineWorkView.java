@@ -21,6 +21,11 @@ final class RoutineWorkView implements RoutineWork {
   }
 
   @Override
+  public boolean hasConfirmations(ChainHeads heads) {
+    return view.get(present -> present.hasConfirmations(heads));
+  }
+
+  @Override
   public RoutineWork.Attempt release(DelayedPayout payout, RoutineWork.Budget budget)
       throws ChainUnavailableException {
     return view.get(present -> present.release(payout, budget));

@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,25 +29,60 @@ record DailyBudget(RoutineRecords records, String kind, BigInteger limit, Instan
 
   /** Returns the budget for less urgent work of this kind, which leaves the rest for other work. */
   DailyBudget percent(int percent) {
-    BigInteger part = limit.multiply(BigInteger.valueOf(percent)).divide(BigInteger.valueOf(100));
-    return new DailyBudget(records, kind, part, chainTime);
+    return new DailyBudget(records, kind, percentOf(limit, percent), chainTime);
   }
 
   BigInteger spent(RoutineRecords.State state) {
     return state.sum(kind, DAY);
   }
 
+  /**
+   * Returns the budget for a payout of the TokenBridge or of a route. Each may use a percentage of
+   * the amount that the other has left, so routes cannot use up a part that is meant for the
+   * TokenBridge.
+   */
+  RoutineWork.Budget share(int percent, boolean isRoute) {
+    String routes = kind + "-routes";
+    List<String> series = isRoute ? List.of(kind, routes) : List.of(kind);
+    return new RoutineWork.Budget() {
+      @Override
+      public boolean tryReserve(BigInteger cost) {
+        return tryCharge(
+            series,
+            cost,
+            state -> {
+              BigInteger byRoutes = state.sum(routes, DAY).min(spent(state));
+              BigInteger own = isRoute ? byRoutes : spent(state).subtract(byRoutes);
+              BigInteger left = limit.subtract(spent(state).subtract(own));
+              return own.add(cost).compareTo(percentOf(left, percent)) <= 0;
+            });
+      }
+
+      @Override
+      public void refund(BigInteger unspent) {
+        uncharge(series, unspent);
+      }
+    };
+  }
+
+  private static BigInteger percentOf(BigInteger amount, int percent) {
+    return amount.multiply(BigInteger.valueOf(percent)).divide(BigInteger.valueOf(100));
+  }
+
   @Override
   public boolean tryReserve(BigInteger cost) {
+    return tryCharge(List.of(kind), cost, state -> spent(state).add(cost).compareTo(limit) <= 0);
+  }
+
+  private boolean tryCharge(
+      List<String> series, BigInteger cost, Predicate<RoutineRecords.State> isCovered) {
     AtomicBoolean fits = new AtomicBoolean();
     try {
       records.update(
           chainTime.instant(),
           state -> {
-            fits.set(
-                state.sum(RoutineRecords.DAMAGE, DAY).signum() == 0
-                    && spent(state).add(cost).compareTo(limit) <= 0);
-            state.add(kind, fits.get() ? cost : BigInteger.ZERO);
+            fits.set(state.sum(RoutineRecords.DAMAGE, DAY).signum() == 0 && isCovered.test(state));
+            series.forEach(name -> state.add(name, fits.get() ? cost : BigInteger.ZERO));
           });
       return fits.get();
     } catch (IOException unwritable) {
@@ -56,8 +93,13 @@ record DailyBudget(RoutineRecords records, String kind, BigInteger limit, Instan
 
   @Override
   public void refund(BigInteger unspent) {
+    uncharge(List.of(kind), unspent);
+  }
+
+  private void uncharge(List<String> series, BigInteger unspent) {
     try {
-      records.update(chainTime.instant(), state -> state.subtract(kind, unspent));
+      records.update(
+          chainTime.instant(), state -> series.forEach(name -> state.subtract(name, unspent)));
     } catch (IOException unwritable) {
       LOG.debug("an unspent amount stays charged: {}", unwritable.toString());
     }

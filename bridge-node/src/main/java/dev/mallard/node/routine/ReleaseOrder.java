@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Orders due payouts so that dust cannot starve the others. Not thread-safe. */
@@ -18,13 +19,30 @@ final class ReleaseOrder {
   /** Without a rate limit, a token whose payouts are all dust cannot be recognized. */
   private static final int UNLIMITED_PERCENT = 75;
 
-  /** The largest payout that has been seen of each token. Only administrators add tokens. */
-  private final Map<BridgeAddress, BigInteger> largest = new HashMap<>();
+  /** Routes get half of each part of the budget, because their issuers decide what is dust. */
+  private static final int ROUTE_DIVISOR = 2;
+
+  /**
+   * The largest payout that has been seen of each token. Only administrators and operators add
+   * tokens.
+   */
+  private final Map<Token, BigInteger> largest = new HashMap<>();
 
   /** When each token was last served, by the count of attempts. */
-  private final Map<BridgeAddress, Long> served = new HashMap<>();
+  private final Map<Token, Long> served = new HashMap<>();
 
   private long attempts;
+  private boolean wasRouteLast = true;
+
+  /** A token in the TokenBridge or in one route. Several of them may hold the same token. */
+  private record Token(Optional<BridgeAddress> route, BridgeAddress address) {
+    static Token of(DelayedPayout payout) {
+      return new Token(payout.route(), payout.token());
+    }
+  }
+
+  /** A part of the budget; see {@link DailyBudget#share}. */
+  record Part(int percent, boolean isRoute) {}
 
   /**
    * A payout that is ready for an attempt.
@@ -33,7 +51,15 @@ final class ReleaseOrder {
    */
   record Candidate(DelayedPayout payout, boolean isMinor) {
     /** Returns the part of the budget that may be spent once this payout is released. */
-    int budgetPercent() {
+    Part part() {
+      return new Part(isRoute() ? percent() / ROUTE_DIVISOR : percent(), isRoute());
+    }
+
+    private boolean isRoute() {
+      return payout.route().isPresent();
+    }
+
+    private int percent() {
       if (isMinor) {
         return MINOR_PERCENT;
       }
@@ -43,19 +69,22 @@ final class ReleaseOrder {
 
   /**
    * Returns payouts in the order of their release: minor ones last, tokens in turn, and each
-   * token's largest first. A payout is minor if it has failed before, or is below 1/1000 of its
-   * rate limit's capacity or, without a limit, of its token's largest payout so far.
+   * token's largest first. The TokenBridge alternates with the routes, and goes before their minor
+   * payouts. A payout is minor if it has failed before, or is below 1/1000 of its rate limit's
+   * capacity or, without a limit, of its token's largest payout so far.
    *
    * @param all the waiting payouts, with which amounts are compared
    */
   List<Candidate> sort(
       List<DelayedPayout> ready, List<DelayedPayout> all, Predicate<DelayedPayout> hasFailed) {
-    all.forEach(payout -> largest.merge(payout.token(), payout.amount(), BigInteger::max));
+    all.forEach(payout -> largest.merge(Token.of(payout), payout.amount(), BigInteger::max));
     return ready.stream()
         .map(payout -> new Candidate(payout, hasFailed.test(payout) || isDust(payout)))
         .sorted(
-            Comparator.comparing(Candidate::isMinor)
-                .thenComparing(one -> served.getOrDefault(one.payout().token(), 0L))
+            Comparator.comparing((Candidate one) -> one.isRoute() && one.isMinor())
+                .thenComparing(one -> one.isRoute() == wasRouteLast)
+                .thenComparing(Candidate::isMinor)
+                .thenComparing(one -> served.getOrDefault(Token.of(one.payout()), 0L))
                 .thenComparing(one -> one.payout().amount().negate()))
         .toList();
   }
@@ -64,12 +93,13 @@ final class ReleaseOrder {
     BigInteger scale =
         payout.capacity().signum() > 0
             ? payout.capacity()
-            : largest.getOrDefault(payout.token(), payout.amount());
+            : largest.getOrDefault(Token.of(payout), payout.amount());
     return payout.amount().multiply(DUST_DIVISOR).compareTo(scale) < 0;
   }
 
   /** Ends the turn of a token, whether its release was sent or has failed. */
   void onAttempt(DelayedPayout payout) {
-    served.put(payout.token(), ++attempts);
+    served.put(Token.of(payout), ++attempts);
+    wasRouteLast = payout.route().isPresent();
   }
 }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks the local TokenBridge's delayed payouts and, with a budget, releases those that are due,
- * one at a time. Only {@link #reports} and {@link #hasReportedAll} may be called from other
- * threads.
+ * Tracks the delayed payouts of the local TokenBridge and of the listed routes and, with a budget,
+ * releases those that are due, one at a time. Only {@link #reports} and {@link #hasReportedAll} may
+ * be called from other threads.
  */
 final class Releases {
   /**
@@ -62,11 +63,15 @@ final class Releases {
   private final ReleaseOrder order = new ReleaseOrder();
   private final Map<BigInteger, Instant> releasedAt = new HashMap<>();
   private final Map<BigInteger, Instant> dueSince = new HashMap<>();
-  private final Map<RsmId, Instant> pausedAt = new HashMap<>();
+  private final Map<Link, Instant> pausedAt = new HashMap<>();
+
+  /** When this instance first saw each payout that awaits a verifier. */
+  private Map<BigInteger, Instant> unconfirmedSince = Map.of();
+
   private final Map<RsmId, String> obstacles = new HashMap<>();
 
-  /** For each part of the budget that is used up, in percent, the time of the next attempt. */
-  private final Map<Integer, Instant> partRestsUntil = new HashMap<>();
+  /** For each part of the budget that is used up, the time of the next attempt. */
+  private final Map<ReleaseOrder.Part, Instant> partRestsUntil = new HashMap<>();
 
   private RoutineWork.Payouts listed = new RoutineWork.Payouts(List.of(), Set.of(), false);
   private List<Long> listedProgress = List.of();
@@ -90,17 +95,35 @@ final class Releases {
    * @param due those that any account may release, except for the abandoned ones
    * @param longest how long the oldest of those has been due
    * @param obstacle why this node's last attempt sent nothing, or an empty string
+   * @param unconfirmed those that await a route's verifier
+   * @param longestUnconfirmed how long this node has seen the oldest of those wait
    */
-  record Report(int waiting, int due, Duration longest, int abandoned, String obstacle) {
-    static final Report NONE = new Report(0, 0, Duration.ZERO, 0, "");
+  record Report(
+      int waiting,
+      int due,
+      Duration longest,
+      int abandoned,
+      String obstacle,
+      int unconfirmed,
+      Duration longestUnconfirmed) {
+    static final Report NONE = new Report(0, 0, Duration.ZERO, 0, "", 0, Duration.ZERO);
 
     private Report plus(Report other) {
       return new Report(
           waiting + other.waiting,
           due + other.due,
-          longest.compareTo(other.longest) > 0 ? longest : other.longest,
+          Collections.max(List.of(longest, other.longest)),
           abandoned + other.abandoned,
-          obstacle);
+          obstacle,
+          unconfirmed + other.unconfirmed,
+          Collections.max(List.of(longestUnconfirmed, other.longestUnconfirmed)));
+    }
+  }
+
+  /** The payouts that one pause concerns: those of a remote chain in the TokenBridge or a route. */
+  private record Link(Optional<BridgeAddress> route, RsmId remote) {
+    static Link of(DelayedPayout payout) {
+      return new Link(payout.route(), payout.remote());
     }
   }
 
@@ -168,8 +191,13 @@ final class Releases {
       listingsDue = 2; // The round's heads may be older than its progress.
     }
     long block = round.heads().finalized().ref().number();
-    boolean isActive = !dueSince.isEmpty() || !listed.paused().isEmpty();
+    boolean isActive =
+        !dueSince.isEmpty()
+            || !unconfirmedSince.isEmpty()
+            || !listed.paused().isEmpty()
+            || !listed.pausedRoutes().isEmpty();
     if (listed.isComplete()
+        && !work.hasConfirmations(round.heads())
         && (listingsDue == 0 || block == listedBlock)
         && !round.isPast(listedAt, isActive ? MINUTE : IDLE_LISTING)) {
       return;
@@ -177,7 +205,15 @@ final class Releases {
     listed = work.payouts(round.heads());
     listedAt = round.now();
     listedBlock = block;
-    listed.paused().forEach(remote -> pausedAt.put(remote, round.now()));
+    listed.waiting().stream()
+        .filter(listed::isPaused)
+        .forEach(payout -> pausedAt.put(Link.of(payout), round.now()));
+    unconfirmedSince =
+        listed.waiting().stream()
+            .filter(DelayedPayout::awaitsVerifier)
+            .map(DelayedPayout::key)
+            .collect(
+                Collectors.toMap(id -> id, id -> unconfirmedSince.getOrDefault(id, round.now())));
     listingsDue = Math.max(0, listingsDue - 1);
     if (listed.waiting().isEmpty()) {
       dueSince.clear();
@@ -196,7 +232,7 @@ final class Releases {
     List<DelayedPayout> due =
         listed.waiting().stream()
             .filter(payout -> !payout.readyAt().isAfter(round.now()))
-            .filter(payout -> !listed.paused().contains(payout.remote()))
+            .filter(payout -> !listed.isPaused(payout))
             .filter(payout -> !releasedAt.containsKey(payout.key()))
             .filter(payout -> failures(payout, state) < FAILURES_MAX)
             .toList();
@@ -204,7 +240,7 @@ final class Releases {
     dueSince.clear();
     for (DelayedPayout payout : due) {
       boolean isKnown =
-          payout.readyAt().isAfter(pausedAt.getOrDefault(payout.remote(), Instant.EPOCH));
+          payout.readyAt().isAfter(pausedAt.getOrDefault(Link.of(payout), Instant.EPOCH));
       dueSince.put(
           payout.key(),
           before.getOrDefault(payout.key(), isKnown ? payout.readyAt() : round.now()));
@@ -241,7 +277,7 @@ final class Releases {
     for (ReleaseOrder.Candidate next :
         order.sort(ready, listed.waiting(), payout -> failures(payout, state) >= REVERT_FAILURES)) {
       RsmId remote = next.payout().remote();
-      if (isResting(partRestsUntil.getOrDefault(next.budgetPercent(), Instant.EPOCH), round)) {
+      if (isResting(partRestsUntil.getOrDefault(next.part(), Instant.EPOCH), round)) {
         continue;
       }
       if (!verified.containsKey(remote)) {
@@ -265,7 +301,7 @@ final class Releases {
   /** Tries to release a payout, and returns whether another may be tried at once. */
   private boolean attempt(ReleaseOrder.Candidate next, Round round) throws IOException {
     DelayedPayout payout = next.payout();
-    DailyBudget allowed = budget.percent(next.budgetPercent());
+    RoutineWork.Budget allowed = budget.share(next.part().percent(), next.part().isRoute());
     if (payout.readyAt().getEpochSecond() > round.heads().latest().timestampSeconds()) {
       askForBlock(allowed, round);
       return true;
@@ -287,22 +323,22 @@ final class Releases {
         return false;
       }
       case RoutineWork.OverBudget _ -> {
-        boolean isPart = next.budgetPercent() < 100;
+        boolean isPart = next.part().percent() < 100;
         obstacles.put(
             payout.remote(),
             isPart
                 ? "the rest of routine.release-budget is kept for other payouts"
                 : "routine.release-budget does not cover another release");
-        partRestsUntil.put(next.budgetPercent(), round.now().plus(MINUTE));
+        partRestsUntil.put(next.part(), round.now().plus(MINUTE));
         restsUntil = isPart ? restsUntil : round.now().plus(MINUTE);
-        return false;
+        return isPart;
       }
     }
     return true;
   }
 
   /** A release is simulated at the newest block, which on an idle chain may predate its time. */
-  private void askForBlock(DailyBudget allowed, Round round) throws IOException {
+  private void askForBlock(RoutineWork.Budget allowed, Round round) throws IOException {
     if (round.isPast(blockAskedAt, MINUTE)) {
       blockAskedAt = round.now();
       RoutineWork.Attempt attempt = work.call(key, Bytes.EMPTY, EMPTY_GAS_MAX, allowed);
@@ -323,7 +359,11 @@ final class Releases {
     String why = "payout " + name + " cannot be released: " + Printable.of(reason);
     obstacles.put(payout.remote(), why);
     if (failures(payout, after) >= FAILURES_MAX) {
-      LOG.warn("{}. This node no longer tries; `mallard release {}` does", why, name);
+      // Commands take a route's payout by its transfer's ID.
+      LOG.warn(
+          "{}. This node no longer tries; `mallard release {}` does",
+          why,
+          payout.route().isPresent() ? "ID" : name);
     } else {
       LOG.debug(why);
     }
@@ -341,7 +381,10 @@ final class Releases {
                 since.isPresent() ? 1 : 0,
                 Duration.between(since.orElse(round.now()), round.now()),
                 failures(payout, state) >= FAILURES_MAX ? 1 : 0,
-                obstacles.getOrDefault(payout.remote(), "")),
+                obstacles.getOrDefault(payout.remote(), ""),
+                payout.awaitsVerifier() ? 1 : 0,
+                Duration.between(
+                    unconfirmedSince.getOrDefault(payout.key(), round.now()), round.now())),
             Report::plus);
       }
     }

@@ -14,7 +14,10 @@ import java.time.Duration;
 
 /** Turns the state of routine work into health checks and metrics. The checks always pass. */
 final class RoutineReport {
-  /** How long a payout may be due before an operator is told. The alert rule has the same time. */
+  /**
+   * How long a payout may be due, or await a verifier, before an operator is told. The alert rules
+   * have the same time.
+   */
   private static final Duration UNPAID_MAX = Duration.ofHours(1);
 
   private static final String STREAM = "stream";
@@ -24,16 +27,30 @@ final class RoutineReport {
 
   static Health payouts(StreamId stream, Releases.Report report, boolean isOn) {
     boolean isLate = report.longest().compareTo(UNPAID_MAX) >= 0;
+    boolean isVerifierLate = report.longestUnconfirmed().compareTo(UNPAID_MAX) >= 0;
     String detail =
         ("delayed payouts: " + report.waiting() + ", due: " + report.due())
             + (isLate ? ", the oldest for " + Plural.of(report.longest().toHours(), "hour") : "")
+            + (report.unconfirmed() > 0
+                ? ", awaiting a route's verifier: " + report.unconfirmed()
+                : "")
+            + (isVerifierLate
+                ? ", the oldest for " + Plural.of(report.longestUnconfirmed().toHours(), "hour")
+                : "")
             + (report.abandoned() > 0 ? ", abandoned after failures: " + report.abandoned() : "")
             + (report.obstacle().isEmpty() ? "" : "; " + report.obstacle());
     String remedy =
         "see `mallard release --list`; unless `mallard audit` finds a forgery, release them with any"
             + (isOn ? " funded key" : " funded key, or set routine.release-budget");
     HealthId check = HealthCode.PAYOUTS.of(stream);
-    return isLate || report.abandoned() > 0 ? check.notice(detail, remedy) : check.passing(detail);
+    if (isLate || report.abandoned() > 0) {
+      return check.notice(detail, remedy);
+    }
+    return isVerifierLate
+        ? check.notice(
+            detail,
+            "see `mallard release --list` and `mallard audit`, and tell the route's issuer: its verifier is offline, or finds a forgery")
+        : check.passing(detail);
   }
 
   static void payouts(Samples samples, StreamId stream, Releases.Report report) {
@@ -50,6 +67,16 @@ final class RoutineReport {
             "mallard_payouts_abandoned",
             "Payouts that this node no longer releases, because they kept failing.",
             report.abandoned(),
+            labels)
+        .gauge(
+            "mallard_payouts_unconfirmed",
+            "Payouts that await a token route's verifier.",
+            report.unconfirmed(),
+            labels)
+        .gauge(
+            "mallard_payouts_unconfirmed_seconds",
+            "How long this node has seen the oldest payout await a token route's verifier.",
+            report.longestUnconfirmed().toSeconds(),
             labels);
   }
 

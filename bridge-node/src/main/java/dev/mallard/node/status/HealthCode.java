@@ -21,6 +21,7 @@ public enum HealthCode {
   REMOTE_NOT_SERVED("chain"),
   REMOTE_MISSING("connection"),
   SETTINGS("settings"),
+  ROUTES("routes"),
   RPC("rpc"),
   CLOCK("clock"),
   BALANCE("coins"),

@@ -47,6 +47,8 @@ public record MessageFacts(
     KEPT,
     /** The sender learns of a failure only through a claim ([AVM-4]). */
     REPORTED_BY_CLAIM,
+    /** The transfer is a listed route's, which refunds it only after a rejection. */
+    ROUTE,
     /** The sending contract failed to handle the response. */
     RESPONSE_FAILED,
     /** The receipt is known, but not the response to the sending contract, which precedes it. */
@@ -83,8 +85,16 @@ public record MessageFacts(
     boolean hasResponse =
         progress.isExecuted() ? message.has(OutboxEntry.ANSWER) : wantsFailure && !isByClaim;
     boolean isResponseSeen = progress.isResponseHandled() || delay != Delay.NONE;
+    boolean isRoute = message.isOfListedRoute();
+    if (isRoute) {
+      delay = withRefund(delay, progress);
+    }
+    boolean isPayoutUnseen =
+        message.route() != MessageRecord.Route.NONE && progress.isExecuted() && delay == Delay.NONE;
     return new MessageFacts(progress.times().keySet(), progress.outcome(), delay, Set.of())
-        .with(Flag.TRANSFER, message.transfer().isPresent())
+        .with(Flag.TRANSFER, message.transfer().isPresent() || isRoute)
+        .with(Flag.ROUTE, isRoute)
+        .with(Flag.PAYOUT_UNSEEN, isPayoutUnseen)
         .with(Flag.EXPECTS_RECEIPT, message.isAnswered())
         .with(Flag.KEPT, message.has(OutboxEntry.KEEP) && destination.keepsFailedMessages())
         .with(Flag.REPORTED_BY_CLAIM, isByClaim)
@@ -94,6 +104,21 @@ public record MessageFacts(
         .with(
             Flag.RESPONSE_UNSEEN,
             isSource && progress.has(MessageStage.RECEIPT) && hasResponse && !isResponseSeen);
+  }
+
+  /** Completes a route's delay from its refund, which nodes report separately. */
+  private static Delay withRefund(Delay delay, MessageOutcome progress) {
+    if (progress.refund() == Refund.NONE || progress.outcome().isEmpty()) {
+      return delay;
+    }
+    if (progress.isExecuted()) {
+      // A route refunds an executed transfer only if its payout was cancelled.
+      return delay == Delay.NONE ? Delay.CANCELLED : delay;
+    }
+    if (progress.refund() == Refund.PAID) {
+      return Delay.RELEASED;
+    }
+    return delay == Delay.NONE ? Delay.OPEN : delay;
   }
 
   /** Returns a copy that also has the flag if {@code isAdded} is true. */

@@ -15,6 +15,27 @@ public record MessageGaps(Optional<Unknown> source, Optional<Unknown> destinatio
           IndexStatus.Reason.NOT_READ,
           "the Inbox has accepted the message, and the node is waiting for its outcome");
 
+  /** It shares its reason with silent remote nodes, so that released clients stop waiting. */
+  private static final Unknown UNLISTED =
+      new Unknown(
+          Unknown.REMOTE_SILENT.reason(),
+          "this node no longer lists the token route that sent the message, and has not seen its payout");
+
+  private static final Unknown NO_PAYOUT =
+      new Unknown(
+          Unknown.REMOTE_SILENT.reason(),
+          "no token route that this node lists on its chain has paid or delayed the transfer");
+
+  /** Adds the reason why the payout of a route's executed transfer is unknown. */
+  MessageGaps withUnseenPayout(MessageRecord message, boolean isSource) {
+    if (!message.isOfListedRoute()) {
+      return new MessageGaps(source, Optional.of(UNLISTED));
+    }
+    return isSource || destination.isPresent()
+        ? this
+        : new MessageGaps(source, Optional.of(NO_PAYOUT));
+  }
+
   /** Returns the gaps of a node on the message's source chain. */
   static MessageGaps atSource(
       MessageRecord message, Optional<IndexStatus.StreamIndex> index, NodeView.PeerReports peers) {

@@ -112,6 +112,9 @@ public record MessageReader(NodeView view, boolean isPublic) {
             .with(
                 MessageFacts.Flag.RECEIPT_ABANDONED,
                 !isSource && peers.isRemoteSilent() && isReceiptWaitOver(message));
+    if (facts.has(MessageFacts.Flag.PAYOUT_UNSEEN)) {
+      gaps = gaps.withUnseenPayout(message, isSource);
+    }
     Wait waiting = view.waitsOn(stream);
     return MessageReport.of(
         message,

@@ -41,6 +41,11 @@ public record MessageReport(MessageRecord message, MessageVerdict verdict, Wait 
               .orElse(Wait.NONE);
     } else if (delay.isPresent()) {
       waiting = Wait.of(Wait.Kind.RELEASE, describe(delay.get(), !facts.isExecuted(), source));
+    } else if (verdict.awaitsRejection()) {
+      waiting =
+          Wait.of(
+              Wait.Kind.CLAIM,
+              "its route refunds it only on request: run `mallard claim " + message.id() + "`");
     } else if (facts.has(MessageStage.EXECUTED) || facts.has(MessageStage.RECEIPT)) {
       waiting =
           facts.awaitsReceipt()
@@ -64,8 +69,17 @@ public record MessageReport(MessageRecord message, MessageVerdict verdict, Wait 
   }
 
   private static String describe(TransferDelay open, boolean isRefund, Capabilities source) {
+    String tokens = isRefund ? "its refund" : "its payout";
+    if (open.awaitsVerifier()) {
+      return tokens + " waits for the route's verifier; then any account can release the tokens";
+    }
+    if (open.isConfirmed()) {
+      return "the route's verifier has confirmed "
+          + tokens
+          + "; any account can release the tokens, unless the route is paused";
+    }
     if (open.state() == TransferDelay.State.LIMIT) {
-      return (isRefund ? "its refund" : "its payout")
+      return tokens
           + " is delayed by the rate limit until "
           + Instant.ofEpochMilli(open.untilMillis())
           + "; then any account can release the tokens";

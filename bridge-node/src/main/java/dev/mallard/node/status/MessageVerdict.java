@@ -40,10 +40,15 @@ public record MessageVerdict(MessageFacts facts, MessageGaps gaps) {
         .or(() -> gaps.source().filter(_ -> facts.outcome().isPresent() && isResponseOpen));
   }
 
-  /** Returns the known result of a claim, if the status alone would call for one. */
+  /**
+   * Returns the known result of a claim, if the status alone would call for one, or if the transfer
+   * is a route's.
+   */
   public Optional<Claim> claim() {
-    if (!EnumSet.of(MessageStatus.CANCELLED, MessageStatus.FAILED, MessageStatus.EXPIRED)
-        .contains(status())) {
+    boolean isRouteRefund =
+        facts.has(Flag.ROUTE)
+            && EnumSet.of(MessageStatus.REFUND_DELAYED, MessageStatus.REFUNDED).contains(status());
+    if (!callsForClaim() && !isRouteRefund) {
       return Optional.empty();
     }
     if (facts.has(Flag.REFUND_PAID)) {
@@ -54,6 +59,19 @@ public record MessageVerdict(MessageFacts facts, MessageGaps gaps) {
     return facts.has(Flag.REFUND_DELAYED) && gaps.source().isEmpty() && !facts.has(Flag.UNFINALIZED)
         ? Optional.of(Claim.DELAYED)
         : Optional.empty();
+  }
+
+  private boolean callsForClaim() {
+    return EnumSet.of(MessageStatus.CANCELLED, MessageStatus.FAILED, MessageStatus.EXPIRED)
+        .contains(status());
+  }
+
+  /** Returns whether a route's transfer is unpaid, and no refund of it is known. */
+  boolean awaitsRejection() {
+    return facts.has(Flag.ROUTE)
+        && callsForClaim()
+        && !facts.has(Flag.REFUND_PAID)
+        && !facts.has(Flag.REFUND_DELAYED);
   }
 
   /** Returns the status on the assumption that no fact is missing. */
@@ -70,7 +88,7 @@ public record MessageVerdict(MessageFacts facts, MessageGaps gaps) {
     if (facts.delay() != Delay.NONE) {
       return facts.delay() == Delay.OPEN ? MessageStatus.REFUND_DELAYED : MessageStatus.REFUNDED;
     }
-    if (!facts.has(Flag.TRANSFER) || facts.has(Flag.REPORTED_BY_CLAIM)) {
+    if (!facts.has(Flag.TRANSFER) || facts.has(Flag.REPORTED_BY_CLAIM) || facts.has(Flag.ROUTE)) {
       return facts.outcome().get() == Outcome.EXPIRED
           ? MessageStatus.EXPIRED
           : MessageStatus.FAILED;
@@ -88,13 +106,17 @@ public record MessageVerdict(MessageFacts facts, MessageGaps gaps) {
         facts.has(MessageStage.EXECUTED) && !facts.has(Flag.PAYOUT_UNSEEN)
             ? Optional.empty()
             : Optional.of(gaps.destination().orElse(Unknown.REMOTE_ASKED));
+    Optional<Unknown> routeRefund = gaps.source().filter(_ -> facts.has(Flag.ROUTE));
     return switch (lastKnownStatus()) {
       case PENDING, PAYOUT_DELAYED -> gaps.destination();
-      case DELIVERED -> unconfirmed.filter(_ -> facts.has(Flag.TRANSFER));
-      case FAILED -> unconfirmed.or(gaps::destination).filter(_ -> facts.isRetryable());
+      case DELIVERED ->
+          unconfirmed.filter(_ -> facts.has(Flag.TRANSFER) || facts.has(Flag.PAYOUT_UNSEEN));
+      case FAILED ->
+          unconfirmed.or(gaps::destination).filter(_ -> facts.isRetryable()).or(() -> routeRefund);
+      case EXPIRED -> routeRefund;
       case REFUND_PENDING, REFUND_NEEDS_RETRY, REFUND_DELAYED -> gaps.source();
       case REFUNDED -> gaps.source().filter(_ -> facts.has(Flag.RESPONSE_UNSEEN));
-      case EXPIRED, CANCELLED, UNKNOWN -> Optional.empty();
+      case CANCELLED, UNKNOWN -> Optional.empty();
     };
   }
 

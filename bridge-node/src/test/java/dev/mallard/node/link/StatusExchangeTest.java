@@ -57,6 +57,8 @@ class StatusExchangeTest {
   private static final TransferDelay RELEASED = DELAY.ended(TransferDelay.State.RELEASED);
   private static final TransferDelay CANCELLED = DELAY.ended(TransferDelay.State.CANCELLED);
 
+  private static final BridgeAddress ROUTE = Validators.key(10).address();
+
   private final StakeTable source = Validators.ofSource(STREAM, 25, 25, 25, 25).table();
   private final StakeTable destination = Validators.ofDestination(STREAM, 25, 25, 25, 25).table();
   private final ManualWorkers workers = new ManualWorkers();
@@ -65,6 +67,7 @@ class StatusExchangeTest {
   private final List<ReplicaId> asked = new ArrayList<>();
   private int wireVersion = WireFormat.VERSION_STATUS;
   private boolean isPending = true;
+  private BridgeAddress sender = BRIDGE;
   private long now;
 
   @TempDir Path folder;
@@ -161,7 +164,7 @@ class StatusExchangeTest {
             Map.of(STREAM.source(), BRIDGE),
             Map.of());
     stores.add(store);
-    Bytes bridge = Bytes.wrap(BRIDGE.toBytes());
+    Bytes bridge = Bytes.wrap(sender.toBytes());
     OutboxEntry transfer =
         new OutboxEntry(
             1,
@@ -199,6 +202,54 @@ class StatusExchangeTest {
 
   private static void delay(MessageIndex index, TransferDelay delay) {
     index.write(writer -> writer.onDelay(STREAM, 1, delay, true));
+  }
+
+  private static MessageIndex listing(MessageIndex index) {
+    index.setRoutes(STREAM.source(), List.of(ROUTE));
+    index.setRoutes(STREAM.destination(), List.of(ROUTE));
+    return index;
+  }
+
+  @Test
+  void peersWithoutARouteNeitherConfirmItsPayoutNorShutOutThoseThatListIt() throws StoreException {
+    sender = ROUTE;
+    finalized(peers(destination, 0, Events.INDEXED), MessageStage.EXECUTED, Outcome.EXECUTED);
+    Node node = reader(source, Events.INDEXED);
+    listing(node.index);
+    assertTrue(node.watch().status().isExecuted());
+    assertEquals(Optional.empty(), node.watch().status().delay());
+    assertTrue(node.query.isUnanswered(ID));
+
+    MessageIndex listing = listing(peers(destination, 2, Events.INDEXED));
+    finalized(listing, MessageStage.EXECUTED, Outcome.EXECUTED);
+    TransferDelay held = TransferDelay.forVerifier(TransferDelay.routeId(ROUTE, 1));
+    delay(listing, held);
+    assertEquals(Optional.of(held), node.watch().status().delay());
+    assertFalse(node.query.isUnanswered(ID));
+
+    listing.setRoutes(STREAM.destination(), List.of());
+    assertEquals(Optional.of(held), node.watch().status().delay());
+    assertTrue(node.query.isUnanswered(ID));
+  }
+
+  @Test
+  void peersWithoutARouteDoNotHideItsRefund() throws StoreException {
+    sender = ROUTE;
+    List<MessageIndex> peers =
+        List.of(peers(source, 0, Events.INDEXED), listing(peers(source, 2, Events.INDEXED)));
+    for (MessageIndex index : peers) {
+      finalized(index, MessageStage.RECEIPT, Outcome.FAILED);
+    }
+    Node node = reader(destination, Events.INDEXED);
+    finalized(listing(node.index), MessageStage.EXECUTED, Outcome.FAILED);
+    assertEquals(Refund.NONE, node.watch().status().refund());
+
+    TransferDelay held = TransferDelay.forVerifier(TransferDelay.routeId(ROUTE, 1));
+    delay(peers.getLast(), held);
+    assertEquals(Optional.of(held), node.watch().status().delay());
+
+    delay(peers.getLast(), held.ended(TransferDelay.State.RELEASED));
+    assertEquals(Refund.PAID, node.watch().status().refund());
   }
 
   @Test

@@ -124,6 +124,8 @@ final class MonitoringTest {
         "rule_files: [alerts.yml]\ntests:\n"
             + steadyCase("mallard_payouts_due_seconds=4000", "MallardPayoutsUnpaid")
             + steadyCase("mallard_payouts_due_seconds=60", "")
+            + steadyCase("mallard_payouts_unconfirmed_seconds=4000", "MallardPayoutsUnconfirmed")
+            + steadyCase("mallard_payouts_unconfirmed_seconds=1200", "")
             + steadyCase("mallard_payouts_current=0", "MallardPayoutsUnread")
             + steadyCase("mallard_submitter_time_left_seconds=1200000", "MallardKeyRunningOut")
             + steadyCase("mallard_submitter_time_left_seconds=1300000", "")

@@ -12,6 +12,7 @@ import dev.mallard.chain.DelayedPayout;
 import dev.mallard.chain.RoutineWork;
 import dev.mallard.chain.RoutineWork.Attempt;
 import dev.mallard.chain.RoutineWork.Budget;
+import dev.mallard.chain.TransferDelay;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +41,7 @@ final class ReleasesTest {
   private static final RsmId THIRD = new RsmId(3);
   private static final Turn ALONE = new Turn(0, 1);
   private static final long CAPACITY = 1_000_000;
+  private static final BridgeAddress ROUTE = new RsmId(77).asAddress();
 
   @TempDir private Path folder;
   private final Bridge bridge = new Bridge();
@@ -49,6 +52,7 @@ final class ReleasesTest {
   private static final class Bridge implements RoutineWork {
     private final Map<Long, DelayedPayout> waiting = new TreeMap<>();
     private final Set<RsmId> paused = new HashSet<>();
+    private final Map<BridgeAddress, Set<RsmId>> pausedRoutes = new HashMap<>();
     private final Set<Long> reverting = new HashSet<>();
     private final Set<Long> refused = new HashSet<>();
     private final List<Long> sent = new ArrayList<>();
@@ -61,7 +65,8 @@ final class ReleasesTest {
     @Override
     public Payouts payouts(ChainHeads heads) {
       listings++;
-      return new Payouts(List.copyOf(waiting.values()), Set.copyOf(paused), isComplete);
+      return new Payouts(
+          List.copyOf(waiting.values()), Set.copyOf(paused), isComplete, Map.copyOf(pausedRoutes));
     }
 
     @Override
@@ -125,6 +130,24 @@ final class ReleasesTest {
             0));
   }
 
+  /** Delays a route's payout of the token that the TokenBridge holds too, and returns its key. */
+  private long delayInRoute(long number, long amount, Instant readyAt) {
+    long key = TransferDelay.routeId(ROUTE, number);
+    bridge.waiting.put(
+        key,
+        new DelayedPayout(
+            BigInteger.valueOf(key),
+            number + "/" + ROUTE.toHex(),
+            REMOTE,
+            REMOTE.asAddress(),
+            BigInteger.valueOf(amount),
+            BigInteger.valueOf(CAPACITY),
+            readyAt,
+            0,
+            Optional.of(ROUTE)));
+    return key;
+  }
+
   private void run(Releases node, int polls, Duration interval) throws IOException {
     for (int i = 0; i < polls; i++) {
       now = now.plus(interval);
@@ -164,7 +187,7 @@ final class ReleasesTest {
     bridge.paused.add(REMOTE);
     run(node, 100, Duration.ofHours(1));
     assertEquals(0, bridge.simulations);
-    assertEquals(new Releases.Report(1, 0, Duration.ZERO, 0, ""), report(node));
+    assertEquals(new Releases.Report(1, 0, Duration.ZERO, 0, "", 0, Duration.ZERO), report(node));
     bridge.paused.clear();
     run(node, 2);
     assertEquals(List.of(1L), bridge.sent);
@@ -177,7 +200,8 @@ final class ReleasesTest {
     Releases node = node("a", 0);
     run(node, 1, Duration.ofDays(33));
     assertEquals(0, bridge.simulations);
-    assertEquals(new Releases.Report(1, 1, Duration.ofDays(33), 0, ""), report(node));
+    assertEquals(
+        new Releases.Report(1, 1, Duration.ofDays(33), 0, "", 0, Duration.ZERO), report(node));
   }
 
   @Test
@@ -230,6 +254,69 @@ final class ReleasesTest {
   }
 
   @Test
+  void aRouteLeavesEveryPartOfTheBudgetToTheTokenBridge() throws IOException {
+    LongStream.rangeClosed(1, 100).forEach(number -> delayInRoute(number, CAPACITY, now));
+    LongStream.rangeClosed(1, 100).forEach(key -> delay(key, REMOTE, 1, Duration.ofHours(1)));
+    delay(101, REMOTE, CAPACITY, Duration.ofHours(2));
+    run(node("a", 8), 150);
+
+    assertEquals(List.of(1L, 2L, 101L), bridge.sent.subList(4, bridge.sent.size()));
+  }
+
+  @Test
+  void aRoutesDustGetsAQuarterOfTheBudget() throws IOException {
+    LongStream.rangeClosed(1, 100).forEach(number -> delayInRoute(number, 1, now));
+    run(node("a", 8), 30);
+
+    assertEquals(2, bridge.sent.size());
+  }
+
+  @Test
+  void aRoutesFailuresDoNotHoldUpEvenTheTokenBridgesDust() throws IOException {
+    LongStream.rangeClosed(1, 100)
+        .forEach(number -> bridge.refused.add(delayInRoute(number, CAPACITY, now)));
+    LongStream.rangeClosed(1, 2).forEach(key -> delay(key, REMOTE, 1, Duration.ZERO));
+    run(node("a", 10), 3);
+
+    assertEquals(List.of(1L, 2L), bridge.sent);
+  }
+
+  @Test
+  void aPauseStopsOnlyItsOwnContractsPayouts() throws IOException {
+    bridge.paused.add(REMOTE);
+    delay(1, REMOTE, CAPACITY, Duration.ZERO);
+    long first = delayInRoute(1, CAPACITY, now);
+    Releases node = node("a", 10);
+    run(node, 3);
+    assertEquals(List.of(first), bridge.sent);
+
+    bridge.paused.clear();
+    bridge.pausedRoutes.put(ROUTE, Set.of(REMOTE));
+    delayInRoute(2, CAPACITY, now);
+    run(node, 3);
+    assertEquals(List.of(first, 1L), bridge.sent);
+  }
+
+  @Test
+  void aPayoutThatAwaitsTheVerifierIsNotDueAndAForgeryStopsAConfirmedOne() throws IOException {
+    delayInRoute(1, CAPACITY, Instant.ofEpochSecond(TransferDelay.AWAITS_VERIFIER_SECONDS));
+    Releases node = node("a", 10);
+    run(node, 3, Duration.ofHours(1));
+    assertEquals(
+        new Releases.Report(1, 0, Duration.ZERO, 0, "", 1, Duration.ofHours(2)), report(node));
+
+    forged.add(REMOTE);
+    long key = delayInRoute(1, CAPACITY, Instant.EPOCH);
+    run(node, 1);
+    assertEquals(
+        new Releases.Report(1, 1, Duration.ZERO, 0, "forged", 0, Duration.ZERO), report(node));
+
+    forged.clear();
+    run(node, 1);
+    assertEquals(List.of(key), bridge.sent);
+  }
+
+  @Test
   void tokensTakeTurns() throws IOException {
     LongStream.rangeClosed(1, 3).forEach(key -> delay(key, REMOTE, key * CAPACITY, Duration.ZERO));
     delay(4, THIRD, CAPACITY / 2, Duration.ZERO);
@@ -250,7 +337,7 @@ final class ReleasesTest {
     assertEquals(3 + Releases.FAILURES_MAX, bridge.simulations);
     Releases node = node("a", 100);
     run(node, 1);
-    assertEquals(new Releases.Report(2, 0, Duration.ZERO, 2, ""), report(node));
+    assertEquals(new Releases.Report(2, 0, Duration.ZERO, 2, "", 0, Duration.ZERO), report(node));
   }
 
   @Test

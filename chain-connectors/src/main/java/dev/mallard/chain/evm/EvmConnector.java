@@ -32,6 +32,7 @@ import dev.mallard.chain.SignedStatement;
 import dev.mallard.chain.UnfinalEntries;
 import dev.mallard.chain.ValidatorDuties;
 import dev.mallard.chain.ValidatorList;
+import dev.mallard.chain.evm.internal.abi.RouteEvents;
 import dev.mallard.chain.evm.internal.read.BundleLimitsQuery;
 import dev.mallard.chain.evm.internal.read.ChainClock;
 import dev.mallard.chain.evm.internal.read.ConnectionReader;
@@ -100,7 +101,7 @@ public final class EvmConnector implements ChainConnector {
   private final List<UnfinalReader> unfinalReaders;
   private final BridgeAddress payer;
   private final NonceQueue nonceQueue;
-  private final RoutineWork routine;
+  private final EvmRoutine routine;
   private final List<Runnable> headListeners = new CopyOnWriteArrayList<>();
 
   /**
@@ -180,7 +181,13 @@ public final class EvmConnector implements ChainConnector {
         new InboxStateVerifier(options.inbox(), options.deploymentBlock());
     this.inboxReader =
         new InboxReader(
-            pool, options.inbox(), options.tokenBridge(), stateCache, recent, inboxVerifier);
+            pool,
+            options.inbox(),
+            options.tokenBridge(),
+            new RouteEvents(options.routes()),
+            stateCache,
+            recent,
+            inboxVerifier);
     this.prefetcher =
         new LogPrefetcher(
             options, profile, environment, endpoints, stateCache, recent, inboxReader);
@@ -202,6 +209,7 @@ public final class EvmConnector implements ChainConnector {
             pool,
             options.outbox(),
             options.tokenBridge(),
+            options.routes(),
             new RoutineSender(pool, payer, nonceQueue));
     options.webSocketUrl().ifPresent(url -> environment.watchHeads(url, this::onNewHead));
   }
@@ -327,7 +335,9 @@ public final class EvmConnector implements ChainConnector {
   public List<InboxEvent> inboxEvents(StreamId incoming, long fromBlock, long toBlock)
       throws ChainUnavailableException {
     requireDestination(incoming);
-    return inboxReader.events(incoming, fromBlock, toBlock);
+    List<InboxEvent> events = inboxReader.events(incoming, fromBlock, toBlock);
+    events.forEach(routine::onEvent);
+    return events;
   }
 
   @Override

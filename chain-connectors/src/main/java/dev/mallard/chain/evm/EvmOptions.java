@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param deploymentBlock the block in which the Outbox was deployed; 0 to search for it
  * @param headAgeMax the age of the newest block above which the connector looks for a more
  *     up-to-date endpoint
+ * @param routes the token routes whose payouts are reported and released like the TokenBridge's
  */
 public record EvmOptions(
     RsmId chain,
@@ -34,13 +35,48 @@ public record EvmOptions(
     long deploymentBlock,
     Duration headAgeMax,
     RpcLimits limits,
-    FeeOptions fees) {
+    FeeOptions fees,
+    List<BridgeAddress> routes) {
 
   /** The maximum number of RPC URLs of one chain. */
   public static final int RPC_URLS_MAX = 16;
 
+  /** Creates options without token routes. */
+  public EvmOptions(
+      RsmId chain,
+      List<URI> rpcUrls,
+      Optional<URI> webSocketUrl,
+      BridgeAddress outbox,
+      BridgeAddress inbox,
+      BridgeAddress registry,
+      Optional<BridgeAddress> tokenBridge,
+      long deploymentBlock,
+      Duration headAgeMax,
+      RpcLimits limits,
+      FeeOptions fees) {
+    this(
+        chain,
+        rpcUrls,
+        webSocketUrl,
+        outbox,
+        inbox,
+        registry,
+        tokenBridge,
+        deploymentBlock,
+        headAgeMax,
+        limits,
+        fees,
+        List.of());
+  }
+
   public EvmOptions {
     rpcUrls = List.copyOf(rpcUrls);
+    // The connector tells logs apart by their contracts.
+    routes =
+        routes.stream()
+            .distinct()
+            .filter(route -> !route.equals(inbox) && !tokenBridge.equals(Optional.of(route)))
+            .toList();
     if (rpcUrls.isEmpty() || rpcUrls.size() > RPC_URLS_MAX) {
       throw new IllegalArgumentException(
           "a chain has 1.." + RPC_URLS_MAX + " RPC URLs, got " + rpcUrls.size());

@@ -46,6 +46,10 @@ public final class KnownPayouts {
     }
   }
 
+  public boolean contains(BigInteger key) {
+    return payouts.containsKey(key);
+  }
+
   public void remove(BigInteger key) {
     payouts.remove(key);
   }
@@ -57,10 +61,15 @@ public final class KnownPayouts {
     return isDue;
   }
 
-  /** Returns the keys of the due payouts that were read longest ago. */
+  /**
+   * Returns the keys of the due payouts that were read longest ago. A change of a route's verifier
+   * can alter any of its payouts.
+   */
   public List<BigInteger> toReread(BlockHead latest) {
     return payouts.values().stream()
-        .filter(payout -> payout.readyAt().getEpochSecond() <= latest.timestampSeconds())
+        .filter(payout ->
+            payout.route().isPresent()
+                || payout.readyAt().getEpochSecond() <= latest.timestampSeconds())
         .limit(REREADS_MAX)
         .map(DelayedPayout::key)
         .toList();

@@ -48,6 +48,14 @@ public interface ConfiguredChain {
   }
 
   /**
+   * Returns these settings with the token routes that the chain's file lists. The default suits a
+   * family without routes.
+   */
+  default ConfiguredChain withRoutes(List<BridgeAddress> routes) {
+    return this;
+  }
+
+  /**
    * Returns whether the connector can resume from a checkpoint after the chain node has pruned its
    * logs ([CATCH-2]).
    */

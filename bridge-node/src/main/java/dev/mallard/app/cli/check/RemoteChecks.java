@@ -7,6 +7,7 @@ import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.Finding.Code;
 import dev.mallard.bridge.flow.connect.Comparison;
+import dev.mallard.bridge.flow.node.ListingCheck;
 import dev.mallard.bridge.flow.node.NodeChain;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.stake.BridgeAddress;
@@ -82,12 +83,15 @@ final class RemoteChecks {
 
     Deployment local = open(own.get(), files, chains);
     add(local.check());
+    add(ListingCheck.check(local));
     Optional<NodeChain> other = NodeChain.remote(remote, files);
     if (other.isEmpty()) {
       notCompared(remote, "that chain has no contracts", manualRemedy);
       return;
     }
-    add(Comparison.compare(local, open(other.get(), files, chains)));
+    Deployment there = open(other.get(), files, chains);
+    add(Comparison.compare(local, there));
+    add(ListingCheck.check(there));
   }
 
   /**

@@ -34,6 +34,7 @@ import java.util.Optional;
  *     trusted
  * @param profile overrides of the chain profile, which always include the finality rule
  * @param rpcQuorum how many of the RPC URLs must confirm the data that the node attests
+ * @param routes the token routes that the chain's file lists
  */
 public record EvmChain(
     List<URI> rpcUrls,
@@ -45,13 +46,15 @@ public record EvmChain(
     long deploymentBlock,
     Optional<LightClientOptions> proofs,
     ChainProfile profile,
-    int rpcQuorum)
+    int rpcQuorum,
+    List<BridgeAddress> routes)
     implements ConfiguredChain {
   /** The name of the file in the data folder that holds the newest verified block. */
   public static final String PROVEN_BLOCK = "proven-block";
 
   public EvmChain {
     rpcUrls = List.copyOf(rpcUrls);
+    routes = List.copyOf(routes);
   }
 
   /** Returns a node's chain as an EVM chain, or empty if it belongs to another family. */
@@ -76,7 +79,24 @@ public record EvmChain(
         deploymentBlock,
         proofs,
         profile,
-        rpcQuorum);
+        rpcQuorum,
+        routes);
+  }
+
+  @Override
+  public EvmChain withRoutes(List<BridgeAddress> listed) {
+    return new EvmChain(
+        rpcUrls,
+        webSocketUrl,
+        outbox,
+        inbox,
+        registry,
+        bridge,
+        deploymentBlock,
+        proofs,
+        profile,
+        rpcQuorum,
+        listed);
   }
 
   @Override
@@ -98,7 +118,8 @@ public record EvmChain(
             deploymentBlock,
             node.headAgeMax(),
             RpcLimits.DEFAULT,
-            profile.fees(node.gasMax()));
+            profile.fees(node.gasMax()),
+            routes);
     Path trusted = node.dataFolder().resolve(PROVEN_BLOCK);
     InstantSource clock = InstantSource.system();
     FinalityProof finality =

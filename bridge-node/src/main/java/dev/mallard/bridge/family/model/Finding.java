@@ -67,6 +67,7 @@ public record Finding(
     BALANCE,
     INBOX,
     PEER,
+    ROUTES,
     NODE;
 
     /** Returns the code as JSON has it, such as {@code rpc-chain-id}. */

@@ -83,7 +83,8 @@ public record ContractFacts(
 
   /**
    * Returns the configuration with each chain's TokenBridge from the best source: the contracts,
-   * the configuration, the chain's file, or an earlier run, in that order.
+   * the configuration, the chain's file, or an earlier run, in that order. The local token routes
+   * come from the chain's file.
    */
   public NodeConfig applyTo(
       NodeConfig config, List<ChainDescriptor> files, Map<RsmId, BridgeAddress> earlier) {
@@ -91,7 +92,11 @@ public record ContractFacts(
     files.forEach(file -> file.tokenBridge().ifPresent(bridge -> best.put(file.id(), bridge)));
     best.putAll(config.tokenBridges());
     best.putAll(bridges);
-    return config.withTokenBridges(best);
+    return config.withTokenBridges(
+        best,
+        ChainDescriptor.find(files, config.chain().id())
+            .map(own -> own.applications().routes())
+            .orElse(List.of()));
   }
 
   /** Returns each connected chain that the configuration lacks. */

@@ -6,7 +6,6 @@ import dev.mallard.bridge.family.model.guide.BridgeGuide;
 import dev.mallard.bridge.family.model.traits.BridgeTraits;
 import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.chain.TransferDelay;
 import dev.mallard.node.status.MessageFacts;
 import dev.mallard.node.status.MessageReport;
 import dev.mallard.node.status.MessageVerdict;
@@ -63,6 +62,12 @@ public record MessageJson(
           "the delayed payout was cancelled, as happens when a forgery is suspected",
           Optional.empty());
 
+  private static final Failure CANCELLED_BY_ROUTE =
+      new Failure(
+          CANCELLED.name(),
+          "the delayed payout was cancelled, as happens when a forgery is suspected or the token refuses it",
+          Optional.empty());
+
   record Failure(String name, String text, Optional<Bytes> data) {}
 
   record Stage(String stage, String at, long millis, String clock, Optional<Long> observedMillis) {}
@@ -91,7 +96,7 @@ public record MessageJson(
     ChainTraits source = traits.of(message.stream().source());
     ChainTraits destination = traits.of(message.stream().destination());
     var outcome = message.status();
-    Optional<Failure> error = error(message, guide);
+    Optional<Failure> error = error(report, guide);
     Optional<TransferJson> transfer =
         message
             .transfer()
@@ -143,10 +148,11 @@ public record MessageJson(
         || transfer.filter(t -> t.involves(account)).isPresent();
   }
 
-  private static Optional<Failure> error(MessageRecord message, BridgeGuide guide) {
+  private static Optional<Failure> error(MessageReport report, BridgeGuide guide) {
+    MessageRecord message = report.message();
     var outcome = message.status();
-    if (outcome.delay().filter(d -> d.state() == TransferDelay.State.CANCELLED).isPresent()) {
-      return Optional.of(CANCELLED);
+    if (report.verdict().facts().delay() == MessageFacts.Delay.CANCELLED) {
+      return Optional.of(message.isOfListedRoute() ? CANCELLED_BY_ROUTE : CANCELLED);
     }
     return outcome
         .reason()

@@ -25,6 +25,7 @@ public record TransferJson(
     BridgeAddress recipient,
     BridgeAddress refundTo,
     boolean hasCall,
+    Optional<BridgeAddress> route,
     Optional<Delay> waits,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean wasDelayed,
     Optional<String> claim,
@@ -37,6 +38,8 @@ public record TransferJson(
       Optional<String> until,
       Optional<Long> untilMillis,
       String why,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isConfirmed,
+      Optional<BridgeAddress> route,
       String id,
       Optional<BridgeAddress> payout,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isUnpayable) {}
@@ -67,6 +70,7 @@ public record TransferJson(
         owner.flatMap(source.notation()::parseAddress).orElse(transfer.refundTo()),
         transfer.hasCall() && !destination.capabilities().hasLongAccounts(),
         Optional.empty(),
+        Optional.empty(),
         /* wasDelayed= */ false,
         Optional.empty(),
         Optional.of(transfer.refundTo()).filter(_ -> source.capabilities().keepsTransferRecords()),
@@ -74,14 +78,19 @@ public record TransferJson(
   }
 
   /**
-   * Adds the message's open delay, or the fact that a delayed payout was released, and its claim.
+   * Adds the message's open delay, or the fact that a delayed payout was released, its claim and
+   * its route.
    */
   TransferJson withProgress(
       MessageRecord message, Optional<String> claimResult, BridgeTraits traits) {
     Optional<Delay> open =
         message.delayedOn().map(chain -> delay(message, chain, traits.of(chain)));
     boolean isReleased =
-        message.status().delay().filter(d -> d.state() == TransferDelay.State.RELEASED).isPresent();
+        message
+            .status()
+            .delay()
+            .filter(d -> d.state() == TransferDelay.State.RELEASED && !d.wasPaidAtOnce())
+            .isPresent();
     return new TransferJson(
         token,
         amount,
@@ -89,6 +98,7 @@ public record TransferJson(
         recipient,
         refundTo,
         hasCall,
+        message.routeOn(message.stream().source()),
         open,
         isReleased,
         claimResult,
@@ -98,14 +108,17 @@ public record TransferJson(
 
   private Delay delay(MessageRecord message, RsmId chain, ChainTraits traits) {
     TransferDelay delay = message.status().delay().orElseThrow();
-    Optional<Long> until = Json.unlessZero(delay.untilMillis());
+    boolean isVerifier = delay.awaitsVerifier() || delay.isConfirmed();
+    Optional<Long> until = Json.unlessZero(delay.untilMillis()).filter(_ -> !isVerifier);
     boolean isRefund = chain.equals(message.stream().source());
     return new Delay(
         chain,
         until.map(Json::timeOfMillis),
         until,
-        Json.word(delay.state()),
-        Long.toString(delay.id()),
+        isVerifier ? "verifier" : Json.word(delay.state()),
+        delay.isConfirmed(),
+        message.routeOn(chain),
+        Long.toString(TransferDelay.numberOf(delay.id())),
         isRefund
             ? ticket
             : family(traits).payoutName(new MessageId(message.stream(), message.index())),

@@ -141,9 +141,12 @@ public interface MessageIndex extends IndexWriter {
   /** Like {@link #onTokenBridge}, but replaces an earlier address. */
   default void setTokenBridge(RsmId chain, BridgeAddress bridge) {}
 
+  /** Replaces a chain's listed token routes. Stored transfers of other routes no longer show. */
+  default void setRoutes(RsmId chain, List<BridgeAddress> routes) {}
+
   /**
-   * Returns the newest bundles in which a message of the source's TokenBridge is stored without a
-   * transfer. It reads all messages of the stream.
+   * Returns the newest bundles in which a message of the source's TokenBridge or of a listed route
+   * is stored without a transfer. It reads all messages of the stream.
    */
   default List<Long> unparsedBundles(StreamId stream) throws StoreException {
     return List.of();

@@ -19,7 +19,10 @@ import org.apache.tuweni.bytes.Bytes;
  *
  * @param sequence the number of the bundle that carries the message; 0 until its block is finalized
  * @param epoch the epoch whose validators certify that bundle; 0 until its block is finalized
- * @param transfer the token transfer in the payload, if a TokenBridge sent the message
+ * @param transfer the token transfer in the payload, if a TokenBridge or a listed route sent the
+ *     message
+ * @param route whether the message is a token route's transfer. If the route was listed late,
+ *     {@code transfer} can be missing
  */
 public record MessageRecord(
     StreamId stream,
@@ -34,7 +37,64 @@ public record MessageRecord(
     Optional<TokenTransfer> transfer,
     Optional<Hash32> sourceTransaction,
     MessageOutcome status,
-    TransferAccounts accounts) {
+    TransferAccounts accounts,
+    Route route) {
+
+  /** The listing of the token route that has sent a transfer. */
+  public enum Route {
+    /** The message is no route's transfer, as far as this node knows. */
+    NONE,
+    LISTED,
+    /** The route was listed when the message was indexed. Its events are no longer read. */
+    UNLISTED
+  }
+
+  /** Creates a message that is no route's transfer. */
+  public MessageRecord(
+      StreamId stream,
+      long index,
+      long sequence,
+      long epoch,
+      Bytes sender,
+      Bytes recipient,
+      int flags,
+      long deadlineSeconds,
+      int payloadBytes,
+      Optional<TokenTransfer> transfer,
+      Optional<Hash32> sourceTransaction,
+      MessageOutcome status,
+      TransferAccounts accounts) {
+    this(
+        stream,
+        index,
+        sequence,
+        epoch,
+        sender,
+        recipient,
+        flags,
+        deadlineSeconds,
+        payloadBytes,
+        transfer,
+        sourceTransaction,
+        status,
+        accounts,
+        Route.NONE);
+  }
+
+  public boolean isOfListedRoute() {
+    return route == Route.LISTED;
+  }
+
+  /** Returns the listed route's contract on one of the message's two chains. */
+  public Optional<BridgeAddress> routeOn(RsmId chain) {
+    return isOfListedRoute() ? contractOn(chain) : Optional.empty();
+  }
+
+  Optional<BridgeAddress> contractOn(RsmId chain) {
+    return Optional.of(chain.equals(stream.source()) ? sender : recipient)
+        .filter(address -> address.size() == BridgeAddress.ADDRESS_BYTES)
+        .map(address -> BridgeAddress.of(address.toArray()));
+  }
 
   /**
    * Returns the name of the source's record of a transfer, which an application sends in place of
@@ -42,11 +102,15 @@ public record MessageRecord(
    */
   public Optional<BridgeAddress> ticket() {
     return transfer
-        .filter(_ -> TransferAccounts.isApplication(sender))
+        .filter(_ -> route == Route.NONE && TransferAccounts.isApplication(sender))
         .map(TokenTransfer::refundTo);
   }
 
   MessageRecord withTransfer(Optional<TokenTransfer> other, TransferAccounts known) {
+    return withTransfer(other, known, route);
+  }
+
+  MessageRecord withTransfer(Optional<TokenTransfer> other, TransferAccounts known, Route listing) {
     return new MessageRecord(
         stream,
         index,
@@ -60,7 +124,8 @@ public record MessageRecord(
         other,
         sourceTransaction,
         status,
-        known);
+        known,
+        listing);
   }
 
   /** Returns a copy with the given source transaction and progress. */
@@ -78,7 +143,8 @@ public record MessageRecord(
         transfer,
         transaction,
         newStatus,
-        accounts);
+        accounts,
+        route);
   }
 
   /** Returns a copy without the given flag. */
@@ -96,7 +162,8 @@ public record MessageRecord(
         transfer,
         sourceTransaction,
         status,
-        accounts);
+        accounts,
+        route);
   }
 
   /** Returns the message's id for display: stream and index, as in {@code 31337-31338-7}. */

@@ -37,6 +37,12 @@ record MessageRun(Position start, List<MessageRecord> messages) {
   private static final int HAS_TRANSACTION = 4;
   private static final int HAS_TRANSFER = 8;
 
+  /**
+   * A route's transfer is in a row of its own. Release 0.4.0 ignores this bit and that row; after a
+   * rollback it would otherwise take a receipt for a refund.
+   */
+  private static final int HAS_ROUTE_TRANSFER = 16;
+
   MessageRun {
     if (messages.isEmpty() || messages.size() > MESSAGES_MAX) {
       throw new IllegalArgumentException("a run of " + messages.size() + " messages");
@@ -120,11 +126,13 @@ record MessageRun(Position start, List<MessageRecord> messages) {
 
   private static void encode(
       RecordWriter out, MessageRecord message, boolean hasSender, boolean hasRecipient) {
+    boolean hasTransfer = message.transfer().isPresent() && !message.isOfListedRoute();
     out.u8(
         (hasSender ? HAS_SENDER : 0)
             | (hasRecipient ? HAS_RECIPIENT : 0)
             | (message.sourceTransaction().isPresent() ? HAS_TRANSACTION : 0)
-            | (message.transfer().isPresent() ? HAS_TRANSFER : 0));
+            | (hasTransfer ? HAS_TRANSFER : 0)
+            | (message.isOfListedRoute() ? HAS_ROUTE_TRANSFER : 0));
     if (hasSender) {
       out.blob(message.sender());
     }
@@ -134,10 +142,41 @@ record MessageRun(Position start, List<MessageRecord> messages) {
     if (message.sourceTransaction().isPresent()) {
       out.hash(message.sourceTransaction().get());
     }
-    if (message.transfer().isPresent()) {
+    if (hasTransfer) {
       out.blob(message.transfer().get().head()).blob(message.accounts().recipient());
     }
     out.u32(message.flags()).u64(message.deadlineSeconds()).u32(message.payloadBytes());
+  }
+
+  boolean hasRouteTransfers() {
+    return messages.stream().anyMatch(MessageRecord::isOfListedRoute);
+  }
+
+  /** Returns the row with the transfers that {@link #encode} leaves out. */
+  byte[] encodeRouteTransfers(RecordWriter out) {
+    out.begin(VERSION);
+    for (MessageRecord message : messages) {
+      if (message.isOfListedRoute()) {
+        out.blob(message.transfer().map(TokenTransfer::head).orElse(Bytes.EMPTY));
+      }
+    }
+    return out.endArray();
+  }
+
+  /** Completes a decoded run with its row from {@link #encodeRouteTransfers}. */
+  MessageRun withRouteTransfers(RecordReader row) throws StoreException {
+    return row.decodeAll(
+        VERSION,
+        in -> {
+          List<MessageRecord> completed = new ArrayList<>();
+          for (MessageRecord message : messages) {
+            completed.add(
+                message.isOfListedRoute()
+                    ? message.withTransfer(TokenTransfer.read(in.blob()), message.accounts())
+                    : message);
+          }
+          return new MessageRun(start, completed);
+        });
   }
 
   /** Decodes a record. Fields are copied, so that one message does not retain the whole record. */
@@ -179,7 +218,10 @@ record MessageRun(Position start, List<MessageRecord> messages) {
               transfer,
               transaction,
               MessageOutcome.UNKNOWN,
-              accounts));
+              accounts,
+              (bits & HAS_ROUTE_TRANSFER) == 0
+                  ? MessageRecord.Route.NONE
+                  : MessageRecord.Route.LISTED));
     }
     return messages;
   }

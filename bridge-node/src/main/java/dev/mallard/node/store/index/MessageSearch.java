@@ -79,8 +79,7 @@ final class MessageSearch {
         0,
         Long.MAX_VALUE,
         run -> {
-          if (run.messages().stream()
-                  .anyMatch(message -> message.transfer().isEmpty() && bridges.isSenderOf(message))
+          if (run.messages().stream().anyMatch(this::lacksTransfer)
               && sequences.add(run.messages().getFirst().sequence())
               && sequences.size() > UNPARSED_MAX) {
             sequences.removeFirst();
@@ -90,13 +89,19 @@ final class MessageSearch {
     return List.copyOf(sequences);
   }
 
+  private boolean lacksTransfer(MessageRecord stored) {
+    return stored.transfer().isEmpty()
+        && (bridges.isSenderOf(stored) || bridges.withListing(stored).isOfListedRoute());
+  }
+
   /**
-   * Removes the transfer from a message whose application may not be the TokenBridge. While that is
-   * unknown, as after a restart, a stored delay or refund owner proves the transfer.
+   * Removes the transfer from a message whose route is not listed, or whose application may not be
+   * the TokenBridge. While that is unknown, as after a restart, a stored delay or refund owner
+   * proves the transfer.
    */
   private MessageRecord confirmed(MessageRecord stored, StageTable stages) throws StoreException {
     if (stored.ticket().isEmpty() || bridges.isSenderOf(stored)) {
-      return stored;
+      return bridges.withListing(stored);
     }
     MessageRecord known = withStages(stored, stages);
     return known.status().delay().isPresent() || !known.accounts().refundTo().isEmpty()
@@ -267,7 +272,9 @@ final class MessageSearch {
                 isResponseHandled(stream, index, stages)
                     || wasHandledBeforeUpgrade(stream, index, stages),
                 finality(stored, unfinalized, delay, stages),
-                stored.transfer().isPresent() ? refund(stream, index, stages) : Refund.NONE));
+                stored.transfer().isPresent() || stored.isOfListedRoute()
+                    ? refund(stream, index, stages)
+                    : Refund.NONE));
   }
 
   /**
@@ -278,9 +285,7 @@ final class MessageSearch {
     if (noted == Refund.PAID || !stream.source().equals(local)) {
       return noted;
     }
-    return stages
-        .find(stream, StageTable.FINAL_DELAY, index)
-        .flatMap(StageRange::delay)
+    return finalDelay(stream, index, stages)
         .map(delay ->
             switch (delay.state()) {
               case LIMIT, PAUSE -> Refund.DELAYED;
@@ -288,6 +293,14 @@ final class MessageSearch {
               case CANCELLED -> Refund.NONE;
             })
         .orElse(noted);
+  }
+
+  private Optional<TransferDelay> finalDelay(StreamId stream, long index, StageTable stages)
+      throws StoreException {
+    return stages
+        .find(stream, StageTable.FINAL_DELAY, index)
+        .flatMap(StageRange::delay)
+        .filter(delay -> bridges.isCurrent(local, delay));
   }
 
   /**
@@ -363,15 +376,29 @@ final class MessageSearch {
       throws StoreException {
     // A transfer that was indexed before its TokenBridge was known can be delayed too.
     boolean isUnknownPayout = isExecuted && bridges.of(stored.stream()).isEmpty();
-    if (stored.transfer().isEmpty() && !bridges.isSenderOf(stored) && !isUnknownPayout) {
+    if (stored.transfer().isEmpty()
+        && stored.route() == MessageRecord.Route.NONE
+        && !bridges.isSenderOf(stored)
+        && !isUnknownPayout) {
       return Optional.empty();
     }
-    Optional<TransferDelay> reported = payer.flatMap(StageRange::delay);
+    RsmId holder = isExecuted ? stored.stream().destination() : stored.stream().source();
+    Optional<TransferDelay> reported =
+        payer.flatMap(StageRange::delay).filter(delay -> belongsTo(stored, holder, delay));
     // On the source, an executed transfer can only have the delayed refund of a claim. Its release
     // must not be taken for the payout.
     return isExecuted && stored.stream().source().equals(local)
         ? reported
-        : localDelay(stored.stream(), stored.index(), stages).or(() -> reported);
+        : localDelay(stored, stages).or(() -> reported);
+  }
+
+  /** Returns whether a delay on a chain is from the message's own contract there. */
+  private static boolean belongsTo(MessageRecord message, RsmId chain, TransferDelay delay) {
+    return switch (message.route()) {
+      case NONE -> !delay.isOfRoute();
+      case LISTED -> message.contractOn(chain).filter(delay::isOf).isPresent();
+      case UNLISTED -> delay.state() == TransferDelay.State.RELEASED;
+    };
   }
 
   /**
@@ -411,13 +438,15 @@ final class MessageSearch {
    * Returns a transfer's delay on the local chain. The read of the latest blocks can miss a delay
    * or its release, which the finalized blocks then supply.
    */
-  private static Optional<TransferDelay> localDelay(StreamId stream, long index, StageTable stages)
+  private Optional<TransferDelay> localDelay(MessageRecord stored, StageTable stages)
       throws StoreException {
     Optional<TransferDelay> latest =
-        stages.current(stream, StageTable.DELAY, index).flatMap(StageRange::delay);
-    return stages
-        .find(stream, StageTable.FINAL_DELAY, index)
-        .flatMap(StageRange::delay)
+        stages
+            .current(stored.stream(), StageTable.DELAY, stored.index())
+            .flatMap(StageRange::delay)
+            .filter(delay -> bridges.isCurrent(local, delay) && belongsTo(stored, local, delay));
+    return finalDelay(stored.stream(), stored.index(), stages)
+        .filter(delay -> belongsTo(stored, local, delay))
         .filter(finalized -> latest.isEmpty() || finalized.state() == TransferDelay.State.RELEASED)
         .or(() -> latest);
   }
@@ -456,8 +485,7 @@ final class MessageSearch {
         && isResponseOpen(stream, index, receipt.get(), stages)) {
       receipt = Optional.empty();
     }
-    Optional<TransferDelay> delay =
-        stages.find(stream, StageTable.FINAL_DELAY, index).flatMap(StageRange::delay);
+    Optional<TransferDelay> delay = finalDelay(stream, index, stages);
     Optional<StageRange> retried =
         stages.find(stream, StageTable.RETRIED, index).filter(StageRange::isFinalRetry);
     Optional<StageRange> executed =
@@ -505,8 +533,7 @@ final class MessageSearch {
                 .mapToLong(unhandled -> unhandled.note().getLong(0))
                 .filter(entry -> entry != 0)
                 .findAny();
-    Optional<TransferDelay> delay =
-        stages.find(stream, StageTable.FINAL_DELAY, index).flatMap(StageRange::delay);
+    Optional<TransferDelay> delay = finalDelay(stream, index, stages);
     // Without a response, the revert data is from remote nodes, which not every sibling has asked.
     Optional<Bytes> reason = stages.finalReason(stream, index).filter(_ -> response.isPresent());
     return fact(receipt, receipt.transaction(), receipt.outcome(index), reason, delay)
@@ -532,7 +559,7 @@ final class MessageSearch {
   Map<Long, TransferDelay> delayed(StreamId stream, boolean isFinal) throws StoreException {
     return newest(
         new StageTable.StreamKind(stream, isFinal ? StageTable.FINAL_DELAY : StageTable.DELAY),
-        range -> range.delay().filter(TransferDelay::isOpen));
+        range -> range.delay().filter(delay -> delay.isOpen() && bridges.isCurrent(local, delay)));
   }
 
   /**

@@ -195,6 +195,7 @@ final class MessageTable implements AutoCloseable {
               hasBlocks ? coverage.current(stream).floor() : Long.MAX_VALUE));
     }
     stages.prune(kept, runs.totals().oldest());
+    runs.pruneRouteTransfers(kept);
     batch.write();
   }
 

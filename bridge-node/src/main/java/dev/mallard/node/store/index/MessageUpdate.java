@@ -138,6 +138,7 @@ sealed interface MessageUpdate {
    * does not retain a frame or block in memory.
    *
    * @param isBridge whether a sender's messages are token transfers
+   * @param bridges knows the listed routes
    */
   static Entries of(
       StreamId stream,
@@ -145,6 +146,7 @@ sealed interface MessageUpdate {
       long epoch,
       List<OutboxEntry> entries,
       List<Hash32> transactions,
+      TokenBridges bridges,
       Predicate<Bytes> isBridge) {
     List<MessageRecord> messages = new ArrayList<>(entries.size());
     Bytes sender = Bytes.EMPTY;
@@ -159,8 +161,9 @@ sealed interface MessageUpdate {
       if (!recipient.equals(entry.recipient())) {
         recipient = account(entry.recipient());
       }
+      boolean isRoute = bridges.isRouteTransfer(stream, sender, entry.payload().size());
       Optional<TokenTransfer> transfer =
-          isTransfer ? TokenTransfer.read(entry.payload()) : Optional.empty();
+          isTransfer || isRoute ? TokenTransfer.read(entry.payload()) : Optional.empty();
       messages.add(
           new MessageRecord(
               stream,
@@ -175,7 +178,8 @@ sealed interface MessageUpdate {
               transfer,
               i < transactions.size() ? Optional.of(transactions.get(i)) : Optional.empty(),
               MessageOutcome.UNKNOWN,
-              transfer.isPresent() ? TransferAccounts.of(entry) : TransferAccounts.NONE));
+              transfer.isPresent() ? TransferAccounts.of(entry) : TransferAccounts.NONE,
+              isRoute ? MessageRecord.Route.LISTED : MessageRecord.Route.NONE));
     }
     return new Entries(messages);
   }

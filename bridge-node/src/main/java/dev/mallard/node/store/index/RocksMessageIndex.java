@@ -152,6 +152,11 @@ public final class RocksMessageIndex extends UpdateWriter implements MessageInde
   }
 
   @Override
+  public void setRoutes(RsmId chain, List<BridgeAddress> routes) {
+    tokenBridges().setRoutes(chain, routes);
+  }
+
+  @Override
   public List<Long> unparsedBundles(StreamId stream) throws StoreException {
     return read(reader -> reader.unparsedBundles(stream));
   }
@@ -179,7 +184,7 @@ public final class RocksMessageIndex extends UpdateWriter implements MessageInde
 
   @Override
   public void onUnfinalized(List<UnfinalEntries> blocks) {
-    changeListener.accept(unfinalized.replace(blocks, tokenBridges()::of));
+    changeListener.accept(unfinalized.replace(blocks, tokenBridges()));
   }
 
   @Override
@@ -229,13 +234,17 @@ public final class RocksMessageIndex extends UpdateWriter implements MessageInde
         ? kept
         : unfinalized.newestFirst().stream()
             .filter(message -> message.stream().equals(stream) && message.index() == index)
+            .map(tokenBridges()::withListing)
             .findFirst();
   }
 
   @Override
   public Page search(MessageQuery query) throws StoreException {
     List<MessageRecord> recent =
-        unfinalized.newestFirst().stream().filter(query::matchesUnfinalized).toList();
+        unfinalized.newestFirst().stream()
+            .map(tokenBridges()::withListing)
+            .filter(query::matchesUnfinalized)
+            .toList();
     Page page = read(reader -> reader.search(query, recent));
     page.messages().forEach(this::reportTicket);
     page.messages().stream().filter(message -> !recent.contains(message)).forEach(readListener);

@@ -18,8 +18,8 @@ import java.util.function.Predicate;
 /**
  * Reads the stored messages. Each {@link MessageRun} has two rows: its record, keyed by stream and
  * last index, and a pointer to that record, keyed by its last arrival number (position in indexing
- * order). A backfilled run has a row with its {@link Position} instead of the pointer. Runs never
- * overlap in either order. Thread-safe.
+ * order). A backfilled run has a row with its {@link Position} instead of the pointer. A run with
+ * transfers of routes has a further row for them. Runs never overlap in either order. Thread-safe.
  */
 final class RunTable {
   static final Family FAMILY = RowKind.FAMILY;
@@ -46,6 +46,10 @@ final class RunTable {
 
   static byte[] positionKey(MessageRun run) {
     return RowKind.POSITION.key(StoreKeys.numbered(run.stream(), run.last()));
+  }
+
+  static byte[] routeTransfersKey(MessageRun run) {
+    return RowKind.ROUTE_TRANSFERS.key(StoreKeys.numbered(run.stream(), run.last()));
   }
 
   static byte[] pointerKey(long lastArrival) {
@@ -199,7 +203,16 @@ final class RunTable {
             RowKind.streamOf(key),
             StoreKeys.numberAtEnd(key),
             database.reader(FAMILY, key, record));
+    if (run.hasRouteTransfers()) {
+      run = withRouteTransfers(run);
+    }
     return run.firstArrival() >= 0 ? run : new MessageRun(backfilledAt(run), run.messages());
+  }
+
+  private MessageRun withRouteTransfers(MessageRun run) throws StoreException {
+    byte[] key = routeTransfersKey(run);
+    Optional<byte[]> row = database.get(FAMILY, key);
+    return row.isEmpty() ? run : run.withRouteTransfers(database.reader(FAMILY, key, row.get()));
   }
 
   /** A run that release 0.3.0 has shortened has no position, and counts as the oldest. */

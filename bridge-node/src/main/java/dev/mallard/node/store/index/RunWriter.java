@@ -5,11 +5,13 @@ import dev.mallard.node.store.index.coverage.Ranges;
 import dev.mallard.node.store.index.rows.IndexBatch;
 import dev.mallard.node.store.index.rows.Position;
 import dev.mallard.node.store.index.rows.RowKind;
+import dev.mallard.node.store.index.rows.RowSweep;
 import dev.mallard.node.store.index.rows.Term;
 import dev.mallard.node.store.index.rows.Totals;
 import dev.mallard.picsou.internal.kv.RecordWriter;
 import dev.mallard.picsou.internal.kv.StoreDatabase;
 import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.kv.StoreKeys;
 import dev.mallard.stake.StreamId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -41,6 +43,10 @@ final class RunWriter implements IndexBatch.Participant {
   private final RunTable runs;
   private final IndexBatch batch;
   private final CoverageTable coverage;
+
+  /** Deletes the rows of routes' transfers, also those whose runs release 0.4.0 has pruned. */
+  private final RowSweep routeTransfers;
+
   private final RecordWriter out =
       new RecordWriter(IndexColumns.RECORD_BYTES_MAX, ByteBuffer::allocate);
   private final Map<StreamId, IndexedRanges> indexed = new HashMap<>();
@@ -63,6 +69,12 @@ final class RunWriter implements IndexBatch.Participant {
     this.runs = new RunTable(database);
     this.batch = batch;
     this.coverage = coverage;
+    this.routeTransfers =
+        new RowSweep(
+            database,
+            RunTable.FAMILY,
+            RowKind.ROUTE_TRANSFERS.key(),
+            RowKind.ROUTE_TRANSFERS.end());
     batch.join(this);
   }
 
@@ -201,7 +213,7 @@ final class RunWriter implements IndexBatch.Participant {
               return stored;
             }
             MessageRecord parsed = messages.get((int) (stored.index() - first));
-            return stored.withTransfer(parsed.transfer(), parsed.accounts());
+            return stored.withTransfer(parsed.transfer(), parsed.accounts(), parsed.route());
           });
           cut(run, run.first(), run.last());
           put(new MessageRun(run.start(), completed));
@@ -294,6 +306,14 @@ final class RunWriter implements IndexBatch.Participant {
     return streams;
   }
 
+  /** Deletes some rows of routes' transfers below the given index of each stream. */
+  void pruneRouteTransfers(Map<StreamId, Long> kept) throws StoreException {
+    routeTransfers.advance(
+        batch,
+        row ->
+            StoreKeys.numberAtEnd(row.key()) < kept.getOrDefault(RowKind.streamOf(row.key()), 0L));
+  }
+
   private void pruneLive(long count, Set<StreamId> streams) throws StoreException {
     if (count <= 0) {
       return;
@@ -350,6 +370,12 @@ final class RunWriter implements IndexBatch.Participant {
   private void put(MessageRun run) throws StoreException {
     byte[] key = RunTable.recordKey(run.stream(), run.last());
     batch.rows().put(RunTable.FAMILY, key, run.encode(out));
+    if (run.hasRouteTransfers()) {
+      batch
+          .rows()
+          .put(RunTable.FAMILY, RunTable.routeTransfersKey(run), run.encodeRouteTransfers(out));
+      routeTransfers.onRowAdded();
+    }
     Position start = run.start();
     if (start.isLive()) {
       batch.rows().put(RunTable.FAMILY, RunTable.pointerKey(run.lastArrival()), key);

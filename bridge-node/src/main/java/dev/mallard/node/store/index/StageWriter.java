@@ -212,7 +212,7 @@ final class StageWriter implements IndexBatch.Participant {
         find(stream, StageTable.FINAL_DELAY, index).flatMap(StageRange::delay);
     if (finalized
         .filter(
-            old -> old.id() > delay.id() || (!isFinal && old.id() == delay.id() && !old.isOpen()))
+            old -> outranks(old, delay) || (!isFinal && old.id() == delay.id() && !old.isOpen()))
         .isPresent()) {
       return;
     }
@@ -233,15 +233,23 @@ final class StageWriter implements IndexBatch.Participant {
     }
   }
 
+  /** No listed contract may displace a delay of the TokenBridge, although its ids are higher. */
+  private static boolean outranks(TransferDelay one, TransferDelay other) {
+    return one.isOfRoute() == other.isOfRoute() ? one.id() > other.id() : other.isOfRoute();
+  }
+
   /**
    * Returns whether a remote report is older than the stored one: it lacks a retry or a delay's
-   * end.
+   * end. Nodes that do not list a route report none of its delays.
    */
   private static boolean isStale(EntryFact fact, StageRange stored, long index) {
     boolean lacksRetry =
         stored.outcome(index).equals(Optional.of(Outcome.EXECUTED))
             && fact.outcome().equals(Optional.of(Outcome.FAILED));
+    boolean lacksRoute =
+        fact.delay().isEmpty() && stored.delay().filter(TransferDelay::isOfRoute).isPresent();
     return lacksRetry
+        || lacksRoute
         || stored
             .delay()
             .filter(old ->

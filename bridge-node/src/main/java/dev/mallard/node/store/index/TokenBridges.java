@@ -1,16 +1,27 @@
 package dev.mallard.node.store.index;
 
 import dev.mallard.bridge.family.model.transfer.TransferAccounts;
+import dev.mallard.chain.TransferDelay;
+import dev.mallard.node.store.index.MessageRecord.Route;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Knows which senders' messages are token transfers. Thread-safe. */
+/**
+ * Knows which senders' messages are token transfers: each chain's TokenBridge and its listed
+ * routes. Thread-safe.
+ */
 final class TokenBridges {
+  /** A route's other messages are rejections, which are shorter. */
+  private static final int ROUTE_TRANSFER_BYTES = 100;
+
+  private final Map<RsmId, List<BridgeAddress>> routes = new ConcurrentHashMap<>();
   private final Map<RsmId, Bytes> addresses = new ConcurrentHashMap<>();
   private final Set<RsmId> expected = ConcurrentHashMap.newKeySet();
 
@@ -21,6 +32,43 @@ final class TokenBridges {
 
   void set(RsmId chain, BridgeAddress bridge) {
     addresses.put(chain, Bytes.wrap(bridge.toBytes()));
+  }
+
+  void setRoutes(RsmId chain, List<BridgeAddress> listed) {
+    routes.put(chain, List.copyOf(listed));
+  }
+
+  /** Returns whether a message is a transfer of a route that its source chain lists. */
+  boolean isRouteTransfer(StreamId stream, Bytes sender, int payloadBytes) {
+    return payloadBytes == ROUTE_TRANSFER_BYTES
+        && sender.size() == BridgeAddress.ADDRESS_BYTES
+        && routes
+            .getOrDefault(stream.source(), List.of())
+            .contains(BridgeAddress.of(sender.toArray()))
+        && !sender.equals(of(stream));
+  }
+
+  /** Returns a stored message as the present listing shows it. */
+  MessageRecord withListing(MessageRecord stored) {
+    if (isRouteTransfer(stored.stream(), stored.sender(), stored.payloadBytes())) {
+      return stored.withTransfer(stored.transfer(), stored.accounts(), Route.LISTED);
+    }
+    if (stored.route() == Route.NONE) {
+      return stored;
+    }
+    return isSenderOf(stored)
+        ? stored.withTransfer(stored.transfer(), stored.accounts(), Route.NONE)
+        : stored.withTransfer(Optional.empty(), TransferAccounts.NONE, Route.UNLISTED);
+  }
+
+  /**
+   * Returns false if a chain's stored delay may have changed unseen, because its route is no longer
+   * listed. A payment is permanent.
+   */
+  boolean isCurrent(RsmId chain, TransferDelay delay) {
+    return !delay.isOfRoute()
+        || delay.state() == TransferDelay.State.RELEASED
+        || routes.getOrDefault(chain, List.of()).stream().anyMatch(delay::isOf);
   }
 
   void expect(RsmId chain) {

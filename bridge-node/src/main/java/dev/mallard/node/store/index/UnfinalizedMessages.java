@@ -1,16 +1,13 @@
 package dev.mallard.node.store.index;
 
 import dev.mallard.chain.UnfinalEntries;
-import dev.mallard.stake.StreamId;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
-import org.apache.tuweni.bytes.Bytes;
 
 /**
  * Holds the messages of unfinalized blocks in memory. Each call of {@code replace} passes the
@@ -29,15 +26,14 @@ final class UnfinalizedMessages {
    * Replaces the set of unfinalized blocks, and returns the messages that were added, removed or
    * changed.
    */
-  List<MessageIndex.Change> replace(
-      List<UnfinalEntries> blocks, Function<StreamId, Bytes> tokenBridges) {
+  List<MessageIndex.Change> replace(List<UnfinalEntries> blocks, TokenBridges bridges) {
     IdentityHashMap<UnfinalEntries, List<MessageRecord>> now = new IdentityHashMap<>();
     List<MessageRecord> all = new ArrayList<>();
     Set<MessageRecord> added = new LinkedHashSet<>();
     for (UnfinalEntries sent : blocks) {
       List<MessageRecord> messages = known.remove(sent);
       if (messages == null) {
-        messages = messagesOf(sent, tokenBridges.apply(sent.stream()));
+        messages = messagesOf(sent, bridges);
         added.addAll(messages);
       }
       now.put(sent, messages);
@@ -52,10 +48,16 @@ final class UnfinalizedMessages {
         .toList();
   }
 
-  private static List<MessageRecord> messagesOf(UnfinalEntries sent, Bytes tokenBridge) {
+  private static List<MessageRecord> messagesOf(UnfinalEntries sent, TokenBridges bridges) {
     MessageOutcome status = MessageOutcome.reached(Map.of(MessageStage.SENT, sent.millis()));
     return MessageUpdate.of(
-            sent.stream(), 0, 0, sent.entries(), sent.transactions(), tokenBridge::equals)
+            sent.stream(),
+            0,
+            0,
+            sent.entries(),
+            sent.transactions(),
+            bridges,
+            bridges.of(sent.stream())::equals)
         .messages()
         .stream()
         .map(message -> message.with(message.sourceTransaction(), status))

@@ -82,6 +82,7 @@ abstract class UpdateWriter implements IndexWriter {
             epoch,
             entries,
             transactions,
+            tokenBridges,
             sender -> tokenBridges.mayBeTransfer(stream, sender)));
   }
 
@@ -100,6 +101,7 @@ abstract class UpdateWriter implements IndexWriter {
             epoch,
             entries,
             transactions,
+            tokenBridges,
             sender -> tokenBridges.mayBeTransfer(stream, sender));
     enqueue(new MessageUpdate.OlderEntries(added.messages(), chainMillis));
   }
@@ -108,7 +110,8 @@ abstract class UpdateWriter implements IndexWriter {
   public void onTransfers(StreamId stream, List<OutboxEntry> entries) {
     enqueue(
         new MessageUpdate.Transfers(
-            MessageUpdate.of(stream, 0, 0, entries, List.of(), tokenBridges.of(stream)::equals)
+            MessageUpdate.of(
+                    stream, 0, 0, entries, List.of(), tokenBridges, tokenBridges.of(stream)::equals)
                 .messages()));
   }
 

@@ -188,6 +188,7 @@ final class TraceReportTest {
             account,
             false,
             Optional.empty(),
+            Optional.empty(),
             false,
             Optional.empty(),
             Optional.empty(),

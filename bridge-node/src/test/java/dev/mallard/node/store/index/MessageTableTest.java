@@ -404,6 +404,7 @@ class MessageTableTest {
                 .limit(stream.equals(OUT) ? size : 0)
                 .map(entry -> hash(entry.index() / 50))
                 .toList(),
+            bridges,
             sender -> bridges.mayBeTransfer(stream, sender))
         .messages();
   }

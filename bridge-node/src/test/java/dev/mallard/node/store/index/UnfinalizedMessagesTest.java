@@ -41,7 +41,7 @@ final class UnfinalizedMessagesTest {
 
   /** Replaces the unfinalized blocks, and returns the indexes that are reported as changed. */
   private List<Long> replace(UnfinalEntries... blocks) {
-    return messages.replace(List.of(blocks), stream -> Bytes.EMPTY).stream()
+    return messages.replace(List.of(blocks), new TokenBridges()).stream()
         .flatMap(change -> LongStream.rangeClosed(change.first(), change.last()).boxed())
         .distinct()
         .sorted()

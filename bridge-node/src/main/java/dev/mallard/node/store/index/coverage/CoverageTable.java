@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.zip.CRC32C;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -28,6 +29,18 @@ public final class CoverageTable implements IndexBatch.Participant {
   /** Beyond this many ranges, the lowest one is forgotten and so becomes a gap again ([G-4]). */
   static final int RANGES_MAX = 1_024;
 
+  /**
+   * The progress record that marks a stream which an earlier release has indexed since this release
+   * last did. Its reader deletes it.
+   */
+  public static final String ROLLED_BACK = "rolled-back";
+
+  /**
+   * The progress record that detects a rollback. Once a reader has stored it, this table keeps the
+   * checksum of the stream's row in it, which earlier releases do not.
+   */
+  public static final String CHECKSUM = "coverage-checksum";
+
   private static final int VERSION = 1;
   private static final int RECORD_BYTES_MAX = 64 << 10;
 
@@ -37,6 +50,7 @@ public final class CoverageTable implements IndexBatch.Participant {
   private final RecordWriter out = new RecordWriter(RECORD_BYTES_MAX, ByteBuffer::allocate);
   private final Map<StreamId, Coverage> written = new ConcurrentHashMap<>();
   private final Map<StreamId, Coverage> pending = new HashMap<>();
+  private final Set<StreamId> withChecksum = new HashSet<>();
 
   public CoverageTable(StoreDatabase database, IndexBatch batch, long messagesMax) {
     this.database = database;
@@ -53,7 +67,14 @@ public final class CoverageTable implements IndexBatch.Participant {
         RowKind.COVERAGE.key(),
         RowKind.COVERAGE.end(),
         row -> {
-          stored.put(RowKind.streamOf(row.key()), decode(database, row.key(), row.value()));
+          StreamId stream = RowKind.streamOf(row.key());
+          stored.put(stream, decode(database, row.key(), row.value()));
+          Optional<Bytes> sum = progress(stream, CHECKSUM);
+          sum.ifPresent(_ -> withChecksum.add(stream));
+          if (sum.isPresent() && !sum.get().equals(checksum(row.value()))) {
+            putProgress(stream, ROLLED_BACK, Bytes.of(1));
+            putProgress(stream.reverse(), ROLLED_BACK, Bytes.of(1));
+          }
           return true;
         });
     stored.forEach((stream, old) -> set(stream, old.entries(), old.blocks(), old.floor()));
@@ -141,6 +162,12 @@ public final class CoverageTable implements IndexBatch.Participant {
 
   /** Stores a progress record, or deletes it if it is empty. */
   public void putProgress(StreamId stream, String name, Bytes record) throws StoreException {
+    if (name.equals(CHECKSUM) && record.isEmpty()) {
+      withChecksum.remove(stream);
+    } else if (name.equals(CHECKSUM)) {
+      withChecksum.add(stream);
+      pending.put(stream, current(stream));
+    }
     if (record.isEmpty()) {
       batch.rows().delete(RowKind.FAMILY, progressKey(stream, name));
     } else {
@@ -167,13 +194,22 @@ public final class CoverageTable implements IndexBatch.Participant {
         ranges.list().forEach(range -> out.u64(range.first()).u64(range.last()));
       }
       out.u64(coverage.floor()).u64(coverage.messagesMax());
+      byte[] row = out.endArray();
       batch
           .rows()
-          .put(
-              RowKind.FAMILY,
-              RowKind.COVERAGE.key(StoreKeys.stream(changed.getKey())),
-              out.endArray());
+          .put(RowKind.FAMILY, RowKind.COVERAGE.key(StoreKeys.stream(changed.getKey())), row);
+      if (withChecksum.contains(changed.getKey())) {
+        batch
+            .rows()
+            .put(RowKind.FAMILY, progressKey(changed.getKey(), CHECKSUM), checksum(row).toArray());
+      }
     }
+  }
+
+  private static Bytes checksum(byte[] row) {
+    CRC32C crc = new CRC32C();
+    crc.update(row);
+    return Bytes.ofUnsignedInt(crc.getValue());
   }
 
   @Override

@@ -35,9 +35,19 @@ public final class DelayTable implements IndexBatch.Participant {
   /** A message's delay, and the block in which it began. */
   public record Delayed(MessageId message, TransferDelay delay, long block) {}
 
-  /** How a delay ended, and in which block. */
+  /**
+   * How a delay ended, and in which block. An open state is a verifier's confirmation, which any
+   * real end supersedes.
+   */
   public record End(TransferDelay.State state, long block) {
+    private boolean isConfirmation() {
+      return state == TransferDelay.State.PAUSE;
+    }
+
     private End orLater(End other) {
+      if (isConfirmation() || other.isConfirmation()) {
+        return isConfirmation() ? other : this;
+      }
       return state != TransferDelay.State.RELEASED
               && (other.state == TransferDelay.State.RELEASED || other.block > block)
           ? other
@@ -46,6 +56,9 @@ public final class DelayTable implements IndexBatch.Participant {
 
     /** A release is permanent, but a cancelled payout may be delayed again in a later block. */
     private Delayed applyTo(Delayed start) {
+      if (isConfirmation()) {
+        return new Delayed(start.message, start.delay.confirmed(), start.block);
+      }
       return state == TransferDelay.State.CANCELLED && block > 0 && start.block > block
           ? start
           : new Delayed(start.message, start.delay.ended(state), start.block);
@@ -65,6 +78,9 @@ public final class DelayTable implements IndexBatch.Participant {
 
   /** Records a delay, and returns its state in view of all reports. */
   public Delayed add(Delayed reported, boolean isFinal) throws StoreException {
+    if (reported.delay.wasPaidAtOnce()) {
+      return reported; // It has no end to join, and shares its id with the route's other payments.
+    }
     byte[] key = key(reported.message.stream(), reported.delay.id(), isFinal);
     // A reorg can undo anything in unfinalized blocks, so there the newest report wins.
     Events known = isFinal ? read(key) : NONE;
@@ -77,7 +93,7 @@ public final class DelayTable implements IndexBatch.Participant {
                     && old.block > reported.block)
             .orElse(reported);
     Optional<End> end =
-        reported.delay.isOpen()
+        reported.delay.isOpen() && !reported.delay.isConfirmed()
             ? known.end
             : merged(known, new End(reported.delay.state(), reported.block));
     return put(key, Optional.of(start), end).orElseThrow();

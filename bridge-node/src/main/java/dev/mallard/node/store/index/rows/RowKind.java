@@ -20,7 +20,8 @@ public enum RowKind {
   TOTALS(5),
   COVERAGE(6),
   PROGRESS(7),
-  DELAY(8);
+  DELAY(8),
+  ROUTE_TRANSFERS(9);
 
   public static final Family FAMILY = Family.DEFAULT;
 

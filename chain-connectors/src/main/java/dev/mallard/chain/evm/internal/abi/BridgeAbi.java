@@ -6,6 +6,7 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.QbftHeaderStake;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -70,6 +71,8 @@ public final class BridgeAbi {
       TokenBridge.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
 
   /** Encodes calls of the QBFT header adapter, and {@code stakeOf} of any stake module. */
+  public static final TokenRoute ROUTE = TokenRoute.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
+
   public static final QbftHeaderStake HEADER_STAKE =
       QbftHeaderStake.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
 

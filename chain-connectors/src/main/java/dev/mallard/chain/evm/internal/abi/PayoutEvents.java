@@ -1,14 +1,11 @@
 package dev.mallard.chain.evm.internal.abi;
 
 import dev.mallard.chain.BlockHead;
-import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.LogFilter;
 import dev.mallard.chain.evm.internal.rpc.LogRecord;
-import dev.mallard.chain.evm.internal.rpc.RpcCall;
-import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
@@ -16,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Requests and decodes the TokenBridge's events about delayed payouts and paid refunds.
+ * Selects and decodes the TokenBridge's events about delayed payouts and paid refunds.
  *
  * @param bridge the TokenBridge's address
  */
@@ -28,35 +25,17 @@ public record PayoutEvents(BridgeAddress bridge) {
   private static final List<Hash32> EVENTS = List.of(DELAYED, RELEASED, CANCELLED, REFUNDED);
 
   /**
-   * Returns the log query for blocks {@code from..to}. It covers all streams, because the events
-   * for the release or cancellation of a delayed payout do not name the source chain.
-   */
-  public RpcCall call(long from, long to) {
-    return filter().in(from, to);
-  }
-
-  /** Returns the query for these events in one block. */
-  public RpcCall call(BlockRef block) {
-    return filter().in(block);
-  }
-
-  /**
-   * Parses the response to {@link #call}. Returns the logs of the delays and refunds that concern
-   * one remote chain, and those of all released or cancelled payouts, which do not name a chain.
+   * Returns whether a payout event may be about a remote chain. A release or a cancellation names
+   * no chain.
    *
    * @param other the remote chain's id as a topic
    */
-  public List<LogRecord> read(RpcResponse response, Hash32 other) throws EndpointFaultException {
-    return filter().read(response).stream().filter(log -> mayConcern(log, other)).toList();
-  }
-
-  /** Returns whether {@link #read} keeps a payout event. */
   public static boolean mayConcern(LogRecord log, Hash32 other) {
     return !(isDelay(log) || isPaidRefund(log))
         || (log.topics().get(1).equals(other) && hasValidIndex(log));
   }
 
-  /** Returns the filter for these events. */
+  /** Returns the filter for these events on all streams. */
   public LogFilter filter() {
     return LogFilter.of(bridge, EVENTS).andAny();
   }

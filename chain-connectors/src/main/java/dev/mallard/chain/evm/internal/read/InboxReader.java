@@ -13,6 +13,7 @@ import dev.mallard.chain.InboxState;
 import dev.mallard.chain.evm.internal.abi.BridgeAbi;
 import dev.mallard.chain.evm.internal.abi.InboxEventDecoder;
 import dev.mallard.chain.evm.internal.abi.PayoutEvents;
+import dev.mallard.chain.evm.internal.abi.RouteEvents;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.BlockReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
@@ -41,6 +42,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,6 +60,7 @@ public final class InboxReader {
   private final RecentBlocks recent;
   private final InboxStateVerifier verifier;
   private final Optional<PayoutEvents> payouts;
+  private final RouteEvents routes;
 
   /**
    * Creates a reader.
@@ -68,6 +71,7 @@ public final class InboxReader {
       RpcPool pool,
       BridgeAddress inbox,
       Optional<BridgeAddress> bridge,
+      RouteEvents routes,
       HeadStateCache stateCache,
       RecentBlocks recent,
       InboxStateVerifier verifier) {
@@ -77,6 +81,7 @@ public final class InboxReader {
     this.stateCache = stateCache;
     this.recent = recent;
     this.payouts = bridge.map(PayoutEvents::new);
+    this.routes = routes;
   }
 
   /**
@@ -219,8 +224,8 @@ public final class InboxReader {
 
   /**
    * Returns the events about an incoming stream and its reverse in blocks {@code from..to}, both
-   * included. If the TokenBridge is known, the result also has the releases and cancellations of
-   * delayed payouts of all streams, because those events name no chain.
+   * included. The result also has the confirmations, releases and cancellations of delayed payouts
+   * of all streams, because those events name no chain.
    */
   public List<InboxEvent> events(StreamId incoming, long from, long to)
       throws ChainUnavailableException {
@@ -245,74 +250,93 @@ public final class InboxReader {
 
   /**
    * Returns whether the blocks have logs of a stream, with one call for each part of the range,
-   * where reading them takes three. The filter covers both contracts, and therefore all streams.
+   * where reading them takes three. The filter covers all contracts, and therefore all streams.
    */
   private boolean hasLogs(RpcEndpoint endpoint, Hash32 other, long from, long to)
       throws EndpointFaultException {
     List<BridgeAddress> contracts = new ArrayList<>(List.of(inbox));
     List<Hash32> events = new ArrayList<>(InboxEventDecoder.EVENTS);
-    payouts
-        .map(PayoutEvents::filter)
-        .ifPresent(filter -> {
+    payoutFilters()
+        .forEach(filter -> {
           contracts.addAll(filter.contracts());
           events.addAll(filter.topics().getFirst());
         });
-    LogFilter both = new LogFilter(contracts, List.of(events)).andAny();
+    LogFilter both =
+        new LogFilter(contracts, List.of(events.stream().distinct().toList())).andAny();
     LogReader.Query query =
         (first, last) ->
             last < to
                 ? both.at(endpoint).in(first, last)
                 : both.read(
                     endpoint.sendCheckingHeight(to, List.of(both.in(first, to))).getFirst());
-    return endpoint.logs().all(from, to, query).stream()
-        .anyMatch(log ->
-            PayoutEvents.isPayoutEvent(log)
-                ? PayoutEvents.mayConcern(log, other)
-                : log.topics().get(1).equals(other));
+    return endpoint.logs().all(from, to, query).stream().anyMatch(log -> mayConcern(log, other));
+  }
+
+  private boolean mayConcern(LogRecord log, Hash32 other) {
+    if (routes.isFromRoute(log)) {
+      return RouteEvents.mayConcern(log, other);
+    }
+    return PayoutEvents.isPayoutEvent(log)
+        ? PayoutEvents.mayConcern(log, other)
+        : log.topics().get(1).equals(other);
+  }
+
+  /** Returns the TokenBridge's filter and then that of the routes, as far as they are known. */
+  private List<LogFilter> payoutFilters() {
+    return Stream.concat(payouts.map(PayoutEvents::filter).stream(), routes.filter().stream())
+        .toList();
+  }
+
+  private List<LogFilter> filters(Hash32 other) {
+    LogFilter own = LogFilter.of(inbox, InboxEventDecoder.EVENTS).and(other);
+    return Stream.concat(Stream.of(own), payoutFilters().stream()).toList();
   }
 
   List<LogRecord> logs(RpcEndpoint endpoint, Hash32 other, long from, long to)
       throws EndpointFaultException {
-    List<RpcCall> calls = new ArrayList<>(List.of(filter(other).in(from, to)));
-    payouts.ifPresent(events -> calls.add(events.call(from, to)));
+    List<RpcCall> calls = filters(other).stream().map(filter -> filter.in(from, to)).toList();
     return logs(endpoint.sendCheckingHeight(to, calls), other);
   }
 
-  /** Parses the responses to the Inbox's log query and, if there is one, the TokenBridge's. */
+  /** Parses the responses to the log queries for the Inbox, the TokenBridge and the routes. */
   List<LogRecord> logs(List<RpcResponse> responses, Hash32 other) throws EndpointFaultException {
-    List<LogRecord> logs = new ArrayList<>(filter(other).read(responses.getFirst()));
-    if (payouts.isPresent()) {
-      logs.addAll(payouts.get().read(responses.getLast(), other));
-      logs.sort(LogRecord.ORDER);
+    List<LogFilter> filters = filters(other);
+    List<LogRecord> logs = new ArrayList<>();
+    for (int i = 0; i < filters.size(); i++) {
+      logs.addAll(filters.get(i).read(responses.get(i)));
     }
+    logs.removeIf(log -> !mayConcern(log, other));
+    logs.sort(LogRecord.ORDER);
     return logs;
   }
 
   /** Returns the queries for one block's events about a remote chain. */
   List<RpcCall> logCalls(Hash32 other, BlockRef block) {
-    RpcCall own = filter(other).in(block);
-    return payouts.isEmpty() ? List.of(own) : List.of(own, payouts.get().call(block));
+    return filters(other).stream().map(filter -> filter.in(block)).toList();
   }
 
-  private LogFilter filter(Hash32 other) {
-    return LogFilter.of(inbox, InboxEventDecoder.EVENTS).and(other);
-  }
-
-  static List<InboxEvent> events(RpcEndpoint endpoint, List<LogRecord> logs)
+  List<InboxEvent> events(RpcEndpoint endpoint, List<LogRecord> logs)
       throws EndpointFaultException {
     Set<BlockRef> blocks = new LinkedHashSet<>();
     logs.forEach(log -> blocks.add(log.block()));
     return decode(logs, BlockReader.byHash(endpoint, blocks));
   }
 
-  static List<InboxEvent> decode(List<LogRecord> logs, Map<BlockRef, BlockHead> heads)
+  List<InboxEvent> decode(List<LogRecord> logs, Map<BlockRef, BlockHead> heads)
       throws EndpointFaultException {
     List<InboxEvent> events = new ArrayList<>(logs.size());
-    for (int i = 0; i < logs.size(); i++) {
-      LogRecord log = logs.get(i);
+    // A TokenBridge's event must decode alike on all nodes, whichever routes they list.
+    List<LogRecord> core = logs.stream().filter(log -> !routes.isFromRoute(log)).toList();
+    int next = 0;
+    for (LogRecord log : logs) {
       BlockHead head = Objects.requireNonNull(heads.get(log.block()));
+      if (routes.isFromRoute(log)) {
+        RouteEvents.decode(log, head).ifPresent(events::add);
+        continue;
+      }
+      next++;
       if (PayoutEvents.isPayoutEvent(log)) {
-        events.add(PayoutEvents.decode(log, head, logs.subList(i + 1, logs.size())));
+        events.add(PayoutEvents.decode(log, head, core.subList(next, core.size())));
       } else {
         InboxEventDecoder.decode(log, head).ifPresent(events::add);
       }

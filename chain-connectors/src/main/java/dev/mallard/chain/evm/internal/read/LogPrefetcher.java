@@ -302,7 +302,7 @@ public final class LogPrefetcher {
   }
 
   /** Decodes events, whose deliveries must lead from one state to the other without a gap. */
-  private static List<InboxEvent> deliveries(
+  private List<InboxEvent> deliveries(
       List<LogRecord> logs, BlockHead block, Streams before, Streams after)
       throws EndpointFaultException {
     InboxStateVerifier.Position position = before.inbox();
@@ -313,7 +313,7 @@ public final class LogPrefetcher {
       }
     }
     require(position.equals(after.inbox()), "the Inbox's state");
-    return InboxReader.decode(logs, Map.of(block.ref(), block));
+    return inbox.decode(logs, Map.of(block.ref(), block));
   }
 
   private static void require(boolean isConsistent, String expected) throws EndpointFaultException {

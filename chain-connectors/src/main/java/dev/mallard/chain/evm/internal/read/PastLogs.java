@@ -50,7 +50,7 @@ public record PastLogs(
         endpoint -> {
           Page<LogRecord> page =
               newest(endpoint, from, to, (first, last) -> inbox.logs(endpoint, other, first, last));
-          return new Page<>(page.first(), InboxReader.events(endpoint, page.items()));
+          return new Page<>(page.first(), inbox.events(endpoint, page.items()));
         });
   }
 

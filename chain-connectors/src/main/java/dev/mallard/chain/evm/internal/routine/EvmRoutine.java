@@ -1,108 +1,139 @@
 package dev.mallard.chain.evm.internal.routine;
 
-import static dev.mallard.chain.evm.internal.abi.BridgeAbi.BRIDGE;
 import static dev.mallard.chain.evm.internal.abi.BridgeAbi.OUTBOX;
 
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.DelayedPayout;
+import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.RoutineWork;
 import dev.mallard.chain.evm.ContractsFeature;
-import dev.mallard.chain.evm.internal.abi.BridgeAbi;
 import dev.mallard.chain.evm.internal.read.ContractsVersionQuery;
-import dev.mallard.chain.evm.internal.rpc.AbiReader;
-import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
-import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
-import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.chain.evm.internal.tx.RoutineSender;
 import dev.mallard.chain.internal.KnownPayouts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.LongStream;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.apache.tuweni.bytes.Bytes;
-import org.web3j.protocol.core.RemoteFunctionCall;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/**
- * Routine work on an EVM chain. Payouts are numbered, so it finds them in the TokenBridge's state,
- * and needs no logs.
- */
+/** Routine work on an EVM chain, for its TokenBridge and its listed token routes. */
 public final class EvmRoutine implements RoutineWork {
   /**
    * The most gas of a release, which can run the recipient's code at this node's expense. The
-   * TokenBridge demands that 200,000 are available.
+   * TokenBridge and a route demand that 200,000 are available.
    */
   private static final long RELEASE_GAS_MAX = 500_000;
 
-  private static final int AMOUNT_WORD = 4;
+  /** Listings find any further confirmations later, as they read payouts again in turn ([G-4]). */
+  private static final int CONFIRMATIONS_MAX = 1_024;
+
+  private static final Logger LOG = LoggerFactory.getLogger(EvmRoutine.class);
 
   private final RpcPool pool;
   private final BridgeAddress outbox;
   private final RoutineSender sender;
-  private final KnownPayouts known = new KnownPayouts();
-  private Optional<BridgeAddress> bridge;
+  private final Map<BridgeAddress, ContractPayouts> routes = new LinkedHashMap<>();
+
+  /** Each route's last listing, which stands in for one that fails. */
+  private final Map<BridgeAddress, Payouts> routeListings = new LinkedHashMap<>();
+
+  /** The block of each confirmation that no listing has read yet, by the payout's key. */
+  private final Map<BigInteger, Long> confirmations = new ConcurrentHashMap<>();
+
+  private Optional<ContractPayouts> bridge;
 
   /** Whether the Outbox is of version 1, and so cannot name the TokenBridge. */
   private boolean isUnnamed;
 
-  /** The payouts after {@code unreadTo} and up to {@code readTo} have been read; -1 at first. */
-  private long readTo = -1;
-
-  private long unreadTo;
-
   /** Creates the work without a request. Unless it is given, the Outbox names the TokenBridge. */
   public EvmRoutine(
-      RpcPool pool, BridgeAddress outbox, Optional<BridgeAddress> bridge, RoutineSender sender) {
+      RpcPool pool,
+      BridgeAddress outbox,
+      Optional<BridgeAddress> bridge,
+      List<BridgeAddress> routes,
+      RoutineSender sender) {
     this.pool = pool;
     this.outbox = outbox;
-    this.bridge = bridge;
+    this.bridge = bridge.map(address -> new ContractPayouts(pool, address, /* isRoute= */ false));
     this.sender = sender;
+    routes.forEach(
+        route -> this.routes.put(route, new ContractPayouts(pool, route, /* isRoute= */ true)));
+  }
+
+  /** Notes an event that the node has read. Never blocks. */
+  public void onEvent(InboxEvent event) {
+    if (event instanceof InboxEvent.DelayEnded change
+        && change.isConfirmation()
+        && confirmations.size() < CONFIRMATIONS_MAX) {
+      confirmations.put(BigInteger.valueOf(change.id()), change.block().ref().number());
+    }
+  }
+
+  @Override
+  public boolean hasConfirmations(ChainHeads heads) {
+    return !confirmedUpTo(heads).isEmpty();
+  }
+
+  private Set<BigInteger> confirmedUpTo(ChainHeads heads) {
+    return confirmations.entrySet().stream()
+        .filter(confirmation -> confirmation.getValue() <= heads.latest().ref().number())
+        .map(Map.Entry::getKey)
+        .limit(KnownPayouts.READS_MAX)
+        .collect(Collectors.toSet());
   }
 
   @Override
   public synchronized Payouts payouts(ChainHeads heads) throws ChainUnavailableException {
-    BlockRef at = heads.finalized().ref();
-    if (findBridge(at).isEmpty()) {
-      return new Payouts(List.of(), Set.of(), /* isComplete= */ true);
-    }
-    long count = view(BRIDGE.delayedCount(), at, abi -> abi.number(0));
-    // The count never falls in finalized blocks, so a lower one reveals a false response.
-    if (readTo < 0 || count < readTo || (unreadTo == 0 && known.tryRestart())) {
-      readTo = count;
-      unreadTo = count;
-    }
-    // New payouts come first, and then the earlier ones, newest first.
-    long newTo = Math.max(readTo, Math.min(count, readTo + KnownPayouts.READS_MAX));
-    long oldFrom = Math.max(0, unreadTo - (KnownPayouts.READS_MAX - (newTo - readTo)));
-    List<BigInteger> keys = new ArrayList<>(known.toReread(heads.latest()));
-    LongStream.concat(
-            LongStream.rangeClosed(readTo + 1, newTo),
-            LongStream.rangeClosed(oldFrom + 1, unreadTo))
-        .forEach(id -> keys.add(BigInteger.valueOf(id)));
-    read(keys, at);
-    readTo = newTo;
-    unreadTo = oldFrom;
-    Set<RsmId> paused = new HashSet<>();
-    for (RsmId remote : known.remotes()) {
-      if (view(BRIDGE.isPaused(BridgeAbi.id(remote)), heads.latest().ref(), abi -> abi.bool(0))) {
-        paused.add(remote);
+    Payouts own =
+        findBridge(heads.finalized().ref()).isEmpty()
+            ? new Payouts(List.of(), Set.of(), /* isComplete= */ true)
+            : bridge.orElseThrow().list(heads, Set.of());
+    boolean isComplete = listRoutes(heads) && own.isComplete();
+    List<DelayedPayout> waiting = new ArrayList<>(own.waiting());
+    Map<BridgeAddress, Set<RsmId>> paused = new HashMap<>();
+    routeListings.forEach((route, listing) -> {
+      waiting.addAll(listing.waiting());
+      if (!listing.paused().isEmpty()) {
+        paused.put(route, listing.paused());
       }
-    }
-    return new Payouts(known.all(), paused, readTo >= count && unreadTo == 0);
+    });
+    return new Payouts(waiting, own.paused(), isComplete, paused);
   }
 
-  private Optional<BridgeAddress> findBridge(BlockRef at) throws ChainUnavailableException {
+  /** Returns whether all listings are complete. A route's failure holds up no other contract. */
+  private boolean listRoutes(ChainHeads heads) {
+    Set<BigInteger> confirmed = confirmedUpTo(heads);
+    confirmed.forEach(confirmations::remove);
+    boolean isComplete = true;
+    for (ContractPayouts route : routes.values()) {
+      try {
+        Payouts listing = route.list(heads, confirmed);
+        routeListings.put(route.contract(), listing);
+        isComplete &= listing.isComplete();
+      } catch (ChainUnavailableException failed) {
+        LOG.debug(
+            "could not list the payouts of route {}: {}", route.contract(), failed.getMessage());
+        isComplete = false;
+      }
+    }
+    return isComplete;
+  }
+
+  private Optional<ContractPayouts> findBridge(BlockRef at) throws ChainUnavailableException {
     if (bridge.isEmpty() && !isUnnamed) {
       isUnnamed =
           !pool.read("the contracts' version", rpc -> ContractsVersionQuery.read(rpc::send, outbox))
@@ -113,88 +144,26 @@ public final class EvmRoutine implements RoutineWork {
       BridgeAddress named =
           pool.confirmed(
               "the TokenBridge's address", rpc -> rpc.send(call).abi("an address").address(0));
-      bridge = Optional.of(named).filter(address -> !address.equals(BridgeAddress.ZERO));
+      bridge =
+          Optional.of(named)
+              .filter(address -> !address.equals(BridgeAddress.ZERO))
+              .map(address -> new ContractPayouts(pool, address, /* isRoute= */ false));
     }
     return bridge;
-  }
-
-  private void read(List<BigInteger> keys, BlockRef at) throws ChainUnavailableException {
-    if (keys.isEmpty()) {
-      return;
-    }
-    List<DelayedPayout> waiting = pool.read("the delayed payouts", rpc -> read(rpc, keys, at));
-    keys.forEach(known::remove);
-    waiting.forEach(known::put);
-  }
-
-  private List<DelayedPayout> read(RpcEndpoint rpc, List<BigInteger> keys, BlockRef at)
-      throws EndpointFaultException {
-    BridgeAddress contract = bridge.orElseThrow();
-    List<RpcResponse> responses =
-        rpc.send(
-            keys.stream().map(key -> RpcCall.view(contract, BRIDGE.delayed(key), at)).toList());
-    Map<RpcCall, BigInteger> capacities = new HashMap<>();
-    List<DelayedPayout> waiting = new ArrayList<>();
-    for (int i = 0; i < keys.size(); i++) {
-      AbiReader fields = responses.get(i).abi("a delayed payout");
-      BigInteger amount = fields.unsigned(AMOUNT_WORD, 256);
-      long remote = fields.number(3, Long.SIZE);
-      if (amount.signum() == 0 || remote <= 0) {
-        continue;
-      }
-      BridgeAddress token = fields.address(0);
-      RpcCall limit =
-          RpcCall.view(contract, BRIDGE.limitOf(token.toHex(), BigInteger.valueOf(remote)), at);
-      BigInteger capacity = capacities.get(limit);
-      if (capacity == null) {
-        capacity = rpc.send(limit).abi("a rate limit").unsigned(0, 256);
-        capacities.put(limit, capacity);
-      }
-      // Version 1 does not bound the wait.
-      long readyAt =
-          fields.unsigned(1, 256).min(BigInteger.valueOf(Instant.MAX.getEpochSecond())).longValue();
-      waiting.add(
-          new DelayedPayout(
-              keys.get(i),
-              keys.get(i).toString(),
-              new RsmId(remote),
-              token,
-              amount,
-              capacity,
-              Instant.ofEpochSecond(readyAt),
-              at.number()));
-    }
-    return waiting;
-  }
-
-  private interface Decoder<T> {
-    T from(AbiReader abi) throws EndpointFaultException;
-  }
-
-  private <T> T view(RemoteFunctionCall<?> function, BlockRef at, Decoder<T> decoder)
-      throws ChainUnavailableException {
-    return read(RpcCall.view(bridge.orElseThrow(), function, at), decoder);
-  }
-
-  private <T> T read(RpcCall call, Decoder<T> decoder) throws ChainUnavailableException {
-    String description = "the TokenBridge's state";
-    return pool.read(description, rpc -> decoder.from(rpc.send(call).abi(description)));
   }
 
   @Override
   public synchronized Attempt release(DelayedPayout payout, Budget budget)
       throws ChainUnavailableException {
-    if (bridge.isEmpty()) {
+    Optional<ContractPayouts> holder =
+        payout.route().isPresent() ? payout.route().map(routes::get) : bridge;
+    if (holder.isEmpty()) {
       return new Postponed("this connector has not listed the payouts yet");
     }
-    BridgeAddress contract = bridge.get();
-    String data = BRIDGE.release(payout.key()).encodeFunctionCall();
-    Attempt attempt = sender.send(contract, data, RELEASE_GAS_MAX, budget);
-    RpcCall stored = RpcCall.view(contract, BRIDGE.delayed(payout.key()), "latest");
-    return attempt instanceof Refused
-            && read(stored, abi -> abi.unsigned(AMOUNT_WORD, 256)).signum() == 0
-        ? new Needless()
-        : attempt;
+    ContractPayouts payouts = holder.get();
+    Attempt attempt =
+        sender.send(payouts.contract(), payouts.releaseCall(payout), RELEASE_GAS_MAX, budget);
+    return attempt instanceof Refused && payouts.hasEnded(payout) ? new Needless() : attempt;
   }
 
   @Override

@@ -27,7 +27,8 @@ public record Wait(Kind kind, long bundle, PeerNames replicas, String detail, St
     RECEIPT,
     RELEASE,
     REMOTE_STATUS,
-    NODE;
+    NODE,
+    CLAIM;
 
     /** Returns the name in JSON. */
     public String word() {

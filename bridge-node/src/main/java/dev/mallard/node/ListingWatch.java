@@ -1,0 +1,67 @@
+package dev.mallard.node;
+
+import dev.mallard.bridge.family.model.Finding;
+import dev.mallard.bridge.family.model.Severity;
+import dev.mallard.bridge.flow.node.ListingCheck;
+import dev.mallard.bridge.flow.node.WatchedChain;
+import dev.mallard.node.status.HealthCode;
+import dev.mallard.node.status.NodeStatus.Health;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks on its own thread that the listed token routes are genuine. A contract's code is
+ * permanent, so a chain that has passed is not read again.
+ */
+final class ListingWatch implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ListingWatch.class);
+
+  private final List<WatchedChain> unverified;
+  private final Map<RsmId, Health> checks = new ConcurrentSkipListMap<>();
+  private final FactsWatch thread = new FactsWatch();
+
+  /** Creates a watch of the chains that list a route, without sending a request. */
+  ListingWatch(List<WatchedChain> chains) {
+    this.unverified = new ArrayList<>(chains);
+  }
+
+  void start() {
+    if (!unverified.isEmpty()) {
+      thread.start(() -> unverified.removeIf(this::passes));
+    }
+  }
+
+  private boolean passes(WatchedChain chain) {
+    try {
+      boolean isGenuine = true;
+      for (Finding found : chain.read(ListingCheck::check)) {
+        isGenuine = found.severity() == Severity.OK;
+        checks.put(
+            chain.id(),
+            isGenuine
+                ? HealthCode.ROUTES.of(chain.id()).passing(found.detail())
+                : HealthCode.ROUTES.of(chain.id()).notice(found.detail(), found.remedy()));
+      }
+      return isGenuine;
+    } catch (IOException | RuntimeException e) { // Malformed RPC data throws RuntimeException.
+      LOG.debug("chain {}: could not read its routes, will retry: {}", chain.id(), e.getMessage());
+      return false;
+    }
+  }
+
+  List<Health> health() {
+    return List.copyOf(checks.values());
+  }
+
+  /** Stops without waiting for a read in progress. */
+  @Override
+  public void close() {
+    thread.close();
+  }
+}
