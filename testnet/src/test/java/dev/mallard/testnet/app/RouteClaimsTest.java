@@ -8,19 +8,27 @@ import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.mallard.bridge.evm.route.RouteContract;
+import dev.mallard.bridge.family.chain.ListedApplications;
+import dev.mallard.bridge.family.chain.ListingFile;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.web3j.crypto.Hash;
+import org.web3j.utils.Numeric;
 
 /**
  * Runs {@code message}, {@code release} and {@code claim} on a route's transfers. The nodes only
@@ -33,6 +41,7 @@ final class RouteClaimsTest {
   private static final BridgeAddress BOB = BridgeAddress.fromHex("0x" + "b0".repeat(20));
   private static final BigInteger AMOUNT = TEN.pow(18);
   private static final BigInteger CAPACITY = TEN.pow(20);
+  private static final long RECORDS_SLOT = 7;
 
   private static ChainNetwork network;
   private static ChainNetwork.Node node;
@@ -54,6 +63,13 @@ final class RouteClaimsTest {
   @AfterAll
   static void stop() {
     network.close();
+  }
+
+  @AfterEach
+  void unlistRoutes() throws IOException {
+    for (long chain : List.of(A, B)) {
+      new ListingFile(network.file(chain)).write(ListedApplications.NONE);
+    }
   }
 
   @Test
@@ -120,6 +136,74 @@ final class RouteClaimsTest {
     assertContains(asHolder("claim", id), "cancel the payout of " + id, "reject " + id);
     await(id, "refund: paid");
     assertEquals(ZERO, locked());
+  }
+
+  @Test
+  void anAccountWithoutGasIsToldHowToBuyIt(@TempDir Path folder) throws IOException {
+    String id = failedTransfer();
+    String key = TestCli.account(folder, "newcomer", 77);
+    assertContains(
+        TestCli.runFailing(ChainNetwork.words(withChains("claim", id, "--key", key, "--yes"))),
+        "mallard transfer --only-gas 0.",
+        "--from " + A + " --to " + B);
+  }
+
+  @Test
+  void aDryRunDoesNotReportARejection() throws IOException {
+    String shown = asHolder("claim", failedTransfer(), "--dry-run");
+    assertContains(shown, "reject ");
+    assertFalse(shown.contains("pays the refund"), shown);
+  }
+
+  @Test
+  void noRejectionIsPaidForWhileTheSourceWouldRefuseTheRefund() throws IOException {
+    String id = failedTransfer();
+    BigInteger remote = destination.chain().number();
+    source.send(ZERO, source.wrapper().setLimit(remote, ZERO, ZERO));
+    String refused = asHolder("claim", id);
+    assertContains(refused, "rate limit", "issuer");
+    assertFalse(refused.contains("reject " + id), refused);
+
+    source.send(ZERO, source.wrapper().setLimit(remote, CAPACITY, ONE));
+    asHolder("claim", id);
+    await(id, "refund: paid");
+  }
+
+  @Test
+  void anUnreadableRouteDoesNotHideOtherClaims(@TempDir Path folder) throws IOException {
+    failedTransfer();
+    try (TestRoute broken = source;
+        TestRoute _ = destination) {
+      corruptRecord(broken);
+      String id = failedTransfer();
+      String key = TestCli.account(folder, "holder", 0);
+      assertContains(
+          TestCli.runFailing(ChainNetwork.words(withChains("claim", "--key", key, "--yes"))),
+          "route " + broken.contract().address().toHex(),
+          "reject " + id);
+      await(id, "refund: paid");
+    }
+  }
+
+  /** Gives the record of a route's only transfer an invalid state, so that its view reverts. */
+  private static void corruptRecord(TestRoute route) throws IOException {
+    BridgeAddress sender = BridgeAddress.fromHex(route.chain().wallet().address());
+    byte[] key = RouteContract.keyOf(route.contract().sentBy(sender, new RsmId(B)).getFirst());
+    String slot = Hash.sha3(Numeric.toHexString(key) + word(RECORDS_SLOT));
+    network
+        .rpc(A)
+        .order("anvil_setStorageAt", route.contract().address().toHex(), slot, "0x" + word(9));
+  }
+
+  private static String word(long value) {
+    return Numeric.toHexStringNoPrefixZeroPadded(BigInteger.valueOf(value), 64);
+  }
+
+  private String failedTransfer() throws IOException {
+    link(RouteMode.ERC7802, ZERO);
+    String id = send();
+    awaitStatus(id, "failed");
+    return id;
   }
 
   private void link(RouteMode mode, BigInteger capacity) throws IOException {

@@ -75,6 +75,10 @@ public final class ClaimCommand extends BaseCommand {
           err().println("mallard: " + unknown.why());
           code = ExitCode.FAILED;
         }
+        case Claimable.Unaffordable unaffordable -> {
+          err().println("mallard: " + unaffordable.why());
+          code = ExitCode.FAILED;
+        }
         case Claimable.Due due -> {
           try {
             if (options.execute(due.plan()) == TransactionOptions.Result.REFUSED) {

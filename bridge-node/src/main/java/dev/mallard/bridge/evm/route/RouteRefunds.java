@@ -58,7 +58,7 @@ public record RouteRefunds(WritableChain chain, BridgeAddress route) {
                     + transfer.refundTo().toHex())
                 + (", for a message fee of " + chain.currency().exact(fee)),
             REJECT_GAS,
-            // A cancellation before this step pays the transfer, if the token now accepts that.
+            // The payout may have been released since its stage was read.
             () -> contract.progress(transfer).state() == RouteTransfer.State.PAID,
             payer.transaction(contract.wrapper(), value, call));
     return new Plan(payer, value, List.of(step));

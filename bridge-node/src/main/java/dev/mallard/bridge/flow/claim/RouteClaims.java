@@ -1,17 +1,22 @@
 package dev.mallard.bridge.flow.claim;
 
 import dev.mallard.bridge.family.TokenPlanner;
+import dev.mallard.bridge.family.chain.Currency;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Refusal;
+import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.account.AccountAddress;
 import dev.mallard.bridge.family.model.claim.ClaimText;
 import dev.mallard.bridge.family.model.claim.Claimable;
 import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.route.RouteTransfer;
+import dev.mallard.bridge.flow.guide.GasQuote;
 import dev.mallard.bridge.flow.route.RoutePair;
 import dev.mallard.bridge.flow.route.RoutedTransfer;
+import dev.mallard.config.input.Amounts;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,12 +32,26 @@ record RouteClaims(ClaimChains chains) {
     }
     for (RoutePair pair :
         RoutePair.between(chains.get(stream.source()), chains.get(stream.destination()))) {
-      for (RouteTransfer sent :
-          pair.source().route().sentBy(payer.get().address(), stream.destination())) {
-        RoutedTransfer routed = new RoutedTransfer(pair, sent);
-        if (routed.stage() instanceof RoutedTransfer.Unpaid) {
-          found.add(reject(routed, Optional.empty()));
-        }
+      try {
+        found.addAll(own(pair, payer.get()));
+      } catch (IOException unreadable) {
+        found.add(
+            new Claimable.Unknown(
+                ("the route " + pair.source().route().address().toHex() + " on ")
+                    + (pair.source().chain().label() + " was not checked: ")
+                    + unreadable.getMessage()));
+      }
+    }
+    return found;
+  }
+
+  private List<Claimable> own(RoutePair pair, AccountAddress payer) throws IOException {
+    List<Claimable> found = new ArrayList<>();
+    for (RouteTransfer sent :
+        pair.source().route().sentBy(payer.address(), pair.destination().chain().id())) {
+      RoutedTransfer routed = new RoutedTransfer(pair, sent);
+      if (routed.stage() instanceof RoutedTransfer.Unpaid) {
+        found.add(reject(routed, Optional.empty()));
       }
     }
     return found;
@@ -60,14 +79,20 @@ record RouteClaims(ClaimChains chains) {
 
   private Claimable releaseOrRefund(RoutedTransfer routed, Payout payout) throws IOException {
     Claimable release = chains.release(payout);
-    if (release instanceof Claimable.Due) {
-      return release;
+    if (release instanceof Claimable.Due due) {
+      return ifAffordable(routed, due);
     }
     Optional<Plan> cancellation = destination(routed).cancelRefused(payout);
     return cancellation.isEmpty() ? release : reject(routed, cancellation);
   }
 
   private Claimable reject(RoutedTransfer routed, Optional<Plan> before) throws IOException {
+    String source = routed.pair().source().chain().label();
+    if (routed.pair().refusesRefund(routed.transfer().amount())) {
+      return new Claimable.Blocked(
+          ("The refund of " + routed.id() + " would fail: the route's rate limit on " + source)
+              + " cannot pay it within seven days. Ask the route's issuer to raise the limit.");
+    }
     Plan rejection;
     try {
       rejection =
@@ -77,12 +102,37 @@ record RouteClaims(ClaimChains chains) {
       return new Claimable.Blocked(
           "The refund of " + routed.id() + " cannot be requested: " + refused.getMessage() + ".");
     }
-    return new Claimable.Due(
-        before.map(first -> first.and(rejection)).orElse(rejection),
-        () ->
-            List.of(
-                ("The rejection crosses to " + routed.pair().source().chain().label())
-                    + (", which pays the refund. To track it:  mallard message " + routed.id())));
+    List<String> next = new ArrayList<>();
+    Step step = rejection.steps().getFirst();
+    Step.Task task =
+        () -> {
+          step.task().execute();
+          next.add(
+              ("The rejection crosses to " + source)
+                  + (", which pays the refund. To track it:  mallard message " + routed.id()));
+        };
+    Plan last = rejection.with(List.of(step.with(step.isDone(), task)));
+    Plan plan = before.map(first -> first.and(last)).orElse(last);
+    return ifAffordable(routed, new Claimable.Due(plan, () -> next));
+  }
+
+  /** A sender often has no gas on the destination, and can buy it from the source. */
+  private static Claimable ifAffordable(RoutedTransfer routed, Claimable.Due due)
+      throws IOException {
+    Plan.Estimate estimate = due.plan().estimate();
+    if (estimate.balance().compareTo(estimate.cost()) >= 0) {
+      return due;
+    }
+    Currency currency = estimate.currency();
+    BigInteger amount = GasQuote.withMargin(estimate.cost());
+    StreamId stream = routed.id().stream();
+    return new Claimable.Unaffordable(
+        ("account " + estimate.payer() + " on " + routed.pair().destination().chain().label())
+            + (" has " + currency.balance(estimate.balance()))
+            + (" and needs " + currency.estimate(estimate.cost()) + " to claim " + routed.id())
+            + ": fund it with `mallard key send`, or buy gas from a listed gas pool with"
+            + (" `mallard transfer --only-gas " + Amounts.format(amount, currency.decimals()))
+            + (" --from " + stream.source() + " --to " + stream.destination() + "`"));
   }
 
   private TokenPlanner destination(RoutedTransfer routed) throws IOException {

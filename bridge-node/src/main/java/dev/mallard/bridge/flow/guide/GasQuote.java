@@ -25,7 +25,7 @@ import java.util.Optional;
  * @param obstacles why the other pools cannot sell it, each as a clause
  */
 public record GasQuote(Optional<GasOffer> offer, List<String> obstacles) {
-  /** The factor for prices that rise before the recipient sends the tokens back. */
+  /** The factor for prices that rise before the recipient uses the gas. */
   private static final BigDecimal MARGIN = new BigDecimal("1.5");
 
   private static final MathContext TWO_DIGITS = new MathContext(2, RoundingMode.UP);
@@ -64,13 +64,15 @@ public record GasQuote(Optional<GasOffer> offer, List<String> obstacles) {
    */
   static GasQuote forReturn(Deployment source, Deployment destination, BigInteger needed) {
     try {
-      return read(
-          source,
-          destination,
-          new BigDecimal(needed).multiply(MARGIN).round(TWO_DIGITS).toBigInteger());
+      return read(source, destination, withMargin(needed));
     } catch (IOException unreadable) {
       return new GasQuote(Optional.empty(), List.of("the gas pools could not be read"));
     }
+  }
+
+  /** Returns a round amount to buy for a cost at current prices. */
+  public static BigInteger withMargin(BigInteger cost) {
+    return new BigDecimal(cost).multiply(MARGIN).round(TWO_DIGITS).toBigInteger();
   }
 
   private static void requirePayable(GasPoolTerms terms, Deployment destination, BigInteger amount)

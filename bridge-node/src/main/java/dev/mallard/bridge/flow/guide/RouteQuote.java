@@ -1,6 +1,7 @@
 package dev.mallard.bridge.flow.guide;
 
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+import static dev.mallard.bridge.flow.route.RoutePair.isAboveLimit;
 
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.model.IoFunction;
@@ -56,7 +57,7 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) 
     long delay = 0;
     if (awaitsVerifier) {
       warnings.add(awaitsVerifier(to, room));
-    } else if (!hasVerifier && isRefused(limit, received)) {
+    } else if (!hasVerifier && isAboveLimit(limit, received)) {
       warnings.add(exceeded(to, received, limit));
     } else if (received.compareTo(room) > 0) {
       delay = limit.orElseThrow().delaySeconds(received);
@@ -64,7 +65,7 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) 
           TransferQuote.overLimit(to.chain().id(), limit.get(), received, /* isCall= */ false));
     }
     if (from.route().roles().verifier().isEmpty()
-        && isRefused(from.route().limit(to.chain().id()).map(LimitBucket::emptied), sent)) {
+        && isAboveLimit(from.route().limit(to.chain().id()).map(LimitBucket::emptied), sent)) {
       warnings.add(
           new Warning(
               Warning.REFUND_LIMIT,
@@ -80,11 +81,6 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) 
             + ", which costs gas and a message fee there.";
     return new RouteQuote(
         new Quote.Route(from.route().address(), awaitsVerifier, trust, refund), delay, warnings);
-  }
-
-  /** Returns whether a route without a verifier would revert with {@code AboveLimit}. */
-  private static boolean isRefused(Optional<LimitBucket> limit, BigInteger amount) {
-    return amount.signum() > 0 && limit.map(bucket -> bucket.hasLongestDelay(amount)).orElse(true);
   }
 
   private static Warning awaitsVerifier(RoutePair.End to, BigInteger room) throws IOException {
@@ -109,7 +105,7 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) 
             + ": the transfer would fail there.",
         limit.isEmpty()
             ? "Ask the route's issuer to set a limit."
-            : isRefused(limit.map(LimitBucket::emptied), amount)
+            : isAboveLimit(limit.map(LimitBucket::emptied), amount)
                 ? "Send less."
                 : "Send less, or later.",
         true);

@@ -4,8 +4,10 @@ import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteLink;
+import dev.mallard.bridge.family.model.transfer.LimitBucket;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,6 +56,17 @@ public record RoutePair(End source, End destination) {
     return between(source, destination).stream()
         .filter(pair -> pair.source.route.address().equals(route))
         .findFirst();
+  }
+
+  /** Returns whether a route without a verifier would revert with {@code AboveLimit}. */
+  public static boolean isAboveLimit(Optional<LimitBucket> limit, BigInteger amount) {
+    return amount.signum() > 0 && limit.map(bucket -> bucket.hasLongestDelay(amount)).orElse(true);
+  }
+
+  /** Returns whether the source's rate limit would let a refund of an amount fail now. */
+  public boolean refusesRefund(BigInteger amount) throws IOException {
+    return source.route.roles().verifier().isEmpty()
+        && isAboveLimit(source.route.limit(destination.chain.id()), amount);
   }
 
   /** Returns false if tokens go to the chain that locks them, which holders may always try. */

@@ -31,6 +31,13 @@ public sealed interface Claimable {
     }
   }
 
+  /**
+   * A claim or payout that is due, but whose transactions the account cannot pay for.
+   *
+   * @param why a clause that gives the reason and the remedy
+   */
+  record Unaffordable(String why) implements Claimable {}
+
   /** A marker for a failed search: the bridge may owe more than was found. */
   record Unknown(String why) implements Claimable {}
 }
