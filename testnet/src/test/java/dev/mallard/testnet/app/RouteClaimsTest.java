@@ -8,6 +8,7 @@ import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.route.RouteContract;
 import dev.mallard.bridge.family.chain.ListedApplications;
 import dev.mallard.bridge.family.chain.ListingFile;
@@ -17,6 +18,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -183,6 +185,55 @@ final class RouteClaimsTest {
           "reject " + id);
       await(id, "refund: paid");
     }
+  }
+
+  @Test
+  void aRouteWithoutLogsDoesNotHideOtherPayouts(@TempDir Path folder) throws IOException {
+    link(RouteMode.ERC7802, CAPACITY);
+    setPaused(destination, source, true);
+    String id = send();
+    awaitStatus(id, "payout-delayed");
+    try (TestRoute broken =
+        TestRoute.deploy(network.file(B), RouteMode.RESERVE, BridgeAddress.ZERO, 0)) {
+      String address = broken.contract().address().toHex();
+      Path file = withoutLogs(B, address, folder);
+      assertContains(
+          TestCli.runFailing(
+              ChainNetwork.words("release", "--list", "--chain", network.file(A), "--chain", file)),
+          "route " + address,
+          "Payout " + id);
+    }
+  }
+
+  @Test
+  void aTokenBridgeTransferArrivesWithoutTheSourcesLogs(@TempDir Path folder) throws IOException {
+    link(RouteMode.ERC7802, CAPACITY);
+    String id = network.transfer(A, B, 1);
+    String hash = awaitStatus(id, "delivered").replaceAll("(?s).*?(0x\\p{XDigit}{64}).*", "$1");
+    Path file = withoutLogs(A, source.chain().file().outbox().toHex(), folder);
+    assertContains(
+        TestCli.run(
+            ChainNetwork.words(
+                "transfer",
+                "--follow=" + hash,
+                "--wait",
+                "--timeout=5",
+                "--chain=" + file,
+                "--chain=" + network.file(B))),
+        "executed");
+  }
+
+  /** Returns a copy of a chain's file whose RPC refuses to search one contract's logs. */
+  private static Path withoutLogs(long chain, String contract, Path folder) throws IOException {
+    DialectProxy rpc = network.newRpc(chain);
+    rpc.setRules(
+        List.of(call ->
+            call.is("eth_getLogs") && call.params().encode().contains(contract)
+                ? DialectProxy.error(-32_000, "the index is damaged")
+                : null));
+    Path copy = folder.resolve("copy.toml");
+    ChainFile.read(network.file(chain)).withRpc(URI.create(rpc.url())).write(copy);
+    return copy;
   }
 
   /** Gives the record of a route's only transfer an invalid state, so that its view reverts. */

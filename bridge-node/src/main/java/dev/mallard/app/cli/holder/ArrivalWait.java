@@ -70,6 +70,11 @@ final class ArrivalWait {
             InstantSource.system());
   }
 
+  /** Waits for a transfer of the TokenBridge. */
+  Result await(List<ChainDescriptor> chains, MessageId id) {
+    return await(chains, id, /* isRouted= */ false);
+  }
+
   /**
    * Waits until the transfer is delivered or the timeout expires. It does not wait for a delayed
    * payout, because that is never released automatically. If a chain's RPC endpoint is unreachable,
@@ -77,7 +82,7 @@ final class ArrivalWait {
    *
    * @param chains the source and the destination, in that order
    */
-  Result await(List<ChainDescriptor> chains, MessageId id) {
+  Result await(List<ChainDescriptor> chains, MessageId id, boolean isRouted) {
     String inFlight = "waiting for " + chains.getLast().label() + " to execute it";
     boolean canLogsLag = Families.of(chains.getLast()).traits().capabilities().canLogsLag();
     String status;
@@ -95,7 +100,7 @@ final class ArrivalWait {
           arrival = history.arrival(id, departureTime(chains.getFirst(), id));
         }
         if (arrival instanceof Lookup.Found<Arrival>(Arrival found)) {
-          return reportArrival(chains, id, found);
+          return reportArrival(chains, id, found, isRouted);
         }
         if (arrival instanceof Lookup.Unavailable<Arrival>(String why)) {
           printUnknown(why);
@@ -127,25 +132,30 @@ final class ArrivalWait {
         .map(sent -> sent.at());
   }
 
-  private Result reportArrival(List<ChainDescriptor> chains, MessageId id, Arrival arrival)
+  private Result reportArrival(
+      List<ChainDescriptor> chains, MessageId id, Arrival arrival, boolean isRouted)
       throws IOException {
     ChainDescriptor destination = chains.getLast();
-    Optional<RoutedTransfer> routed =
-        chains.getFirst().applications().routes().isEmpty()
-            ? Optional.empty()
-            : RoutedTransfer.find(id, opened.open(chains.getFirst()), opened.open(destination));
     String transaction = arrival.mark().transaction();
     Optional<PayoutStatus> payout = Optional.empty();
     if (arrival.outcome() == Outcome.EXECUTED) {
       payout =
           Optional.of(
-              routed.isPresent()
-                  ? routed.get().payoutAt(routed.get().stage())
+              isRouted
+                  ? routedPayout(chains, id)
                   : opened.open(destination).history().payout(id, arrival.mark()));
     }
-    State state = printStatus(arrival, payout, destination, id, routed.isPresent());
+    State state = printStatus(arrival, payout, destination, id, isRouted);
     TransferReport.printLink(destination, transaction, out);
     return new Result(state, transaction);
+  }
+
+  private PayoutStatus routedPayout(List<ChainDescriptor> chains, MessageId id) throws IOException {
+    RoutedTransfer routed =
+        RoutedTransfer.find(id, opened.open(chains.getFirst()), opened.open(chains.getLast()))
+            .orElseThrow(() ->
+                new IOException(chains.getFirst().label() + " now shows another message as " + id));
+    return routed.payoutAt(routed.stage());
   }
 
   private void printUnknown(String why) {

@@ -158,9 +158,13 @@ public final class ReleaseCommand extends BaseCommand {
       if (text != null) {
         throw failure;
       }
-      errors.add(file.label() + ": " + failure.getMessage());
-      err().println("mallard: " + errors.getLast());
+      reportError(file.label() + ": " + failure.getMessage());
     }
+  }
+
+  private void reportError(String error) {
+    errors.add(error);
+    err().println("mallard: " + error);
   }
 
   /** Parses and validates the arguments, and returns the chains that may hold the payouts. */
@@ -213,8 +217,11 @@ public final class ReleaseCommand extends BaseCommand {
     if (transfer.isPresent()) {
       return chains.payouts(chain.id(), transfer.get());
     }
-    return chains.allPayouts(chain.id(), Payout.Selection.ALL).stream()
-        .filter(payout -> number.isEmpty() || number.equals(payout.number()))
+    if (number.isEmpty()) {
+      return chains.allPayouts(chain.id(), Payout.Selection.ALL, this::reportError);
+    }
+    return chain.tokenBridge().payoutsOf(Payout.Selection.ALL).stream()
+        .filter(payout -> number.equals(payout.number()))
         .toList();
   }
 

@@ -412,7 +412,7 @@ public final class TransferCommand extends BaseCommand {
         ChainDescriptor.find(chains, other)
             .orElseThrow(
                 () -> new IOException("give the file of chain " + other + " with --chain"));
-    return waiting.await(List.of(source, destination), sent.id());
+    return waiting.await(List.of(source, destination), sent.id(), sent.isRouted());
   }
 
   private TransferCheck check(Deployment source, ChainDescriptor destination, TransferReport report)

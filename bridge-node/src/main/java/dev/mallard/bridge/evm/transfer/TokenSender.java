@@ -186,14 +186,14 @@ public record TokenSender(DeployedChain source) {
     carriers.add(source.file().bridge());
     return logs(receipt, carriers, TokenBridge.TRANSFERSENT_EVENT)
         .map(TokenBridge::getTransferSentEventFromLog)
-        .map(event -> sent(receipt, event.destination, event.index, event.sender))
+        .map(event -> sent(event.log, receipt, event.destination, event.index, event.sender))
         .toList();
   }
 
   private List<SentTransfer> boughtIn(TransactionReceipt receipt) {
     return logs(receipt, source.file().applications().gasPools(), GasPool.GASBOUGHT_EVENT)
         .map(GasPool::getGasBoughtEventFromLog)
-        .map(event -> sent(receipt, event.destination, event.index, event.buyer))
+        .map(event -> sent(event.log, receipt, event.destination, event.index, event.buyer))
         .toList();
   }
 
@@ -205,14 +205,19 @@ public record TokenSender(DeployedChain source) {
   }
 
   private SentTransfer sent(
-      TransactionReceipt receipt, BigInteger destination, BigInteger index, String sender) {
+      Log log,
+      TransactionReceipt receipt,
+      BigInteger destination,
+      BigInteger index,
+      String sender) {
     return new SentTransfer(
         new MessageId(
             new StreamId(source.id(), new RsmId(destination.longValueExact())),
             index.longValueExact()),
         BridgeAddress.fromHex(sender),
         receipt.getTransactionHash(),
-        Optional.empty());
+        Optional.empty(),
+        source.file().applications().routes().contains(BridgeAddress.fromHex(log.getAddress())));
   }
 
   private List<ContractCall> approvals(TransferRequest request, String amount) throws IOException {

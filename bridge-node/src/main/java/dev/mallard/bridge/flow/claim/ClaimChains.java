@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -70,21 +71,38 @@ public final class ClaimChains {
         : bridge.payoutsOf(Payout.Selection.of(chain, id));
   }
 
-  /** Returns the waiting payouts of a chain's TokenBridge, and then those of its listed routes. */
-  public List<Payout> allPayouts(RsmId chain, Payout.Selection selection) throws IOException {
+  /**
+   * Returns the waiting payouts of a chain's TokenBridge, and then those of its listed routes.
+   *
+   * @param onFailure receives a clause for each route that could not be read, and is left out
+   */
+  public List<Payout> allPayouts(
+      RsmId chain, Payout.Selection selection, Consumer<String> onFailure) throws IOException {
     List<Payout> payouts = new ArrayList<>(get(chain).tokenBridge().payoutsOf(selection));
     for (RoutePort route : get(chain).routes()) {
-      if (route.custody().isPresent()) {
-        payouts.addAll(route.payoutsOf(selection));
+      try {
+        if (route.custody().isPresent()) {
+          payouts.addAll(route.payoutsOf(selection));
+        }
+      } catch (IOException unreadable) {
+        onFailure.accept(unchecked(route, chain, unreadable));
       }
     }
     return payouts;
   }
 
+  String unchecked(RoutePort route, RsmId chain, IOException failure) {
+    return ("the route " + route.address().toHex() + " on " + file(chain).label())
+        + (" was not checked: " + failure.getMessage());
+  }
+
   /** Returns a transfer, if a listed route has sent it. */
   Optional<RoutedTransfer> findRouted(MessageId id) throws IOException {
     StreamId stream = id.stream();
-    if (file(stream.source()).applications().routes().isEmpty()) {
+    ChainDescriptor source = file(stream.source());
+    // A route connects only chains of one family.
+    if (source.applications().routes().isEmpty()
+        || !source.family().equals(file(stream.destination()).family())) {
       return Optional.empty();
     }
     requireSent(id);

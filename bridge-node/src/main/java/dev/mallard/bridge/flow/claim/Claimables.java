@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Finds what a bridge may owe its holders, even if it cannot be collected now. */
 public record Claimables(ClaimChains chains) {
@@ -43,7 +44,7 @@ public record Claimables(ClaimChains chains) {
     }
     for (StreamId outgoing : streams(reachable)) {
       found.addAll(claims(outgoing, Optional.empty()));
-      for (Payout payout : ownPayouts(outgoing)) {
+      for (Payout payout : ownPayouts(outgoing, why -> found.add(new Claimable.Unknown(why)))) {
         found.add(chains.release(payout));
       }
       found.addAll(deferredCancellations(outgoing.reverse()));
@@ -120,13 +121,14 @@ public record Claimables(ClaimChains chains) {
   }
 
   /** Returns the payer's own payouts on a stream's source that its destination has caused. */
-  private List<Payout> ownPayouts(StreamId outgoing) throws IOException {
+  private List<Payout> ownPayouts(StreamId outgoing, Consumer<String> onFailure)
+      throws IOException {
     Optional<AccountAddress> payer = chains.account(outgoing.source());
     if (payer.isEmpty()) {
       return List.of();
     }
     return chains
-        .allPayouts(outgoing.source(), Payout.Selection.from(outgoing.destination()))
+        .allPayouts(outgoing.source(), Payout.Selection.from(outgoing.destination()), onFailure)
         .stream()
         .filter(payout -> payout.owner().equalsIgnoreCase(payer.get().text()))
         .toList();

@@ -37,9 +37,7 @@ record RouteClaims(ClaimChains chains) {
       } catch (IOException unreadable) {
         found.add(
             new Claimable.Unknown(
-                ("the route " + pair.source().route().address().toHex() + " on ")
-                    + (pair.source().chain().label() + " was not checked: ")
-                    + unreadable.getMessage()));
+                chains.unchecked(pair.source().route(), stream.source(), unreadable)));
       }
     }
     return found;
