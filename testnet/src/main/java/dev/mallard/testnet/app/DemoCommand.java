@@ -3,6 +3,7 @@ package dev.mallard.testnet.app;
 import dev.mallard.testnet.demo.CometDemo;
 import dev.mallard.testnet.demo.DemoScript;
 import dev.mallard.testnet.demo.forgery.ForgeryDemo;
+import dev.mallard.testnet.demo.forgery.RouteDemo;
 import dev.mallard.testnet.demo.message.MessageOrder;
 import dev.mallard.testnet.demo.message.MessageWorkload;
 import dev.mallard.testnet.demo.workload.DemoTraffic;
@@ -20,6 +21,7 @@ import dev.mallard.testnet.localnet.state.NetworkPlan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -103,6 +105,13 @@ final class DemoCommand extends DevCommand {
           "Instead, let over 2/3 of one chain forge a payout, which `mallard watch` must stop.")
   private boolean isForgery;
 
+  @Option(
+      names = "--routes",
+      description =
+          "Instead, send an issuer's token around three chains over a token route, with gas on"
+              + " arrival, and let a forgery take nothing.")
+  private boolean isRoutes;
+
   private enum App {
     MIRROR,
     RECONCILE
@@ -110,6 +119,10 @@ final class DemoCommand extends DevCommand {
 
   @Override
   public Integer call() throws IOException {
+    require(!(isRoutes && isForgery), "give only one of --routes and --forgery");
+    if (isRoutes && !isGiven("--chains")) {
+      start.setChains("evm,evm,evm");
+    }
     NetworkPlan plan = parseOrUsageError(() -> start.plan(folder()));
     long clusters = plan.chains().stream().filter(ChainFamily.ETCD::equals).count();
     require(app == null || clusters == 2, "--app requires --chains etcd,etcd");
@@ -117,7 +130,12 @@ final class DemoCommand extends DevCommand {
     require(hasAlgorand || !isGiven("--messages"), "--messages requires an algorand chain");
     ScenarioRunner.Scenario scenario;
     if (isForgery) {
-      scenario = forgery(plan);
+      requireOnly("--forgery", plan, 2);
+      scenario = ForgeryDemo::play;
+    } else if (isRoutes) {
+      requireOnly("--routes", plan, 3);
+      scenario = RouteDemo::play;
+      plan = plan.withNodeSettings(RouteDemo.NODE_SETTINGS);
     } else if (hasAlgorand) {
       scenario = messages(plan);
     } else if (plan.chains().contains(ChainFamily.COMETBFT)) {
@@ -141,14 +159,14 @@ final class DemoCommand extends DevCommand {
     return run.finish(run.play(keep ? plan : plan.shortLived(), scenario));
   }
 
-  private ScenarioRunner.Scenario forgery(NetworkPlan plan) {
+  /** Checks the options of a demo that has its own script, on a fixed number of anvil chains. */
+  private void requireOnly(String demo, NetworkPlan plan, int chains) {
     require(
-        plan.chains().equals(List.of(ChainFamily.EVM, ChainFamily.EVM)),
-        "--forgery requires --chains evm,evm");
+        plan.chains().equals(Collections.nCopies(chains, ChainFamily.EVM)),
+        demo + " requires --chains " + String.join(",", Collections.nCopies(chains, "evm")));
     for (String option : List.of("--transfers", "--halt", "--seed")) {
-      require(!isGiven(option), "omit " + option + " with --forgery");
+      require(!isGiven(option), "omit " + option + " with " + demo);
     }
-    return ForgeryDemo::play;
   }
 
   private void refuseTransferOptions(String family, String... options) {

@@ -47,6 +47,10 @@ final class StartOptions {
       description = "Members per etcd cluster: 3 (default) or 5; testnet up also takes 1.")
   private @Nullable Integer members;
 
+  void setChains(String kinds) {
+    chains = kinds;
+  }
+
   /**
    * Returns the specification of the network to start: its folder, chains and validators.
    *

@@ -57,6 +57,23 @@ final class DemoTest {
 
   @Test
   @Tag("alone")
+  @Tag("daily")
+  void aRouteCarriesATokenAroundThreeChainsAndAForgeryTakesNothing() {
+    TestCli.assertContains(
+        run(
+            0,
+            "demo",
+            "--routes",
+            "--stakes",
+            "1/3,1/1",
+            "--dir",
+            temp.resolve("routes").toString()),
+        "the holder began without gas on",
+        "the forgers have taken nothing");
+  }
+
+  @Test
+  @Tag("alone")
   void aWatcherBoundsTheLossFromAForgery() {
     TestCli.assertContains(
         run(

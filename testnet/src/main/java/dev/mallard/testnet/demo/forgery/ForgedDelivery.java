@@ -5,6 +5,7 @@ import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import dev.mallard.bridge.evm.port.EvmDeployment;
 import dev.mallard.bridge.family.Snapshot;
 import dev.mallard.bridge.family.model.stream.BundleEnd;
+import dev.mallard.bridge.family.model.token.TokenId;
 import dev.mallard.bridge.family.model.trust.TrustedSet;
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.KeccakAccumulator;
@@ -33,14 +34,23 @@ record ForgedDelivery(EvmDeployment source, EvmDeployment destination, List<Brid
 
   private static final long GAS_LIMIT = 600_000;
 
+  /** The contract in whose name a transfer is forged, and its peer on the destination. */
+  record Sender(BridgeAddress address, BridgeAddress peer) {}
+
   /** Returns the Inbox's call data for one payout of its chain's native token for each amount. */
   String callData(List<BigInteger> amounts) throws IOException {
+    Sender bridges = new Sender(source.file().bridge(), destination.file().bridge());
+    return callData(bridges, new TokenId(destination.id(), BridgeAddress.ZERO), amounts);
+  }
+
+  /** Returns the Inbox's call data for one transfer of a token for each amount. */
+  String callData(Sender sender, TokenId token, List<BigInteger> amounts) throws IOException {
     StreamId stream = new StreamId(source.id(), destination.id());
     BundleEnd last = destination.pin(source.id(), Snapshot.Scope.STREAMS).readAccepted();
     List<OutboxEntry> entries = new ArrayList<>();
     Hash32 acc = last.position().acc();
     for (BigInteger amount : amounts) {
-      entries.add(payout(last.position().last() + entries.size() + 1, amount));
+      entries.add(payout(last.position().last() + entries.size() + 1, sender, token, amount));
       acc =
           KeccakAccumulator.extend(
               acc, new KeccakAccumulator().entryHash(stream, entries.getLast()));
@@ -83,18 +93,18 @@ record ForgedDelivery(EvmDeployment source, EvmDeployment destination, List<Brid
             Bytes.concatenate(signatures)));
   }
 
-  private OutboxEntry payout(long index, BigInteger wei) {
+  private static OutboxEntry payout(long index, Sender sender, TokenId token, BigInteger wei) {
     Bytes payload =
         Bytes.concatenate(
-            Bytes.ofUnsignedLong(destination.id().value()),
-            bytes(BridgeAddress.ZERO),
+            Bytes.ofUnsignedLong(token.chain().value()),
+            bytes(token.address()),
             Bytes32.leftPad(Bytes.wrap(wei.toByteArray())),
             bytes(THIEF),
             bytes(THIEF));
     return new OutboxEntry(
         index,
-        bytes(source.file().bridge()),
-        bytes(destination.file().bridge()),
+        bytes(sender.address()),
+        bytes(sender.peer()),
         GAS_LIMIT,
         0,
         0,

@@ -3,7 +3,6 @@ package dev.mallard.testnet.demo.forgery;
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
 
 import dev.mallard.bridge.evm.admin.CouncilClient;
-import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.port.EvmDeployment;
@@ -17,8 +16,6 @@ import dev.mallard.testnet.demo.report.Report;
 import dev.mallard.testnet.demo.report.Scorecard;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
-import dev.mallard.testnet.localnet.process.Await;
-import dev.mallard.testnet.localnet.process.CommandResult;
 import dev.mallard.testnet.localnet.state.NetworkPlan;
 import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
@@ -27,13 +24,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -48,10 +43,9 @@ public final class ForgeryDemo {
       CAPACITY.divide(BigInteger.valueOf(Duration.ofDays(1).toSeconds()));
   private static final String NATIVE = BridgeAddress.ZERO.toHex();
   private static final int PAUSE_BLOCKS_MAX = 5;
-  private static final Duration TIMEOUT = Duration.ofMinutes(3);
-  private static final Duration POLL = Duration.ofMillis(500);
 
   private final LocalNetwork network;
+  private final DemoNetwork demo;
   private final ProgressView view;
   private final EvmDeployment origin;
   private final EvmDeployment source;
@@ -64,18 +58,12 @@ public final class ForgeryDemo {
   private ForgeryDemo(LocalNetwork network, ProgressView view, Chains chains) throws IOException {
     this.network = network;
     this.view = view;
-    this.origin = open(network, chains, 0);
-    this.source = open(network, chains, 1);
+    this.demo = new DemoNetwork(network);
+    this.origin = demo.open(chains, 0);
+    this.source = demo.open(chains, 1);
     this.client = origin.chain().chain();
     this.bridge = origin.chain().bridge();
     this.watcherFolder = network.folder().node("watcher");
-  }
-
-  private static EvmDeployment open(LocalNetwork network, Chains chains, int side)
-      throws IOException {
-    return EvmDeployment.in(
-        chains,
-        ChainFile.read(network.folder().chainFile(network.state().sides().get(side).chainId())));
   }
 
   /** Runs the demo on a network of two anvil chains. */
@@ -88,16 +76,16 @@ public final class ForgeryDemo {
   private Report run() throws IOException {
     try (WatcherProcess watcher = startWatcher()) {
       deposit();
-      await("the watcher's first audit", watcher::isUpToDate);
+      demo.await("the watcher's first audit", watcher::isUpToDate);
       BigInteger escrow = escrow();
-      List<BridgeKey> forgers = stopForgers();
+      List<BridgeKey> forgers = demo.stopForgers(1);
       long forgedIn = forge(forgers, escrow);
       long pausedIn = awaitPause(watcher);
 
       view.onStep("the council cancels the forged payout");
       BigInteger payout = callView(bridge.delayedCount());
       decide("TokenBridge.cancel " + payout);
-      await(
+      demo.await(
           "the end of the watcher's alert about payouts",
           () -> watcher.lacksAlert("forged_payouts"));
       slash(forgers);
@@ -129,24 +117,15 @@ public final class ForgeryDemo {
             + amount(TOKEN.multiply(BigInteger.valueOf(DEPOSIT)))
             + " to "
             + source.label());
-    mallard(
+    demo.mallard(
         "transfer --wait --amount " + DEPOSIT + " --from " + origin.id(),
         network.folder().userKey());
-    await(
+    demo.await(
         "the transfer's receipt",
         () ->
             origin.inbox().stream(source.id())
                 .accepted()
                 .equals(source.outbox().stream(origin.id())));
-  }
-
-  private List<BridgeKey> stopForgers() throws IOException {
-    List<BridgeKey> keys = new ArrayList<>();
-    for (NetworkState.Node node : twoThirds(source)) {
-      network.killNode(1, node.index());
-      keys.add(ValidatorKeys.load(network.folder().node(node.name())).bridge());
-    }
-    return keys;
   }
 
   /** Splits the escrow so that the limit pays as much as it can at once. Returns the block. */
@@ -170,8 +149,9 @@ public final class ForgeryDemo {
   }
 
   private long awaitPause(WatcherProcess watcher) throws IOException {
-    await("the watcher's pause", this::isPaused);
-    await("the watcher's alert about payouts", () -> watcher.alert("forged_payouts").isPresent());
+    demo.await("the watcher's pause", this::isPaused);
+    demo.await(
+        "the watcher's alert about payouts", () -> watcher.alert("forged_payouts").isPresent());
     view.onStep("the watcher has paused payouts: " + watcher.alert("forgery").orElse(""));
     long pausedIn =
         origin
@@ -200,17 +180,17 @@ public final class ForgeryDemo {
     report.check(
         "the watcher slashed no validator", slashed().isEmpty(), "it only names the command");
     view.onStep("the holder runs `mallard recover report`");
-    mallard("recover report --from " + source.id(), network.folder().userKey());
+    demo.mallard("recover report --from " + source.id(), network.folder().userKey());
     Set<BridgeAddress> slashed = slashed();
     report.check(
         "the report slashed exactly the signers",
         slashed.equals(forgers.stream().map(BridgeKey::address).collect(Collectors.toSet())),
-        slashed.size() + " of " + nodes(source).size() + " validators");
+        slashed.size() + " of " + demo.nodes(source).size() + " validators");
   }
 
   private Set<BridgeAddress> slashed() throws IOException {
     Set<BridgeAddress> keys = new HashSet<>();
-    for (NetworkState.Node node : nodes(source)) {
+    for (NetworkState.Node node : demo.nodes(source)) {
       if (callView(source.chain().registry().isSlashed(node.key()))) {
         keys.add(BridgeAddress.fromHex(node.key()));
       }
@@ -222,7 +202,7 @@ public final class ForgeryDemo {
       throws IOException {
     view.onStep("eight days pass, the pause ends, and the forgers try to release their payout");
     client.node().order("evm_increaseTime", Duration.ofDays(8).toSeconds());
-    await("the end of the pause", () -> !isPaused());
+    demo.await("the end of the pause", () -> !isPaused());
     Optional<String> refusal =
         client.revertReason(
             ForgedDelivery.THIEF.toHex(),
@@ -245,48 +225,19 @@ public final class ForgeryDemo {
     String at = " --at " + origin.id();
     int number = ++proposals;
     String command = "council propose " + call + at;
-    for (NetworkState.Node node : twoThirds(origin)) {
-      mallard(command, network.folder().node(node.name()).resolve(ValidatorKeys.KEYSTORE));
+    for (NetworkState.Node node : demo.twoThirds(origin.id().value())) {
+      demo.mallard(command, network.folder().node(node.name()).resolve(ValidatorKeys.KEYSTORE));
       command = "council approve " + number + at;
     }
     CouncilClient council = CouncilClient.open(origin.chain());
-    await(
+    demo.await(
         "the execution of proposal " + number,
         () -> {
           if (council.executedCall(number).isEmpty()) {
-            mallard("council approve " + number + at, network.folder().userKey());
+            demo.mallard("council approve " + number + at, network.folder().userKey());
           }
           return council.executedCall(number).isPresent();
         });
-  }
-
-  /** Returns the first validators that hold over two thirds of a chain's stake. */
-  private List<NetworkState.Node> twoThirds(EvmDeployment chain) {
-    List<BigInteger> stakes = network.state().side(chain.id().value()).stakes();
-    BigInteger missing =
-        stakes.stream()
-            .reduce(BigInteger.ZERO, BigInteger::add)
-            .shiftLeft(1)
-            .divide(BigInteger.valueOf(3));
-    int count = 0;
-    while (missing.signum() >= 0) {
-      missing = missing.subtract(stakes.get(count++));
-    }
-    return nodes(chain).subList(0, count);
-  }
-
-  private List<NetworkState.Node> nodes(EvmDeployment chain) {
-    return network.state().side(chain.id().value()).nodes();
-  }
-
-  private void mallard(String command, Path key) throws IOException {
-    Stream<String> options = Stream.of("--yes", "--key=" + key, "--dir=" + network.folder().root());
-    CommandResult.mallard(Stream.concat(Stream.of(command.split(" ", -1)), options).toArray())
-        .orThrow();
-  }
-
-  private void await(String description, Await.Condition condition) throws IOException {
-    network.await(description, TIMEOUT, POLL, condition);
   }
 
   private boolean isPaused() throws IOException {

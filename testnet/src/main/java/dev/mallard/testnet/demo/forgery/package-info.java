@@ -1,4 +1,4 @@
-/** The demo in which a watcher stops a forgery. */
+/** The demos in which a watcher stops a forgery. */
 @NullMarked
 package dev.mallard.testnet.demo.forgery;
 
