@@ -257,6 +257,30 @@ final class RouteClaimsTest {
     return id;
   }
 
+  @Test
+  void aWaitEndsAtOnceIfTheDestinationsFileLacksTheRoute(@TempDir Path folder) throws IOException {
+    link(RouteMode.ERC7802, CAPACITY);
+    String id = send();
+    String hash = awaitStatus(id, "delivered").replaceAll("(?s).*?transaction (0x\\w+).*", "$1");
+    Path unlisted = folder.resolve("b.toml");
+    destination.chain().file().with(ListedApplications.NONE).write(unlisted);
+
+    assertContains(
+        TestCli.runFailing(
+            ChainNetwork.words(
+                "transfer",
+                "--follow",
+                hash,
+                "--wait",
+                "--timeout=5",
+                "--chain",
+                network.file(A),
+                "--chain",
+                unlisted)),
+        "delivered, but its outcome is unknown",
+        "is not listed");
+  }
+
   private void link(RouteMode mode, BigInteger capacity) throws IOException {
     source = TestRoute.deploy(network.file(A), RouteMode.LOCK, BridgeAddress.ZERO, 0);
     destination = TestRoute.deploy(network.file(B), mode, BridgeAddress.ZERO, 6);

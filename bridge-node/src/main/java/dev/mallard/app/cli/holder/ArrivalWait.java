@@ -5,6 +5,7 @@ import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.History;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.message.Arrival;
 import dev.mallard.bridge.family.model.message.Lookup;
 import dev.mallard.bridge.family.model.transfer.PayoutStatus;
@@ -151,11 +152,16 @@ final class ArrivalWait {
   }
 
   private PayoutStatus routedPayout(List<ChainDescriptor> chains, MessageId id) throws IOException {
-    RoutedTransfer routed =
-        RoutedTransfer.find(id, opened.open(chains.getFirst()), opened.open(chains.getLast()))
-            .orElseThrow(() ->
-                new IOException(chains.getFirst().label() + " now shows another message as " + id));
-    return routed.payoutAt(routed.stage());
+    try {
+      RoutedTransfer routed =
+          RoutedTransfer.find(id, opened.open(chains.getFirst()), opened.open(chains.getLast()))
+              .orElseThrow(() ->
+                  new IOException(
+                      chains.getFirst().label() + " now shows another message as " + id));
+      return routed.payoutAt(routed.stage());
+    } catch (Refusal unlisted) {
+      return new PayoutStatus(PayoutStatus.State.UNKNOWN, String.valueOf(unlisted.getMessage()));
+    }
   }
 
   private void printUnknown(String why) {

@@ -2,6 +2,7 @@ package dev.mallard.bridge.flow.route;
 
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.RoutePort;
+import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.claim.LoggedEntry;
 import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.route.RouteTransfer;
@@ -64,7 +65,7 @@ public record RoutedTransfer(RoutePair pair, RouteTransfer transfer) {
   /**
    * Returns the transfer in a sent entry, if a listed route has sent it.
    *
-   * @throws IOException if the route cannot be followed to the destination
+   * @throws Refusal if the route cannot be followed to the destination
    */
   public static Optional<RoutedTransfer> in(
       LoggedEntry logged, Deployment source, Deployment destination) throws IOException {
@@ -82,7 +83,7 @@ public record RoutedTransfer(RoutePair pair, RouteTransfer transfer) {
             .filter(found -> found.source().route().address().equals(sender.get()))
             .findAny()
             .orElseThrow(() ->
-                new IOException(
+                new Refusal(
                     ("the route of " + logged.id() + " is not listed in the file of ")
                         + (destination.label()
                             + ", or not linked there: see `mallard route status`")));
