@@ -107,7 +107,8 @@ public final class ChainKey {
       runner.run(() -> {
         // A pause that cannot be planned, as in a cooldown, must not hold up confirmations.
         Plan plan = planning.apply(chains.open(endpoints.get(endpoint)).as(key));
-        if (beginPause(/* takesNonce= */ !plan.steps().isEmpty())) {
+        boolean replaces = beginPause(/* takesNonce= */ !plan.steps().isEmpty());
+        if (replaces) {
           Runner.urgentNonces().orElseThrow().skipGrace();
         }
         try {
@@ -115,6 +116,8 @@ public final class ChainKey {
         } catch (IOException failure) {
           if (plan.blocksPayer(failure)) {
             onPausePending();
+          } else if (replaces) {
+            onNotReplaced();
           }
           throw failure;
         } finally {
@@ -138,6 +141,11 @@ public final class ChainKey {
 
   private synchronized void onPausePending() {
     reservedUntil = InstantSource.system().instant().plus(PAUSE_RETRY_TIME);
+  }
+
+  /** The confirmation may still be pending, so the next attempt must replace it at once too. */
+  private synchronized void onNotReplaced() {
+    mayBeConfirming = true;
   }
 
   private synchronized void endPause() {

@@ -3,6 +3,7 @@ package dev.mallard.watch.key;
 import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
@@ -10,6 +11,7 @@ import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.family.Planner;
 import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.contracts.TokenBridge;
@@ -52,6 +54,10 @@ final class ChainKeyTest {
         var _ = threads.submit(() -> key.confirm(0, planner -> pause(planner, 92)));
         waitForProcess("the confirmation", TIMEOUT, () -> !chain.nonce(address).equals(nonce));
 
+        // An attempt that fails, as through a faulty endpoint, must not make the next one wait.
+        assertThrows(
+            IOException.class,
+            () -> key.pause("pause", temp.resolve("failed"), 0, ChainKeyTest::failingPause));
         Future<?> pause =
             threads.submit(() -> {
               key.pause("pause", temp.resolve("pauses"), 0, planner -> pause(planner, 93));
@@ -77,8 +83,20 @@ final class ChainKeyTest {
         chain.node().order("evm_setAutomine", true);
         assertTrue(key.confirm(0, planner -> pause(planner, 92)));
         assertTrue(bridge.isPaused(BigInteger.valueOf(92)).send());
+      } finally {
+        threads.shutdownNow(); // After a failure, they would wait for a block.
       }
     }
+  }
+
+  private static Plan failingPause(Planner planner) throws IOException {
+    Plan plan = pause(planner, 93);
+    Step step = plan.steps().getFirst();
+    Step.Task failure =
+        () -> {
+          throw new IOException("connection reset");
+        };
+    return plan.with(List.of(step.with(step.isDone(), failure)));
   }
 
   private static Plan pause(Planner planner, int source) throws IOException {
