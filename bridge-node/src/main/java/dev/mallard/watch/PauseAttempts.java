@@ -3,6 +3,7 @@ package dev.mallard.watch;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.family.model.pause.CooldownException;
+import dev.mallard.bridge.family.model.pause.NotGuardianException;
 import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.chain.Printable;
 import dev.mallard.stake.RsmId;
@@ -87,6 +88,10 @@ final class PauseAttempts {
       send(guardian, endpoint, fallsBackToInbox);
       loggedErrors.clear();
     } catch (IOException | RuntimeException failure) {
+      // A route's key keeps trying, because it can become the guardian during an incident.
+      if (failure instanceof NotGuardianException && !guardian.isExpectedToPause()) {
+        throw failure;
+      }
       String error = Printable.of(String.valueOf(failure.getMessage()));
       if (!error.equals(loggedErrors.put(endpoint, error))) {
         LOG.error(

@@ -199,7 +199,11 @@ final class RouteWatch {
    */
   void act(Optional<Witnesses> witnesses, boolean isProven) {
     if (!wasRead) {
-      return; // The alerts from before a restart stand.
+      // If the Inbox cannot be read either, the stream reports the outage.
+      if (witnesses.isPresent() && isUnknown()) {
+        reportUnreadable();
+      }
+      return;
     }
     boolean needsPause = witnesses.filter(this::isExposed).isPresent();
     if (needsPause && isGuardian()) {
@@ -236,6 +240,20 @@ final class RouteWatch {
                     payouts.stream().filter(one -> one.verdict() == Verdict.REFUTED).count(),
                     backlog.isComplete()))
             .filter(_ -> isLinked);
+  }
+
+  /** The other alerts from before a restart stand. */
+  private void reportUnreadable() {
+    Alert unreadable =
+        alert(
+            AlertKind.UNCONFIRMED,
+            name() + " is not watched, because it cannot be read" + reason(),
+            "repair that chain's RPCs, or remove the route from its file");
+    Stream<Alert> others =
+        Stream.of(AlertKind.values())
+            .filter(kind -> kind != unreadable.kind())
+            .flatMap(kind -> earlier(kind).stream());
+    context.report(subject + "-" + stream, Stream.concat(others, Stream.of(unreadable)).toList());
   }
 
   /**

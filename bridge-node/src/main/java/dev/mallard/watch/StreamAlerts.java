@@ -95,9 +95,9 @@ record StreamAlerts(WatchedStream stream, Path folder) {
 
   Alert notPaused(Optional<String> error, boolean isCoolingDown, boolean isInboxPaused) {
     String reason =
-        stream.guardian().isEmpty()
-            ? ", and this watcher has no guardian's key there"
-            : error.map(why -> ": " + why).orElse(" yet");
+        stream.isGuarded()
+            ? error.map(why -> ": " + why).orElse(" yet")
+            : ", and this watcher has no guardian's key there";
     String inbox =
         isInboxPaused
             ? ". The Inbox is paused, but payouts that already wait are still paid when due"

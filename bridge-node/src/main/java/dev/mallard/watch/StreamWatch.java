@@ -164,7 +164,7 @@ final class StreamWatch {
                   inbox.accepted(),
                   inbox.verified(),
                   inbox.isPaused(),
-                  stream.guardian().isPresent(),
+                  stream.isGuarded(),
                   context.now()));
     }
     routes.forEach(this::poll);

@@ -20,6 +20,11 @@ record WatchedStream(
     Optional<Guardian> guardian,
     boolean hasRecovery,
     List<WatchedRoute> routes) {
+  /** Returns whether the watcher's key is expected to pause the destination's TokenBridge. */
+  boolean isGuarded() {
+    return guardian.filter(Guardian::isExpectedToPause).isPresent();
+  }
+
   boolean hasInboxSwitch() {
     return destination.getFirst().hasInboxSwitch();
   }

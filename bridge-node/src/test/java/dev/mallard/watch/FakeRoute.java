@@ -38,6 +38,7 @@ final class FakeRoute implements RouteView, RouteView.Source, RouteSigner {
   boolean isGuardian;
   boolean namesOutbox = true;
   boolean failsToRead;
+  boolean isUnreadable;
   long count;
 
   private final InstantSource clock;
@@ -69,7 +70,10 @@ final class FakeRoute implements RouteView, RouteView.Source, RouteSigner {
   }
 
   @Override
-  public RouteView.State state() {
+  public RouteView.State state() throws IOException {
+    if (isUnreadable) {
+      throw new IOException("out of gas");
+    }
     var roles = new RouteRoles(OTHER, Optional.of(KEY).filter(_ -> isGuardian), Optional.of(KEY));
     return new RouteView.State(
         true, namesOutbox, isPaused, Optional.of(roles), List.of(SOURCE), count);

@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.family.model.trust.InboxTrust;
 import dev.mallard.bridge.flow.audit.SourceCheck.Outcome;
+import dev.mallard.picsou.internal.net.LogLines;
 import dev.mallard.watch.route.PayoutBacklog;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -103,6 +105,41 @@ final class RouteDecisionTest extends StreamWatchTestBase {
     listed.clear();
     restart();
     assertAlerts();
+  }
+
+  @Test
+  void aRouteThatCannotBeReadAfterARestartRaisesAnAlert() throws IOException {
+    route.add(1, Outcome.CONFLICT);
+    poll(1);
+    route.isUnreadable = true;
+    restart();
+
+    run(180, 0);
+    assertTrue(alert(AlertKind.UNCONFIRMED).detail().endsWith("cannot be read: out of gas"));
+    assertEquals(2, alerts.active().size(), "the earlier alert stands");
+
+    route.isUnreadable = false;
+    poll(1);
+    assertAlerts(AlertKind.FORGED_PAYOUTS);
+  }
+
+  @Test
+  void aVerifierIsNotReportedAsAGuardianWhosePauseFails() {
+    servesOnlyRoutes = true;
+    forgeConflict();
+
+    try (LogLines log = new LogLines(PauseAttempts.class)) {
+      run(20, 0);
+      assertEquals(List.of(), log.written());
+    }
+    assertTrue(
+        alerts.active().stream()
+            .anyMatch(one -> one.detail().endsWith("this watcher has no guardian's key there")),
+        alerts.active()::toString);
+    assertFalse(watch.status().orElseThrow().guarded());
+
+    servesOnlyRoutes = false;
+    run(20, 1);
   }
 
   @Test

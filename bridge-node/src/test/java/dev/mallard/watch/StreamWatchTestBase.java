@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.bridge.family.model.audit.WaitingPayout;
 import dev.mallard.bridge.family.model.pause.CooldownException;
+import dev.mallard.bridge.family.model.pause.NotGuardianException;
 import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -29,11 +30,15 @@ abstract class StreamWatchTestBase extends WatchTestBase {
   final Set<Part> coolingDown = EnumSet.noneOf(Part.class);
   final List<WatchedRoute> listed = new ArrayList<>();
   boolean refuses;
+  boolean servesOnlyRoutes;
   StreamWatch watch;
 
   final class FakeGuardian implements Guardian {
     @Override
     public void pause(Part part, int endpoint) throws IOException {
+      if (servesOnlyRoutes) {
+        throw new NotGuardianException("give the guardian's keystore with --key");
+      }
       if (coolingDown.contains(part)) {
         throw new CooldownException("the " + part + " is cooling down");
       }
@@ -43,6 +48,11 @@ abstract class StreamWatchTestBase extends WatchTestBase {
         view.isPaused |= part == Part.TOKEN_BRIDGE;
         view.isInboxPaused |= part == Part.INBOX;
       });
+    }
+
+    @Override
+    public boolean isExpectedToPause() {
+      return !servesOnlyRoutes;
     }
 
     @Override

@@ -18,4 +18,9 @@ public interface Guardian {
    * signer is unreachable. It signs nothing.
    */
   void requireReady() throws IOException;
+
+  /** Returns false for a key that serves token routes, and has never been this guardian. */
+  default boolean isExpectedToPause() {
+    return true;
+  }
 }

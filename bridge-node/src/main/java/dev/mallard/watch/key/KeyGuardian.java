@@ -24,10 +24,15 @@ public record KeyGuardian(
     key.pause("mallard watch " + source, records, endpoint, planner -> plan(planner, part));
   }
 
+  @Override
+  public boolean isExpectedToPause() {
+    return roles.guardsTokenBridge(key) || !roles.mayServeOnlyRoutes();
+  }
+
   /** A key that serves token routes need not be this guardian, unless it has been. */
   @Override
   public void requireReady() throws IOException {
-    if (!roles.guardsTokenBridge(key) && roles.mayServeOnlyRoutes()) {
+    if (!isExpectedToPause()) {
       if (!key.guardsTokenBridge(source)) {
         roles.onNotGuardian(key);
         return;
