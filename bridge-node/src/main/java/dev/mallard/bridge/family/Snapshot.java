@@ -16,7 +16,6 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -104,13 +103,13 @@ public interface Snapshot {
   boolean isVoid(Hash32 entry) throws IOException;
 
   /**
-   * Scans the listed routes' logs up to this block. That may take longer than a node keeps a
-   * block's state: {@link #advance} before reading them.
+   * Scans a route's logs up to this block. That may take longer than a node keeps a block's state:
+   * {@link #advance} before reading the route.
    */
-  default void scanRoutes() throws IOException {}
+  default void scanRoute(BridgeAddress address) throws IOException {}
 
-  /** Reads those listed routes that have a release's code. */
-  default List<RouteAccounts> routes() throws IOException {
-    return List.of();
+  /** Reads a route. Returns empty unless it has a release's code. */
+  default Optional<RouteAccounts> route(BridgeAddress address) throws IOException {
+    return Optional.empty();
   }
 }

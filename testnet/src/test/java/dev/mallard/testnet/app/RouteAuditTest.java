@@ -13,9 +13,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.model.audit.AuditReport;
+import dev.mallard.bridge.family.model.audit.RouteAccounts;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.bridge.flow.audit.Audit;
 import dev.mallard.bridge.flow.audit.SnapshotSeries;
@@ -215,6 +218,62 @@ final class RouteAuditTest {
     assertContains(command("audit"), "MISMATCH: route", "but owes 1 ", value);
     assertContains(
         command("audit", "--acknowledge-shortfall=" + value), "Verdict: both streams are genuine");
+  }
+
+  @Test
+  void aReserveMustHoldItsFundsLessWhatCirculates() throws Exception {
+    TestRoute reserve = deploy(B, RouteMode.RESERVE, 18);
+    link(lock, reserve);
+    String account = address(reserve).toHex();
+    ChainClient chain = reserve.chain().chain();
+    var _ = chain.transact(Wallet.open(chain, 0), account, COIN.multiply(TEN), "0x");
+    send(lock, reserve, HOLDER, COIN.multiply(TWO));
+    net.deliver(A, B);
+    send(reserve, lock, HOLDER, COIN);
+    // This one exceeds both the rate limit and the reserve.
+    BigInteger delayed = send(lock, reserve, HOLDER, COIN.multiply(TEN).subtract(ONE));
+    net.deliver(A, B);
+    net.deliver(B, A);
+
+    BigInteger rest = COIN.multiply(TEN).subtract(COIN);
+    AuditReport report = audit(A, B);
+    assertTrue(report.isOk(), report.mismatches()::toString);
+    RouteAccounts.Holding holding = report.routes().getLast().holding().orElseThrow();
+    assertEquals(List.of(rest, rest), List.of(holding.balance(), holding.owed()));
+    assertContains(String.join("\n", report.warnings()), "less than its waiting payouts");
+    assertEquals(
+        A + "-" + B + "-" + delayed, report.routes().getLast().waiting().getFirst().transfer());
+
+    net.network.rpc(B).order("anvil_setBalance", account, "0x" + rest.subtract(TEN).toString(16));
+    net.chain(B).advanceTime(Duration.ofSeconds(1));
+    assertContains(command("audit"), "MISMATCH: route " + account, B + ":" + account + ":10@" + A);
+  }
+
+  @Test
+  void anUnreadableRouteHidesNothingElse() throws Exception {
+    link(lock, six);
+    TestRoute other = deploy(A, RouteMode.ERC7802, 6);
+    other.link(six, TEN, ONE);
+    String broken = address(lock).toHex();
+    DialectProxy rpc = net.network.newRpc(A);
+    for (String method : List.of("eth_call", "eth_getLogs")) {
+      rpc.setRules(
+          List.of(call ->
+              call.is(method) && call.params().encode().contains(broken)
+                  ? DialectProxy.error(-32_000, "no such data")
+                  : null));
+
+      AuditReport report =
+          Audit.run(
+              chains.open(file(A).withRpc(URI.create(rpc.url()))),
+              chains.open(file(B)),
+              Optional.empty());
+
+      assertContains(String.join("\n", report.unverified()), broken, "could not be read");
+      assertEquals(1, report.mismatches().size(), report.mismatches()::toString);
+      assertContains(report.mismatches().getFirst(), "which links another contract");
+      assertFalse(report.tokens().isEmpty());
+    }
   }
 
   @Test

@@ -313,29 +313,24 @@ public final class EvmSnapshot implements Snapshot {
   }
 
   @Override
-  public void scanRoutes() throws IOException {
-    for (RouteContract route : RouteContract.listed(pinned)) {
-      if (!series.routes().containsKey(route.address())) {
-        route
-            .custody()
-            .map(custody ->
-                new RouteHistory(pinned.file(), route.address(), custody, series.remote()))
-            .ifPresent(history -> series.routes().put(route.address(), history));
-      }
+  public void scanRoute(BridgeAddress address) throws IOException {
+    if (!series.routes().containsKey(address)) {
+      new RouteContract(pinned, address)
+          .custody()
+          .map(custody -> new RouteHistory(pinned.file(), address, custody, series.remote()))
+          .ifPresent(history -> series.routes().put(address, history));
     }
-    for (RouteHistory route : series.routes().values()) {
-      route.extend(pinned);
+    RouteHistory history = series.routes().get(address);
+    if (history != null) {
+      history.extend(pinned);
     }
   }
 
   @Override
-  public List<RouteAccounts> routes() throws IOException {
-    scanRoutes();
-    List<RouteAccounts> routes = new ArrayList<>();
-    for (RouteHistory route : series.routes().values()) {
-      routes.add(route.accounts(pinned));
-    }
-    return routes;
+  public Optional<RouteAccounts> route(BridgeAddress address) throws IOException {
+    scanRoute(address);
+    RouteHistory history = series.routes().get(address);
+    return history == null ? Optional.empty() : Optional.of(history.accounts(pinned));
   }
 
   private List<BigInteger> thirdChains() throws IOException {

@@ -3,6 +3,7 @@ package dev.mallard.bridge.evm.audit;
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static dev.mallard.bridge.evm.client.ContractViews.callViewIfImplemented;
 
+import dev.mallard.bridge.evm.audit.RouteRecords.Delay;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.Erc20Metadata;
 import dev.mallard.bridge.evm.client.PinnedChain;
@@ -32,10 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import org.web3j.abi.EventEncoder;
 import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.methods.response.Log;
@@ -43,30 +42,28 @@ import org.web3j.utils.Numeric;
 
 /**
  * The transfers, payouts and rejections of one route's contract, from its logs. Each block is
- * scanned once. It keeps each transfer of the audited connection in memory.
+ * scanned once. It keeps the newest records of the audited connection in memory.
  */
 final class RouteHistory {
   /** The number of blocks whose logs are in memory at once. */
   private static final long WINDOW_BLOCKS = 10_000;
 
+  /** The records of each kind that are kept, which bounds the memory of a watcher. */
+  private static final int RECORDS_MAX = 50_000;
+
+  /** The waiting payouts that one audit reads, each with up to three requests. */
+  private static final int WAITING_MAX = 1_024;
+
   private final BridgeAddress address;
   private final RouteCustody custody;
   private final RsmId remote;
   private final Map<Hash32, Consumer<Log>> readers = new HashMap<>();
+  private final RouteRecords records = new RouteRecords(RECORDS_MAX);
 
-  private final Map<Long, RouteAccounts.Sent> sent = new HashMap<>();
-  private final List<Payment> paid = new ArrayList<>();
-  private final Map<Hash32, Long> rejections = new HashMap<>();
-
-  /** The payouts that wait, from any chain, by their ids. */
-  private final Map<BigInteger, Delay> waiting = new TreeMap<>();
-
-  /** What the contract has taken, less what it has paid, for all chains. */
+  /** The amount that the contract has taken, less the amount that it has paid, for all chains. */
   private BigInteger net = BigInteger.ZERO;
 
   private long nextBlock;
-
-  private record Delay(BigInteger chain, BigInteger index, boolean isRefund) {}
 
   RouteHistory(ChainFile file, BridgeAddress address, RouteCustody custody, RsmId remote) {
     this.address = address;
@@ -86,7 +83,7 @@ final class RouteHistory {
         TokenRoute::getTransferReleasedEventFromLog,
         event ->
             onPaid(
-                new Delay(event.source, event.index, /* isRefund= */ false),
+                Optional.of(delay(event.source, event.index, /* isRefund= */ false)),
                 event.recipient,
                 event.amount));
     on(
@@ -94,33 +91,35 @@ final class RouteHistory {
         TokenRoute::getTransferRefundedEventFromLog,
         event ->
             onPaid(
-                new Delay(event.destination, event.index, /* isRefund= */ true),
+                Optional.of(delay(event.destination, event.index, /* isRefund= */ true)),
                 event.refundTo,
                 event.amount));
     on(
         TokenRoute.TRANSFERDELAYED_EVENT,
         TokenRoute::getTransferDelayedEventFromLog,
         event ->
-            waiting.put(event.id, new Delay(event.source, event.index, /* isRefund= */ false)));
+            records.onDelayed(event.id, delay(event.source, event.index, /* isRefund= */ false)));
     on(
         TokenRoute.REFUNDDELAYED_EVENT,
         TokenRoute::getRefundDelayedEventFromLog,
         event ->
-            waiting.put(event.id, new Delay(event.destination, event.index, /* isRefund= */ true)));
+            records.onDelayed(
+                event.id, delay(event.destination, event.index, /* isRefund= */ true)));
     on(
         TokenRoute.DELAYEDRELEASED_EVENT,
         TokenRoute::getDelayedReleasedEventFromLog,
-        event -> onPaid(waiting.remove(event.id), event.recipient, event.amount));
+        event -> onPaid(records.onEnded(event.id), event.recipient, event.amount));
     on(
         TokenRoute.DELAYEDCANCELLED_EVENT,
         TokenRoute::getDelayedCancelledEventFromLog,
-        event -> waiting.remove(event.id));
+        event -> records.onEnded(event.id));
     on(
         TokenRoute.TRANSFERREJECTED_EVENT,
         TokenRoute::getTransferRejectedEventFromLog,
         event -> {
           if (isRemote(event.source)) {
-            rejections.put(Hash32.of(event.transfer), event.message.longValue());
+            records.onRejected(
+                Hash32.of(event.transfer), event.index.longValue(), event.message.longValue());
           }
         });
   }
@@ -137,21 +136,21 @@ final class RouteHistory {
     return chain.equals(BigInteger.valueOf(remote.value()));
   }
 
-  private void onPaid(@Nullable Delay cause, String recipient, BigInteger amount) {
+  private Delay delay(BigInteger chain, BigInteger index, boolean isRefund) {
+    return new Delay(isRemote(chain), index.longValue(), isRefund);
+  }
+
+  private void onPaid(Optional<Delay> cause, String recipient, BigInteger amount) {
     net = net.subtract(amount);
-    if (cause != null && isRemote(cause.chain())) {
-      paid.add(payment(cause, recipient, amount, Optional.empty()));
-    }
+    cause
+        .filter(Delay::isAudited)
+        .ifPresent(one -> records.onPaid(payment(one, recipient, amount, Optional.empty())));
   }
 
   private static Payment payment(
       Delay cause, String recipient, BigInteger amount, Optional<HeldPayout> held) {
     return new Payment(
-        cause.index().longValue(),
-        cause.isRefund(),
-        BridgeAddress.fromHex(recipient),
-        amount,
-        held);
+        cause.index(), cause.isRefund(), BridgeAddress.fromHex(recipient), amount, held);
   }
 
   /** Scans the logs that have not been read yet. A failed request leaves the history consistent. */
@@ -188,8 +187,7 @@ final class RouteHistory {
     TokenTransfer.read(entry.entry().payload())
         .map(payload -> RouteTransfer.of(entry.id(), payload))
         .ifPresent(transfer ->
-            sent.put(
-                entry.entry().index(),
+            records.onSent(
                 new RouteAccounts.Sent(
                     transfer,
                     Hash32.of(RouteContract.keyOf(transfer)),
@@ -203,13 +201,20 @@ final class RouteHistory {
     for (RsmId chain : route.linkedChains()) {
       route.link(chain).ifPresent(link -> links.put(chain, link));
     }
-    List<Payment> payments = new ArrayList<>(paid);
+    List<Payment> payments = new ArrayList<>(records.paid());
     BigInteger waitingTotal = BigInteger.ZERO;
+    RouteAccounts.Omitted omitted = records.omitted();
+    Map<BigInteger, Delay> waiting = records.waiting();
+    int excess = waiting.size() - WAITING_MAX;
     for (Map.Entry<BigInteger, Delay> delay : waiting.entrySet()) {
+      if (excess-- > 0) {
+        omitted = delay.getValue().omitFrom(omitted);
+        continue;
+      }
       var stored = callView(route.wrapper().delayed(delay.getKey()));
       waitingTotal = waitingTotal.add(stored.component5());
       Optional<HeldPayout> held =
-          isRemote(delay.getValue().chain())
+          delay.getValue().isAudited()
               ? route.held(remote, delay.getKey().longValue())
               : Optional.empty();
       if (held.isPresent()) {
@@ -228,9 +233,10 @@ final class RouteHistory {
             ? Optional.of(
                 new RouteAccounts.Holding(balance(pinned), net.max(BigInteger.ZERO), waitingTotal))
             : Optional.empty(),
-        Map.copyOf(sent),
+        records.sent(),
         payments,
-        Map.copyOf(rejections));
+        records.rejections(),
+        omitted);
   }
 
   private BigInteger balance(PinnedChain pinned) throws IOException {

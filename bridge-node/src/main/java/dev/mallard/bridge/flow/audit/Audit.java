@@ -114,7 +114,6 @@ public final class Audit {
     Solvency solvency =
         Solvency.read(
             cut, acknowledged.stream().filter(one -> !RouteAudit.isAboutRoute(one, cut)).toList());
-    RouteAudit routes = RouteAudit.run(cut, acknowledged);
     List<EscrowCover> covers = readCovers(cut, solvency.tokens());
     solvency.check(findings);
     chains.forEach(this::checkCode);
@@ -137,6 +136,8 @@ public final class Audit {
                   + " successor bridge, between EVM chains with `mallard migrate`; for Algorand, see"
                   + " \"Move to a successor\" in docs/operate/ALGORAND.md");
     }
+    // The routes come last, so that a slow one cannot outlast the state that the others need.
+    RouteAudit routes = RouteAudit.run(cut, acknowledged);
     if (!cut.first().isCanonical() || !cut.second().isCanonical()) {
       return Optional.empty();
     }

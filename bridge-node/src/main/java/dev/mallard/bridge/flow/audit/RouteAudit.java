@@ -12,18 +12,16 @@ import dev.mallard.bridge.family.model.audit.Shortfall;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.route.RouteMode;
-import dev.mallard.bridge.family.model.route.RouteTransfer;
 import dev.mallard.bridge.family.model.token.TokenId;
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.Printable;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +42,7 @@ final class RouteAudit {
   private final List<RouteReport> reports = new ArrayList<>();
   private final List<Shortfall> shortfalls = new ArrayList<>();
 
-  private record Side(Snapshot state, List<RouteAccounts> routes) {
+  private record Side(Snapshot state, List<RouteAccounts> routes, Set<BridgeAddress> unreadable) {
     RsmId id() {
       return state.deployment().id();
     }
@@ -67,12 +65,6 @@ final class RouteAudit {
       return Optional.ofNullable(route.links().get(other.id()));
     }
 
-    /** Returns its transfer with an index, if that was sent to a contract. */
-    Optional<RouteAccounts.Sent> sentTo(End peer, long index) {
-      return Optional.ofNullable(route.sent().get(index))
-          .filter(sent -> sent.peer().equals(peer.route().address()));
-    }
-
     /** Returns the chains that lock the token, as far as this contract knows. */
     Stream<RsmId> locks() {
       return Stream.concat(
@@ -81,14 +73,6 @@ final class RouteAudit {
               .filter(link -> link.getValue().isLocking())
               .map(Map.Entry::getKey));
     }
-
-    /** Returns the indices of the transfers that it has paid or refunded, or is about to. */
-    Set<Long> settled(boolean isRefund) {
-      return route.payments().stream()
-          .filter(payment -> payment.isRefund() == isRefund)
-          .map(Payment::index)
-          .collect(Collectors.toSet());
-    }
   }
 
   private RouteAudit(List<Acknowledgement> acknowledged) {
@@ -96,13 +80,40 @@ final class RouteAudit {
   }
 
   /** Runs the audit. It sends no request unless a chain file lists a route. */
-  static RouteAudit run(ConsistentCut cut, List<Acknowledgement> acknowledged) throws IOException {
+  static RouteAudit run(ConsistentCut cut, List<Acknowledgement> acknowledged) {
     RouteAudit audit = new RouteAudit(acknowledged);
-    Side first = new Side(cut.first(), cut.first().routes());
-    Side second = new Side(cut.second(), cut.second().routes());
+    Side first = audit.read(cut.first());
+    Side second = audit.read(cut.second());
     audit.check(first, second);
     audit.check(second, first);
     return audit;
+  }
+
+  /** A route that cannot be read must not keep the TokenBridge or other routes from an audit. */
+  private Side read(Snapshot state) {
+    Side side = new Side(state, new ArrayList<>(), new HashSet<>());
+    for (RoutePort listed : state.deployment().routes()) {
+      String name = "the listed route " + listed.address().toHex() + " on " + side.label();
+      try {
+        state
+            .route(listed.address())
+            .ifPresentOrElse(
+                side.routes()::add,
+                () ->
+                    findings
+                        .mismatches()
+                        .add(
+                            name
+                                + " does not have the code of a release's TokenRoute for this Outbox and Inbox"));
+      } catch (IOException failure) {
+        side.unreadable().add(listed.address());
+        findings
+            .unverified()
+            .add(
+                name + " could not be read: " + Printable.of(String.valueOf(failure.getMessage())));
+      }
+    }
+    return side;
   }
 
   /**
@@ -140,16 +151,12 @@ final class RouteAudit {
   }
 
   private void check(Side own, Side other) {
-    for (RoutePort listed : own.state().deployment().routes()) {
-      own.find(listed.address())
-          .ifPresentOrElse(
-              route -> check(new End(own, route), other),
-              () ->
-                  findings
-                      .mismatches()
-                      .add(
-                          ("the listed route " + listed.address().toHex() + " on " + own.label())
-                              + " does not have the code of a release's TokenRoute for this Outbox and Inbox"));
+    for (RouteAccounts route : own.routes()) {
+      End end = new End(own, route);
+      // Without the peer's records, the route's loss is unknown.
+      if (end.linkWith(other).map(RouteLink::peer).filter(other.unreadable()::contains).isEmpty()) {
+        check(end, other);
+      }
     }
   }
 
@@ -174,7 +181,13 @@ final class RouteAudit {
           }
         });
     peer.ifPresent(found -> checkLink(own, found));
-    Map<Payment, String> forged = peer.map(found -> forged(own, found)).orElse(Map.of());
+    Map<Payment, String> forged =
+        peer.map(found -> new RouteMatch(route, found.route()).forged()).orElse(Map.of());
+    if (!route.omitted().equals(RouteAccounts.Omitted.NONE)) {
+      findings
+          .warnings()
+          .add(own.name() + " has more records than an audit keeps, so the oldest are not checked");
+    }
     checkAmounts(own, other, forged);
     reports.add(
         new RouteReport(
@@ -249,47 +262,6 @@ final class RouteAudit {
               (own.name() + " has no verifier, although " + peer.name() + " has one:")
                   + " tokens that are forged on one chain travel on in genuine entries");
     }
-  }
-
-  /** Returns why the peer's records contradict a payment, for each that they do. */
-  private static Map<Payment, String> forged(End own, End peer) {
-    // Equal payments are distinct losses.
-    IdentityHashMap<Payment, String> forged = new IdentityHashMap<>();
-    Set<Long> paidThere = peer.settled(/* isRefund= */ false);
-    Set<Long> paidHere = new HashSet<>();
-    for (Payment payment : own.route().payments()) {
-      if (payment.isRefund()) {
-        boolean isRejected =
-            own.sentTo(peer, payment.index())
-                .filter(sent -> peer.route().rejections().containsKey(sent.key()))
-                .isPresent();
-        if (!isRejected) {
-          forged.put(
-              payment,
-              paidThere.contains(payment.index()) ? "both paid and refunded" : "never rejected");
-        }
-        continue;
-      }
-      Optional<RouteAccounts.Sent> sent =
-          peer.sentTo(own, payment.index()).filter(one -> pays(payment, one.transfer(), own, peer));
-      if (sent.isEmpty()) {
-        forged.put(payment, "never sent");
-      } else if (own.route().rejections().containsKey(sent.get().key())) {
-        forged.put(payment, "both paid and rejected for a refund");
-      } else if (!paidHere.add(payment.index())) {
-        forged.put(payment, "paid twice");
-      }
-    }
-    return forged;
-  }
-
-  private static boolean pays(Payment payment, RouteTransfer transfer, End own, End peer) {
-    BigInteger amount =
-        transfer
-            .amount()
-            .multiply(BigInteger.TEN.pow(own.route().custody().decimals()))
-            .divide(BigInteger.TEN.pow(peer.route().custody().decimals()));
-    return payment.recipient().equals(transfer.recipient()) && payment.amount().equals(amount);
   }
 
   private void checkAmounts(End own, Side other, Map<Payment, String> forged) {
@@ -399,18 +371,10 @@ final class RouteAudit {
         .toList();
   }
 
-  /** A rejection that has arrived without a refund must be sent again. */
   private static List<RouteReport.Failed> awaitingRejection(End own, End peer) {
-    Set<Long> settled = new HashSet<>(own.settled(/* isRefund= */ true));
-    settled.addAll(peer.settled(/* isRefund= */ false));
-    long delivered = peer.side().state().streams().accepted().last();
-    long received = own.side().state().streams().accepted().last();
-    return own.route().sent().values().stream()
-        .filter(sent -> peer.route().rejections().getOrDefault(sent.key(), 0L) <= received)
-        .map(RouteAccounts.Sent::transfer)
-        .filter(one -> one.id().index() <= delivered && !settled.contains(one.id().index()))
-        .sorted(Comparator.comparingLong(one -> one.id().index()))
-        .map(one -> new RouteReport.Failed(one.id().toString(), one.refundTo(), one.amount()))
-        .toList();
+    return new RouteMatch(own.route(), peer.route())
+        .awaitingRejection(
+            peer.side().state().streams().accepted().last(),
+            own.side().state().streams().accepted().last());
   }
 }

@@ -1,16 +1,21 @@
 package dev.mallard.bridge.flow.audit;
 
 import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.Snapshot;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Successive snapshots of one chain's streams and tokens. Each scans only the logs that the
  * previous one has not. Not thread-safe.
  */
 public final class SnapshotSeries {
+  private static final Logger LOG = LoggerFactory.getLogger(SnapshotSeries.class);
+
   private final Deployment chain;
   private final RsmId remote;
   private @Nullable Snapshot last;
@@ -34,8 +39,16 @@ public final class SnapshotSeries {
   /** Also scans the listed routes' logs, which only an audit needs. */
   void scanWithRoutes() throws IOException {
     scan();
-    if (last != null) {
-      last.scanRoutes();
+    if (last == null) {
+      return;
+    }
+    for (RoutePort route : chain.routes()) {
+      try {
+        last.scanRoute(route.address());
+      } catch (IOException unreadable) {
+        LOG.debug(
+            "The audit of this route will continue its scan, or report the failure", unreadable);
+      }
     }
   }
 

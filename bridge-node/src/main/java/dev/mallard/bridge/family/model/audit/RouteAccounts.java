@@ -35,13 +35,36 @@ public record RouteAccounts(
     Optional<Holding> holding,
     Map<Long, Sent> sent,
     List<Payment> payments,
-    Map<Hash32, Long> rejections) {
+    Map<Hash32, Long> rejections,
+    Omitted omitted) {
+
+  /**
+   * For each kind of record, the highest index of a transfer whose record was dropped to bound the
+   * audit's memory or time; zero if none was.
+   */
+  public record Omitted(long sent, long paid, long refunded, long rejected) {
+    public static final Omitted NONE = new Omitted(0, 0, 0, 0);
+
+    public Omitted withSent(long index) {
+      return new Omitted(Math.max(sent, index), paid, refunded, rejected);
+    }
+
+    public Omitted withPayment(long index, boolean isRefund) {
+      return isRefund
+          ? new Omitted(sent, paid, Math.max(refunded, index), rejected)
+          : new Omitted(sent, Math.max(paid, index), refunded, rejected);
+    }
+
+    public Omitted withRejected(long index) {
+      return new Omitted(sent, paid, refunded, Math.max(rejected, index));
+    }
+  }
 
   /**
    * The tokens of a lock or a reserve, for all of its chains.
    *
    * @param owed what the contract has taken, less what it has paid
-   * @param waiting the total of its waiting payouts and refunds
+   * @param waiting the total of those waiting payouts and refunds that were read
    */
   public record Holding(BigInteger balance, BigInteger owed, BigInteger waiting) {
     public BigInteger shortfall() {

@@ -1,0 +1,113 @@
+package dev.mallard.bridge.flow.audit;
+
+import dev.mallard.bridge.family.model.audit.RouteAccounts;
+import dev.mallard.bridge.family.model.audit.RouteAccounts.Payment;
+import dev.mallard.bridge.family.model.audit.RouteAccounts.Sent;
+import dev.mallard.bridge.family.model.audit.RouteReport;
+import dev.mallard.bridge.family.model.route.RouteTransfer;
+import java.math.BigInteger;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Matches the records of a route's contract with those of its peer. It concludes nothing from the
+ * absence of a record that may have been omitted.
+ */
+record RouteMatch(RouteAccounts own, RouteAccounts peer) {
+  /** Returns why the peer's records contradict a payment, for each that they do. */
+  Map<Payment, String> forged() {
+    // Equal payments are distinct losses.
+    IdentityHashMap<Payment, String> forged = new IdentityHashMap<>();
+    Set<Long> paidThere = settled(peer, /* isRefund= */ false);
+    Set<Long> paidHere = new HashSet<>();
+    for (Payment payment : own.payments()) {
+      Optional<String> reason =
+          payment.isRefund() ? checkRefund(payment, paidThere) : checkPayout(payment, paidHere);
+      reason.ifPresent(why -> forged.put(payment, why));
+    }
+    return forged;
+  }
+
+  private Optional<String> checkRefund(Payment refund, Set<Long> paidThere) {
+    long index = refund.index();
+    if (isOmitted(index, Math.max(own.omitted().sent(), peer.omitted().rejected()))
+        || sent(own, peer, index)
+            .map(Sent::key)
+            .filter(peer.rejections()::containsKey)
+            .isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(paidThere.contains(index) ? "both paid and refunded" : "never rejected");
+  }
+
+  private Optional<String> checkPayout(Payment payout, Set<Long> paidHere) {
+    if (isOmitted(payout.index(), peer.omitted().sent())) {
+      return Optional.empty();
+    }
+    Optional<Sent> sent =
+        sent(peer, own, payout.index()).filter(one -> pays(payout, one.transfer()));
+    if (sent.isEmpty()) {
+      return Optional.of("never sent");
+    }
+    if (own.rejections().containsKey(sent.get().key())) {
+      return Optional.of("both paid and rejected for a refund");
+    }
+    return paidHere.add(payout.index()) ? Optional.empty() : Optional.of("paid twice");
+  }
+
+  /** A forged index can be zero, or overflow. */
+  private static boolean isOmitted(long index, long highestOmitted) {
+    return index > 0 && index <= highestOmitted;
+  }
+
+  private boolean pays(Payment payout, RouteTransfer transfer) {
+    BigInteger amount =
+        transfer
+            .amount()
+            .multiply(BigInteger.TEN.pow(own.custody().decimals()))
+            .divide(BigInteger.TEN.pow(peer.custody().decimals()));
+    return payout.recipient().equals(transfer.recipient()) && payout.amount().equals(amount);
+  }
+
+  /**
+   * Returns the transfers that the peer has neither paid nor rejected. A rejection that has arrived
+   * without a refund must be sent again, so its transfer is among them.
+   *
+   * @param delivered the last entry that the peer's Inbox has accepted
+   * @param received the last entry that this chain's Inbox has accepted
+   */
+  List<RouteReport.Failed> awaitingRejection(long delivered, long received) {
+    Set<Long> settled = new HashSet<>(settled(own, /* isRefund= */ true));
+    settled.addAll(settled(peer, /* isRefund= */ false));
+    long omitted =
+        Math.max(
+            own.omitted().refunded(), Math.max(peer.omitted().paid(), peer.omitted().rejected()));
+    return own.sent().values().stream()
+        .filter(sent -> peer.rejections().getOrDefault(sent.key(), 0L) <= received)
+        .map(Sent::transfer)
+        .filter(one -> one.id().index() > omitted && one.id().index() <= delivered)
+        .filter(one -> !settled.contains(one.id().index()))
+        .sorted(Comparator.comparingLong(one -> one.id().index()))
+        .map(one -> new RouteReport.Failed(one.id().toString(), one.refundTo(), one.amount()))
+        .toList();
+  }
+
+  private static Optional<Sent> sent(RouteAccounts from, RouteAccounts to, long index) {
+    return Optional.ofNullable(from.sent().get(index))
+        .filter(sent -> sent.peer().equals(to.address()));
+  }
+
+  /** Returns the indices of the transfers that a contract has paid or refunded, or is about to. */
+  private static Set<Long> settled(RouteAccounts route, boolean isRefund) {
+    return route.payments().stream()
+        .filter(payment -> payment.isRefund() == isRefund)
+        .map(Payment::index)
+        .collect(Collectors.toSet());
+  }
+}
