@@ -223,13 +223,13 @@ final class RouteStatusTest {
           node,
           nodes.sourceId,
           List.of(new RsmId(1L << 32).asAddress(), new RsmId(31).asAddress()));
-      assertContains(TestCli.runFailing(node.command("reload")), "would get the same ids");
+      assertContains(output(node, "reload"), "keeps its previous", "would get the same ids");
 
       RouteNodes.write(
           node,
           nodes.sourceId,
           LongStream.rangeClosed(1, 101).mapToObj(id -> new RsmId(id).asAddress()).toList());
-      assertContains(TestCli.runFailing(node.command("reload")), "at most 100 routes, not 101");
+      assertContains(output(node, "reload"), "keeps its previous", "100 routes, not 101");
     } finally {
       nodes.list(node);
     }
