@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -188,8 +189,13 @@ public final class MessageLifecycle {
    */
   static MessageLifecycle of(String id, Map<String, JsonNode> reports) {
     MessageLifecycle lifecycle = new MessageLifecycle(id);
+    boolean isRouted = reports.values().stream().anyMatch(MessageLifecycle::hasRoute);
+    // A node that does not list a route takes the execution of its transfer for a payment.
+    Predicate<JsonNode> isInformed = json -> !isRouted || hasRoute(json);
     boolean isKnown =
-        reports.values().stream().anyMatch(json -> new ReportedMessage(json).gap().isEmpty());
+        reports.values().stream()
+            .filter(isInformed)
+            .anyMatch(json -> new ReportedMessage(json).gap().isEmpty());
     boolean isReceiptKnown =
         reports.values().stream()
             .anyMatch(json ->
@@ -200,7 +206,7 @@ public final class MessageLifecycle {
       Optional<Unknown> reported = new ReportedMessage(json).gap();
       // A destination node learns of a response's retry only after the next read.
       boolean isSuperseded = isReceiptKnown && json.has("untakenAnswer") && !hasReceipt(json);
-      if (isSuperseded || (isKnown && reported.isPresent())) {
+      if (isSuperseded || !isInformed.test(json) || (isKnown && reported.isPresent())) {
         lifecycle.addHistory(node, json);
       } else {
         lifecycle.onMessage(node, json);
@@ -208,6 +214,10 @@ public final class MessageLifecycle {
       }
     });
     return lifecycle;
+  }
+
+  private static boolean hasRoute(JsonNode message) {
+    return message.path("transfer").has("route");
   }
 
   private static boolean hasReceipt(JsonNode message) {

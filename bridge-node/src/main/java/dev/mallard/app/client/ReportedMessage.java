@@ -55,7 +55,12 @@ record ReportedMessage(JsonNode json) {
     if ("Cancelled".equals(json.at("/error/name").asString(""))) {
       return Delay.CANCELLED;
     }
-    return isExecutedAtDestination || transfer.path("wasDelayed").asBoolean(false)
+    // A route's refund follows a rejection, and not the receipt.
+    boolean isRouteRefunded =
+        transfer.has("route") && Claim.REFUNDED.word().equals(transfer.path("claim").asString(""));
+    return isExecutedAtDestination
+            || isRouteRefunded
+            || transfer.path("wasDelayed").asBoolean(false)
         ? Delay.RELEASED
         : Delay.NONE;
   }

@@ -128,6 +128,27 @@ final class MessageLifecycleTest {
   }
 
   @Test
+  void aNodeThatDoesNotListARouteCannotCallItsTransferDelivered() {
+    String executed = "'outcome': 'executed', 'stages': [{'stage': 'executed'}]";
+    JsonNode unlisting = parse("{'status': 'delivered', " + executed + "}");
+    JsonNode listing =
+        parse(
+            "{'status': 'unknown', 'unknown': {'reason': 'remote', 'detail': 'unseen'},"
+                + (" 'transfer': {'route': '0xa1'}, " + executed + "}"));
+    MessageLifecycle merged = MessageLifecycle.of("1-2-7", Map.of("a", unlisting, "b", listing));
+    assertEquals("unknown", merged.summary().status());
+  }
+
+  @Test
+  void aRoutesRefundHasTheStatusThatNodesReport() {
+    String report =
+        "{'status': 'refunded', 'outcome': 'failed', 'stages': [{'stage': 'receipt'}],"
+            + " 'transfer': {'route': '0xa1', 'claim': 'refunded'}}";
+    assertEquals(
+        "refunded", MessageLifecycle.of("1-2-7", Map.of("a", parse(report))).summary().status());
+  }
+
+  @Test
   void aNodeThatKnowsTheStatusOverridesANodeWithAGap() {
     JsonNode stale =
         parse(

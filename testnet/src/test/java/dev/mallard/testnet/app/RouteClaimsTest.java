@@ -98,6 +98,11 @@ final class RouteClaimsTest {
     String route = destination.contract().address().toHex();
     assertContains(read("release", "--list"), "Payout " + id, "1 RT", "to " + BOB.toHex(), route);
     assertContains(asHolder("claim", id), "cannot be released");
+    node.awaitStatus(id, "delivered"); // A node without the listing sees a plain message.
+    assertContains(
+        read("message", id, "--json", "--node", "http://127.0.0.1:" + node.apiPort),
+        "payout-delayed",
+        source.contract().address().toHex() + '"');
 
     setPaused(destination, source, false);
     asHolder("release", id);

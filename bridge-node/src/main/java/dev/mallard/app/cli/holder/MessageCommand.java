@@ -77,7 +77,9 @@ public final class MessageCommand extends BaseCommand {
     warnOfForgeries(id);
     Optional<MessageLifecycle> reported = MessageLifecycle.read(apis, id.toString());
     if (reported.isPresent()) {
-      if (!reported.get().isUnknownToNodes() || !tryChains(id)) {
+      boolean needsChains =
+          reported.get().isUnknownToNodes() || isUnrecognizedTransfer(id, reported.get());
+      if (!needsChains || !tryChains(id)) {
         showFromNodes(id, reported.get(), apis);
       }
       return ExitCode.OK;
@@ -111,6 +113,19 @@ public final class MessageCommand extends BaseCommand {
             GatewayOutcome.NONE.toJson(id),
             Settlement.NONE));
     return ExitCode.FAILED;
+  }
+
+  /** Returns whether the sender is a route that the chain file lists, and the nodes do not. */
+  private boolean isUnrecognizedTransfer(MessageId id, MessageLifecycle reported) {
+    String sender = reported.field("sender").orElse("");
+    try {
+      return reported.field("transfer").isEmpty()
+          && ChainDescriptor.find(bridge.findDescriptors(), id.stream().source()).stream()
+              .flatMap(file -> file.applications().routes().stream())
+              .anyMatch(route -> route.toHex().equalsIgnoreCase(sender));
+    } catch (IOException unusable) {
+      return false; // The check for forgeries has warned of that file.
+    }
   }
 
   /** An unusable chain file must not hide the nodes' report. */

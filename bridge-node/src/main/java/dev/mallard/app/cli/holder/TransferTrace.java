@@ -137,7 +137,9 @@ record TransferTrace(
       Optional<RoutedTransfer> routed =
           RoutedTransfer.in(entry, chains.get(source.id()), chains.get(destination.id()));
       if (routed.isPresent()) {
-        transfer = Optional.of(describe(entry.entry()));
+        transfer =
+            Optional.of(
+                describe(entry.entry()).withRoute(routed.get().pair().source().route().address()));
         return ofRoute(transfer, routed.get());
       }
       Optional<TransferEntry> sent = chains.get(source.id()).tokenBridge().transferIn(entry);

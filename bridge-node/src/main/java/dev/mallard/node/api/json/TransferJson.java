@@ -77,6 +77,23 @@ public record TransferJson(
         sender.or(() -> owner).or(() -> recipient).map(_ -> new Display(sender, recipient, owner)));
   }
 
+  /** Returns a copy that names the route which has sent the transfer. */
+  public TransferJson withRoute(BridgeAddress source) {
+    return new TransferJson(
+        token,
+        amount,
+        sender,
+        recipient,
+        refundTo,
+        hasCall,
+        Optional.of(source),
+        waits,
+        wasDelayed,
+        claim,
+        ticket,
+        display);
+  }
+
   /**
    * Adds the message's open delay, or the fact that a delayed payout was released, its claim and
    * its route.
