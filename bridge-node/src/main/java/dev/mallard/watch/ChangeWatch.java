@@ -91,7 +91,7 @@ final class ChangeWatch {
             setting.name()
                 + " is now "
                 + setting.text()
-                + (before == null ? "; the token is new" : "; it was " + before.text()),
+                + (before == null ? "; the token or route is new" : "; it was " + before.text()),
             "check that the administrator, or a route's issuer, meant to do this");
     known.put(
         setting.id(),

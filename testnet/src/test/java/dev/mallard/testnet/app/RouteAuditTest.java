@@ -312,6 +312,7 @@ final class RouteAuditTest {
         "does not link it yet",
         "is not a listed route there",
         address(six).toHex() + " on chain " + B + " has no verifier");
+    assertContains(command("audit"), "the audit failed for the token routes named above");
   }
 
   @Test

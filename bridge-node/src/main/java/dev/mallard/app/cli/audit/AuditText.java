@@ -244,6 +244,12 @@ final class AuditText {
     if (report.mismatches().isEmpty()) {
       return "none. No mismatch was found, but the audit is incomplete";
     }
+    if (report.routeMismatches().containsAll(report.mismatches())
+        && report.unverified().isEmpty()
+        && report.shortfalls().stream().noneMatch(Shortfall::isAcknowledged)) {
+      return "the audit failed for the token routes named above: send nothing over them. The"
+          + " TokenBridge's tokens are fully backed, and both streams are genuine";
+    }
     List<String> seized =
         report.tokens().stream()
             .filter(token ->

@@ -158,7 +158,8 @@ public final class Audit {
             findings.mismatches(),
             findings.unverified(),
             findings.warnings(),
-            routes.reports()));
+            routes.reports(),
+            routes.findings().mismatches()));
   }
 
   private static boolean hasNotice(List<AuditReport.Chain> chains, Kind kind) {

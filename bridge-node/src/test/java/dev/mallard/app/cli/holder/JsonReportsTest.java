@@ -114,6 +114,7 @@ final class JsonReportsTest {
                 List.of("m"),
                 List.of(),
                 List.of(),
+                List.of(),
                 List.of()),
             List.of(B)));
   }

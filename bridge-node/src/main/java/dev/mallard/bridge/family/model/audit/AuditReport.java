@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * @param unverified one sentence for each check that could not be decided, or for what it needs
  * @param warnings weaknesses of the deployment that are not inconsistencies
  * @param routes the listed token routes' contracts on both chains
+ * @param routeMismatches those of the mismatches that concern only a token route
  */
 public record AuditReport(
     List<Chain> chains,
@@ -38,7 +39,8 @@ public record AuditReport(
     List<String> mismatches,
     List<String> unverified,
     List<String> warnings,
-    List<RouteReport> routes) {
+    List<RouteReport> routes,
+    List<String> routeMismatches) {
   public AuditReport {
     chains = List.copyOf(chains);
     streams = List.copyOf(streams);
@@ -49,6 +51,7 @@ public record AuditReport(
     unverified = List.copyOf(unverified);
     warnings = List.copyOf(warnings);
     routes = List.copyOf(routes);
+    routeMismatches = List.copyOf(routeMismatches);
   }
 
   /** Returns whether every check was decided, and none found a mismatch. */
@@ -80,7 +83,8 @@ public record AuditReport(
         Stream.concat(mismatches.stream(), faults.stream().map(StreamFault::text)).toList(),
         unverified,
         Stream.concat(warnings.stream(), moreWarnings.stream()).toList(),
-        routes);
+        routes,
+        routeMismatches);
   }
 
   /**
