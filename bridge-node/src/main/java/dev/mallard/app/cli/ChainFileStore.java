@@ -58,6 +58,7 @@ record ChainFileStore(Path folder) {
       Path file = folder.resolve("chain-" + id + ".toml");
       try {
         requireNoConflict(id, file, origin);
+        recordOrigin(id, draft);
         SecretFile.linkOrMove(draft, file);
         return file;
       } catch (IOException conflict) {
@@ -71,10 +72,31 @@ record ChainFileStore(Path folder) {
     }
   }
 
+  /**
+   * Records the fingerprint of a download that has listings. Without it, a listing that a later
+   * download withdraws would pass for an addition by the copy's owner.
+   */
+  private void recordOrigin(RsmId id, Path download) throws IOException {
+    if (new ListingFile(download).hasLists()) {
+      Files.writeString(originOf(id), Fingerprint.of(download).hex());
+    } else {
+      Files.deleteIfExists(originOf(id));
+    }
+  }
+
+  private Path originOf(RsmId id) {
+    return folder.resolve(".chain-" + id + ".toml.origin");
+  }
+
   /** Returns the stored copy of a download, if its owner has only added to its listings. */
   private Optional<Path> findExtended(Path download) {
     try {
-      Path copy = folder.resolve("chain-" + idOf(download) + ".toml");
+      RsmId id = idOf(download);
+      if (Files.exists(originOf(id))
+          && !Files.readString(originOf(id)).equals(Fingerprint.of(download).hex())) {
+        return Optional.empty();
+      }
+      Path copy = folder.resolve("chain-" + id + ".toml");
       boolean isExtended =
           new ListingFile(copy).otherText().equals(new ListingFile(download).otherText())
               && Families.read(copy)

@@ -149,6 +149,23 @@ final class ChainArgumentsTest {
   }
 
   @Test
+  void aCopyDoesNotServeALaterFileThatWithdrawsAListing() throws IOException {
+    String listing = "routes = [\"0x" + "ab".repeat(20) + "\"]\n";
+    resolve("pause --chain " + publish("/a", chain(1, "Alpha") + listing));
+    String later = "pause --chain " + publish("/b", chain(1, "Alpha"));
+    assertContains(
+        String.valueOf(assertThrows(IOException.class, () -> resolve(later)).getMessage()),
+        "differs from");
+
+    Path copy = folder.resolve("chain-1.toml");
+    Files.delete(copy);
+    resolve(later);
+    BridgeAddress own = BridgeAddress.fromHex("0x" + "cd".repeat(20));
+    new ListingFile(copy).write(ListedApplications.NONE.withRoute(own));
+    assertEquals(List.of(copy), resolve(later).findOption("--chain").getValue());
+  }
+
+  @Test
   void aSuccessorIsStoredApart() throws IOException {
     String old = publish("/a", chain(1, "Alpha"));
     String next = publish("/b", chain(1, "Next"));
