@@ -96,6 +96,16 @@ final class SavedChainFileTest {
   }
 
   @Test
+  void undoingAListingRestoresAFileThatWasPublishedWithOthers() throws IOException {
+    ListedApplications published = ListedApplications.NONE.withRoute(CHAIN.inbox());
+    String text = CHAIN.with(published).toToml() + "# The last line\n";
+    Files.writeString(file(), text);
+    new ListingFile(file()).write(published.withGasPool(CHAIN.outbox()));
+    new ListingFile(file()).write(published);
+    assertEquals(text, Files.readString(file()));
+  }
+
+  @Test
   void aNodesCopyMayListMoreThanTheGivenFileButNotLess() throws IOException {
     NodeFolder node = new NodeFolder(folder, new SecureRandom());
     ListedApplications own = ListedApplications.NONE.withRoute(CHAIN.inbox());

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -33,14 +34,25 @@ public record ListingFile(Path path) {
     return text.endsWith("\n") ? text : text + "\n";
   }
 
+  /** Returns whether the file has a list of token routes or of gas pools. */
+  public boolean hasLists() throws IOException {
+    return LISTS.matcher(TextFile.read(path)).find();
+  }
+
+  /** Returns the file's text with other lists, in the place of its first list or at its end. */
+  private String textWith(ListedApplications listed) throws IOException {
+    Matcher first = LISTS.matcher(TextFile.read(path));
+    StringBuilder text = new StringBuilder(otherText());
+    return text.insert(first.find() ? first.start() : text.length(), listed.toToml()).toString();
+  }
+
   /** Replaces the lists atomically. The file keeps its owner and permissions. */
   public void write(ListedApplications listed) throws IOException {
     requireWritable();
     Path file = path.toRealPath();
     Path draft = Files.createTempFile(file.resolveSibling("."), ".listing-", "");
     try {
-      Files.writeString(
-          draft, otherText() + listed.toToml(), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+      Files.writeString(draft, textWith(listed), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
       SecretFile.copyAccess(file, draft);
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     } finally {
