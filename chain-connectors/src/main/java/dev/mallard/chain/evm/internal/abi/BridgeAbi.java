@@ -70,9 +70,9 @@ public final class BridgeAbi {
   public static final TokenBridge BRIDGE =
       TokenBridge.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
 
-  /** Encodes calls of the QBFT header adapter, and {@code stakeOf} of any stake module. */
   public static final TokenRoute ROUTE = TokenRoute.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
 
+  /** Encodes calls of the QBFT header adapter, and {@code stakeOf} of any stake module. */
   public static final QbftHeaderStake HEADER_STAKE =
       QbftHeaderStake.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
 
