@@ -1,11 +1,14 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.TestCli.assertContains;
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.family.chain.ListedApplications;
+import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.contracts.TokenRoute;
+import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -21,6 +24,7 @@ import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.Utf8String;
 import org.web3j.abi.datatypes.generated.Uint8;
+import org.web3j.crypto.Keys;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -31,6 +35,7 @@ final class RouteGrowthTest {
   private static final long A = 7_401;
   private static final long B = 7_402;
   private static final long C = 7_403;
+  private static final BridgeAddress NATIVE = BridgeAddress.ZERO;
 
   @Test
   void aLaterChainIsLinkedWithEachConnectedOne(@TempDir Path folder) throws IOException {
@@ -76,6 +81,18 @@ final class RouteGrowthTest {
       }
       ListedApplications listed = ChainFile.read(network.file(A)).applications();
       assertEquals(1, listed.gasPools().size());
+      String other = Keys.toChecksumAddress(HolderChains.address(1));
+      run(
+          network,
+          "gas-pool sponsor " + other + " --allow-unverified --at " + C + " --dir " + folder);
+      String opposite =
+          ("gas-pool deploy --from " + B + " --to " + A + " --dir " + folder)
+              + " --rate 1 --purchase-max 1 --daily-max 2 --fund 3";
+      assertContains(
+          TestCli.runFailing(
+              (opposite + " --yes --key " + folder.resolve("admin.json")).split(" ", -1)),
+          "add --sponsor " + C);
+      run(network, opposite + " --sponsor " + C + "=" + other);
 
       Path webRoot = Files.createDirectory(folder.resolve("www"));
       URI rpc = ChainFile.read(network.file(A)).rpc();
@@ -102,6 +119,46 @@ final class RouteGrowthTest {
               "--json");
       assertConstructorArguments(
           network.file(B), JsonMapper.shared().readTree(sources).get("sources"));
+    }
+  }
+
+  @Test
+  void listedContractsOfAnotherRouteOrIssuerAreNotLinked(@TempDir Path folder) throws IOException {
+    try (ChainNetwork network = new ChainNetwork(folder)) {
+      network.deploy(A, B, C);
+      network.join(A, B);
+      network.join(B, A);
+      network.join(C, A);
+      network.asAdmin("connect", network.file(A), network.file(B));
+      network.asAdmin("connect", network.file(A), network.file(C));
+      BridgeAddress token = IssuerTokens.erc7802(network.file(A), 18).address();
+      try (TestRoute lock = TestRoute.deploy(network.file(A), RouteMode.LOCK, token, 18);
+          TestRoute foreign = TestRoute.deploy(network.file(C), RouteMode.ERC7802, NATIVE, 18);
+          TestRoute unfinished = TestRoute.deploy(network.file(A), RouteMode.LOCK, NATIVE, 18);
+          TestRoute reserve = TestRoute.deploy(network.file(B), RouteMode.RESERVE, NATIVE, 18)) {
+        lock.link(foreign, BigInteger.TEN, BigInteger.ONE);
+        foreign.link(lock, BigInteger.TEN, BigInteger.ONE);
+        String other = HolderChains.address(1);
+        foreign.send(BigInteger.ZERO, foreign.wrapper().setRoles(other, other, other));
+        unfinished.link(reserve, BigInteger.TEN, BigInteger.ONE);
+
+        String start = "route deploy --limit 500 --lock " + A + "=";
+        String grow =
+            (start + token.toHex() + " --new " + B + " --dry-run --key ")
+                + (folder.resolve("admin.json") + " --chain " + network.file(A))
+                + (" --chain " + network.file(B));
+        String second = IssuerTokens.erc7802(network.file(A), 18).address().toHex();
+        assertAll(
+            () -> assertContains(TestCli.runFailing(grow.split(" ", -1)), "nothing was linked"),
+            () ->
+                assertContains(
+                    TestCli.runFailing((grow + " --chain " + network.file(C)).split(" ", -1)),
+                    "issuer on chain " + C),
+            () -> {
+              run(network, start + second + " --reserve " + B + "=1 --dir " + folder);
+              assertEquals(List.of(), reserve.contract().linkedChains());
+            });
+      }
     }
   }
 

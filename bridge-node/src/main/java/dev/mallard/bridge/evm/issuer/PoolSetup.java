@@ -130,7 +130,10 @@ public final class PoolSetup {
   }
 
   private PoolEnd read(RsmId chain) throws IOException {
-    BridgeAddress address = Objects.requireNonNull(deployed.get(chain));
+    return read(chain, Objects.requireNonNull(deployed.get(chain)));
+  }
+
+  private PoolEnd read(RsmId chain, BridgeAddress address) throws IOException {
     return PoolEnd.read(chains.open(chain), address)
         .orElseThrow(() -> new Refusal(PoolEnd.describeForeign(chain, address)));
   }
@@ -139,14 +142,7 @@ public final class PoolSetup {
   private void verify() throws IOException {
     for (RsmId chain : deployed.keySet()) {
       PoolEnd pool = read(chain);
-      if (!pool.sponsor().equals(sponsorOn(chain))) {
-        throw new Refusal(
-            ("the sponsor of the linked pool "
-                    + pool.label()
-                    + " is "
-                    + Eip55.checksummed(pool.sponsor()))
-                + (": if you control that account, add --sponsor " + chain + "=ADDRESS"));
-      }
+      requireSponsor(pool);
       Optional<BridgeAddress> peer = pool.peer(other(chain));
       if (peer.isPresent() && !peer.equals(Optional.ofNullable(deployed.get(other(chain))))) {
         throw new Refusal(
@@ -157,6 +153,32 @@ public final class PoolSetup {
                 + (", and not with the pool in the file of " + chainLabel(other(chain)))
                 + ": remove one of them with `mallard gas-pool unlist`");
       }
+    }
+  }
+
+  /**
+   * Checks a pool's links with third chains, whose purchases take from the same funds. Any account
+   * can deploy a pool, link it, and then hand it to the sponsor.
+   */
+  private void verifyOtherPeers(PoolEnd pool, Consumer<String> warnings) throws IOException {
+    for (Map.Entry<RsmId, BridgeAddress> peer : pool.peers().entrySet()) {
+      RsmId remote = peer.getKey();
+      if (!chains.has(remote)) {
+        warnings.accept(
+            ("the pool " + pool.label() + " also pays the purchases of chain " + remote)
+                + ", whose pool was not verified: give that chain's file");
+      } else if (!poolChains().contains(remote)) {
+        requireSponsor(read(remote, peer.getValue()));
+      }
+    }
+  }
+
+  private void requireSponsor(PoolEnd pool) throws IOException {
+    if (!pool.sponsor().equals(sponsorOn(pool.id()))) {
+      throw new Refusal(
+          ("the sponsor of the linked pool " + pool.label())
+              + (" is " + Eip55.checksummed(pool.sponsor()))
+              + (": if you control that account, add --sponsor " + pool.id() + "=ADDRESS"));
     }
   }
 
@@ -204,6 +226,10 @@ public final class PoolSetup {
     PoolEnd source = read(request.source());
     PoolEnd destination = read(request.destination());
     Optional<PoolEnd.Offer> offer = source.offer(destination.id());
+    if (offer.isEmpty()) {
+      verifyOtherPeers(destination, warnings);
+      verifyOtherPeers(source, warnings);
+    }
     Wallet payer = chains.wallet(destination.id(), key);
     List<Step> paying = new ArrayList<>(List.of(destination.link(payer, source)));
     PoolEnd.Caps present = destination.caps(source.id());

@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Plans what a requested route still lacks: first its contracts, then its links and reserves. It
@@ -87,6 +88,9 @@ public final class RouteSetup {
     LinkedRoute route = setup.read();
     setup.checkContracts(route);
     setup.findMissingLinks(route);
+    if (!setup.links.isEmpty()) {
+      setup.requireOwn(route);
+    }
     return setup;
   }
 
@@ -167,6 +171,7 @@ public final class RouteSetup {
     for (WantedEnd end : wanted.values()) {
       candidates.put(end.chain(), candidates(end, search));
     }
+    dropThoseOfOtherRoutes(candidates, search);
     for (Optional<RouteEnd> next = choose(candidates, read(search));
         next.isPresent();
         next = choose(candidates, read(search))) {
@@ -194,6 +199,25 @@ public final class RouteSetup {
       }
     }
     return own;
+  }
+
+  /**
+   * Drops each reserve or new token that has no link yet, but that another listed route has linked.
+   * Their custody is the same in many routes, so it does not show to which one they belong.
+   */
+  private void dropThoseOfOtherRoutes(Map<RsmId, List<RouteEnd>> candidates, RouteSearch search) {
+    List<RouteEnd> all = candidates.values().stream().flatMap(List::stream).toList();
+    Predicate<RouteEnd> isTaken =
+        end ->
+            search.listed().routes().stream()
+                .flatMap(route -> route.ends().stream())
+                .anyMatch(other -> !all.contains(other) && other.names(end));
+    for (WantedEnd end : wanted.values()) {
+      if (!holdsExistingToken(end)) {
+        Objects.requireNonNull(candidates.get(end.chain()))
+            .removeIf(one -> one.links().isEmpty() && isTaken.test(one));
+      }
+    }
   }
 
   private static boolean holdsExistingToken(WantedEnd end) {
@@ -339,7 +363,6 @@ public final class RouteSetup {
         if (present != null && present.links().containsKey(remote)) {
           warnOfOtherLimit(present, remote);
         } else if (chains.verifyConnection(chain, remote)) {
-          requireIssuer(remote);
           int decimals =
               (present != null
                       ? present.custody()
@@ -384,6 +407,21 @@ public final class RouteSetup {
                   + " stays "
                   + end.describe(rate))
               + ": change it with `mallard route limit`");
+    }
+  }
+
+  /**
+   * Refuses new links unless the whole route is the issuer's, because tokens travel on from any of
+   * its chains. Any account can deploy a contract, link it, and then hand it to the issuer.
+   */
+  private void requireOwn(LinkedRoute route) throws IOException {
+    if (request.existing().isEmpty() && !route.unverified().isEmpty()) {
+      throw new Refusal(
+          ("nothing was linked, because " + route.unverified().getFirst())
+              + " or, if you have deployed that contract, name the route with --route");
+    }
+    for (RsmId chain : roles.keySet()) {
+      requireIssuer(chain);
     }
   }
 
