@@ -163,7 +163,14 @@ export function entryIn({ abi }: Deployment, { outbox }: Chain, logs: Log[], des
  *
  * @param route the token route that sent it, if the TokenBridge did not
  */
-export function senderIn({ abi }: Deployment, { bridge }: Chain, route: Address | undefined, logs: Log[], destination: number, index: number) {
+export function senderIn(
+  { abi }: Deployment,
+  { bridge }: Chain,
+  route: Address | undefined,
+  logs: Log[],
+  destination: number,
+  index: number,
+) {
   const args = { destination: BigInt(destination), index: BigInt(index) };
   const [address, ownAbi = []] = route ? [route, abi.route] : [bridge, abi.bridge];
   return events<{ sender: Address }>(address, ownAbi, 'TransferSent', args).in(logs)[0]?.sender;

@@ -34,17 +34,30 @@ export function routeTransferCall(
       .in(logs)
       .filter((one) => isSame(one.recipient, recipient) && one.amount === amount)
       .map(({ index }) => `${from}-${to}-${index}`);
-  const data = encodeFunctionData({ abi, functionName: 'send', args: [BigInt(to), recipient, amount, deadline, refundTo] });
+  const data = encodeFunctionData({
+    abi,
+    functionName: 'send',
+    args: [BigInt(to), recipient, amount, deadline, refundTo],
+  });
   return { to: route, data, value, effect: { filter: sent.filter, find } };
 }
 
 /** The effect's name is the ID of the message that reports the rejection to the source. */
-export function rejectCall({ abi: { route: abi = [] } }: Deployment, route: Address, terms: Terms, value: bigint): Call {
+export function rejectCall(
+  { abi: { route: abi = [] } }: Deployment,
+  route: Address,
+  terms: Terms,
+  value: bigint,
+): Call {
   const { source, destination, index, amount, refundTo, recipient } = terms;
   const indexed = { source: BigInt(source), index, transfer: transferId(terms) };
   const rejected = events<{ message: bigint }>(route, abi, 'TransferRejected', indexed);
   const find = (logs: Log[]) => rejected.in(logs).map(({ message }) => `${destination}-${source}-${message}`);
-  const data = encodeFunctionData({ abi, functionName: 'reject', args: [BigInt(source), index, amount, refundTo, recipient] });
+  const data = encodeFunctionData({
+    abi,
+    functionName: 'reject',
+    args: [BigInt(source), index, amount, refundTo, recipient],
+  });
   return { to: route, data, value, needsEoa: true, effect: { filter: rejected.filter, find } };
 }
 
@@ -53,7 +66,10 @@ export function releaseOrCancelCall({ abi: { route: abi = [] } }: Deployment, ro
   const released = events(route, abi, 'DelayedReleased', { id });
   const cancelled = events(route, abi, 'DelayedCancelled', { id });
   const topics = [[released.filter.topics[0], cancelled.filter.topics[0]], released.filter.topics[1]];
-  const find = (logs: Log[]) => [...released.in(logs).map(() => 'released'), ...cancelled.in(logs).map(() => 'cancelled')];
+  const find = (logs: Log[]) => [
+    ...released.in(logs).map(() => 'released'),
+    ...cancelled.in(logs).map(() => 'cancelled'),
+  ];
   const data = encodeFunctionData({ abi, functionName: 'releaseOrCancel', args: [id] });
   return { ...withRetryGas(route, data), effect: { filter: { address: route, topics }, find } };
 }

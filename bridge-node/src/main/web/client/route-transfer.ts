@@ -73,7 +73,9 @@ export class RouteTransfer {
     const [state] = await this.#record(wallet);
     if (state === REJECTED && !again) {
       const remedy = 'Wait for it. Request it again only if that request has failed, or its refund was cancelled.';
-      throw new MallardError('refused', 'A refund has already been requested.', remedy, { contractError: 'AlreadyRejected' });
+      throw new MallardError('refused', 'A refund has already been requested.', remedy, {
+        contractError: 'AlreadyRejected',
+      });
     }
     const fee = await this.#view<bigint>(wallet, 'quoteRejection', BigInt(this.#terms.source));
     return rejectCall(this.#deployment, this.holder.address, this.#terms, fee + (fee * FEE_MARGIN) / 100n);
@@ -108,7 +110,11 @@ export class RouteTransfer {
   async #view<T>(wallet: WalletChain, functionName: string, ...args: unknown[]): Promise<T> {
     const call = { abi: this.#deployment.abi.route ?? [], functionName };
     const to: Address = this.holder.address;
-    const data = await wallet.ask<`0x${string}`>('eth_call', { to, data: encodeFunctionData({ ...call, args }) }, 'latest');
+    const data = await wallet.ask<`0x${string}`>(
+      'eth_call',
+      { to, data: encodeFunctionData({ ...call, args }) },
+      'latest',
+    );
     return decodeFunctionResult({ ...call, data }) as T;
   }
 }

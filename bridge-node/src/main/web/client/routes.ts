@@ -54,7 +54,10 @@ export function isRejection(deployment: Deployment, message: Message): boolean {
 
 /** Whether a pool is listed between two chains; without an address, whether any is. */
 export function sellsGas({ gasPools = [] }: Deployment, from: number, to: number, pool?: string): boolean {
-  return gasPools.some(({ chain, address, destinations }) => chain === from && isSame(address, pool ?? address) && destinations.includes(to));
+  return gasPools.some(
+    ({ chain, address, destinations }) =>
+      chain === from && isSame(address, pool ?? address) && destinations.includes(to),
+  );
 }
 
 export function requirePool(deployment: Deployment, from: number, to: number, pool?: string): void {

@@ -32,7 +32,11 @@ export function Ask({ label, done, isAside, act, onError }: Props): JSX.Element 
   };
   return (
     <div class="help">
-      <button class={isAside ? 'quiet' : 'main'} disabled={state === 'busy' || state === 'done'} onClick={() => void ask()}>
+      <button
+        class={isAside ? 'quiet' : 'main'}
+        disabled={state === 'busy' || state === 'done'}
+        onClick={() => void ask()}
+      >
         {state === 'busy' ? 'Confirm in your wallet' : state === 'done' ? done : label}
       </button>
       {state instanceof Error && (

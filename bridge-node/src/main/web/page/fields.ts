@@ -45,7 +45,11 @@ export function readFields(deployment: Deployment, query: URLSearchParams): Fiel
     );
   const routedOn = (from: number, to: number) =>
     tokensOf(deployment, from).find(
-      (one) => one.route && crosses(one, from, to) && (!wantedRoute || namesRoute(wantedRoute, one, from)) && (!wanted || isWanted(one, from)),
+      (one) =>
+        one.route &&
+        crosses(one, from, to) &&
+        (!wantedRoute || namesRoute(wantedRoute, one, from)) &&
+        (!wanted || isWanted(one, from)),
     );
   // A link that names a token but no route means the TokenBridge: an issuer can choose any symbol.
   const tokenOn = ([from = 0, to = 0]: number[]) =>

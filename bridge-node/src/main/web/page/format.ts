@@ -97,7 +97,9 @@ export function chainOf({ chains }: Deployment, id: number): Chain | undefined {
 
 /** The chains that have a token bridge or a token route. A node that supports Algorand's names that network's genesis hash. */
 export function tokenChainsOf({ chains, routes = [] }: Deployment): Chain[] {
-  return chains.filter(({ id, bridge, genesisHash }) => bridge !== zeroAddress || genesisHash || routes.some((route) => endOn(route, id)));
+  return chains.filter(
+    ({ id, bridge, genesisHash }) => bridge !== zeroAddress || genesisHash || routes.some((route) => endOn(route, id)),
+  );
 }
 
 /** Whether the bridge is known to have no two chains between which tokens cross. */
@@ -163,7 +165,9 @@ export function symbolOf(deployment: Deployment, token: ListedToken): string {
 export function labelOf(deployment: Deployment, token: ListedToken, from: number): string {
   const symbol = symbolOf(deployment, token);
   if (token.route) {
-    const alike = tokensOf(deployment, from).filter((one) => one.route && addressOn(one, from) && symbolOf(deployment, one) === symbol);
+    const alike = tokensOf(deployment, from).filter(
+      (one) => one.route && addressOn(one, from) && symbolOf(deployment, one) === symbol,
+    );
     return `${symbol} (route${alike.length > 1 ? ` ${shorten(endOn(token.route, from)?.address ?? '')}` : ''})`;
   }
   const isAlone = deployment.tokens.filter((one) => symbolOf(deployment, one) === symbol).length === 1;

@@ -1,4 +1,4 @@
-// Tells a recipient without gas, and offers a gas pool's purchase: in the transfer form, and on the transfer's page.
+// Warns of a recipient without gas, and offers a gas pool's purchase: in the transfer form, and on the transfer's page.
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { Address } from 'viem';
@@ -18,7 +18,9 @@ export const NO_GAS = 'recipient-without-gas';
 const QUOTE_MILLIS = 6_000;
 
 /** This tab's latest purchase, until it is in a block. It outlives the form that began it. */
-const attempt = new Cell<{ transferId: string; recipient?: Address | undefined; state: 'confirm' | 'sent' | MallardError } | undefined>(undefined);
+const attempt = new Cell<
+  { transferId: string; recipient?: Address | undefined; state: 'confirm' | 'sent' | MallardError } | undefined
+>(undefined);
 
 /** Returns the wei that a purchase needs in the account: its value with the margin, and twice its estimated gas. */
 export function reserveFor({ value, total, price, fee }: GasOffer): bigint {
@@ -33,7 +35,11 @@ export async function buyGasFor(transfer: TransferName, request: PurchaseRequest
   report('confirm');
   try {
     const mallard = bridge.value.withWallet(connected.value?.wallet.provider);
-    noteFollowUp('purchase', transfer, await mallard.buyGas(request, { onStep: ({ step }) => report(step === 'sent' ? step : 'confirm') }));
+    noteFollowUp(
+      'purchase',
+      transfer,
+      await mallard.buyGas(request, { onStep: ({ step }) => report(step === 'sent' ? step : 'confirm') }),
+    );
     if (attempt.value?.transferId === transfer.id) attempt.value = undefined;
   } catch (error) {
     report(toError(error));
@@ -80,7 +86,12 @@ function Checkbox({ offer, from, to, isChosen, isDisabled, onChange }: ChoicePro
   return (
     <>
       <label class="choice">
-        <input type="checkbox" checked={isChosen} disabled={isDisabled} onChange={(event) => onChange(event.currentTarget.checked)} />
+        <input
+          type="checkbox"
+          checked={isChosen}
+          disabled={isDisabled}
+          onChange={(event) => onChange(event.currentTarget.checked)}
+        />
         Also buy {summary}
       </label>
       <small>{breakdown} Your wallet asks for it after the transfer.</small>
@@ -105,19 +116,30 @@ export function GasOnArrival({ message, isRefundRequested, shortfall, onFunded, 
   const purchase = useFollowUp('purchase', message);
   const own = latest?.transferId === message.id ? latest : undefined;
   const [from, to] = endsOf(message);
-  const mustAct = needsRejection(message) ? !isRefundRequested : message.transfer?.waits?.chain === to && isReleasable(message, now);
+  const mustAct = needsRejection(message)
+    ? !isRefundRequested
+    : message.transfer?.waits?.chain === to && isReleasable(message, now);
   const hasReceived = message.status === 'delivered' && isSame(message.transfer?.recipient ?? '', account ?? '');
   // Any sender can name this account as its refund address, so gas for another recipient is offered only after an own attempt.
   const recipient = mustAct ? account : (own?.recipient ?? (hasReceived ? account : undefined));
   const isBuying = typeof own?.state === 'string' || (purchase.isAlive && purchase.message?.status !== 'delivered');
-  const request = recipient && !isBuying && !message.sourceFamily && !message.destinationFamily && smallestLike(mallard.deployment, message);
+  const request =
+    recipient &&
+    !isBuying &&
+    !message.sourceFamily &&
+    !message.destinationFamily &&
+    smallestLike(mallard.deployment, message);
   const amount = mustAct ? shortfall : undefined;
   const ask = async (signal: AbortSignal) => {
     if (!request) return undefined;
     if (!amount) return mallard.quote({ ...request, recipient }, account, signal);
     return sellsGas(mallard.deployment, from, to) ? mallard.quoteGas({ from, to, amount }, signal) : { warnings: [] };
   };
-  const { value: quote } = useAnswer<Quote | undefined>(ask, [mallard, !!request, recipient, account, amount], QUOTE_MILLIS);
+  const { value: quote } = useAnswer<Quote | undefined>(
+    ask,
+    [mallard, !!request, recipient, account, amount],
+    QUOTE_MILLIS,
+  );
   const lacksGas = request && quote && (!!amount || quote.warnings.some(({ code }) => code === NO_GAS));
   useEffect(onFunded, [account, purchase.message?.status === 'delivered']);
   const whose = isSame(recipient ?? '', account ?? '') ? 'Your account' : 'The recipient';
@@ -127,7 +149,12 @@ export function GasOnArrival({ message, isRefundRequested, shortfall, onFunded, 
       {lacksGas && recipient && (
         <Notice mood="waits" title={`${whose} has too little gas on ${nameOf(mallard.deployment, to)}.`}>
           {quote.gas ? (
-            <Offer offer={quote.gas} from={from} to={to} onBuy={(offer) => void buyGasFor(message, { from, to, offer, recipient })} />
+            <Offer
+              offer={quote.gas}
+              from={from}
+              to={to}
+              onBuy={(offer) => void buyGasFor(message, { from, to, offer, recipient })}
+            />
           ) : (
             `No gas pool sells enough now. Fund the account there${mustAct ? ', or ask any account with gas to open this page' : ''}.`
           )}
@@ -143,13 +170,23 @@ function Attempt({ state }: { state: 'confirm' | 'sent' | MallardError }): JSX.E
   const isUnknown = state.kind === 'unknown' || state.kind === 'replaced';
   return (
     <Notice mood="bad" title={isUnknown ? 'The outcome of the gas purchase is unknown.' : 'No gas was bought.'}>
-      {state.kind === 'rejected' ? 'The purchase was rejected in the wallet.' : `${state.message} ${state.remedy}`} The transfer is not
-      affected.
+      {state.kind === 'rejected' ? 'The purchase was rejected in the wallet.' : `${state.message} ${state.remedy}`} The
+      transfer is not affected.
     </Notice>
   );
 }
 
-function Offer({ offer, from, to, onBuy }: { offer: GasOffer; from: number; to: number; onBuy: (offer: GasOffer) => void }): JSX.Element {
+function Offer({
+  offer,
+  from,
+  to,
+  onBuy,
+}: {
+  offer: GasOffer;
+  from: number;
+  to: number;
+  onBuy: (offer: GasOffer) => void;
+}): JSX.Element {
   const { summary, breakdown } = useTerms(offer, from, to);
   return (
     <>

@@ -17,7 +17,9 @@ const REFUND_MILLIS_MAX = 15_000;
 /** Whether a route holds a transfer's tokens, and the node knows of nothing that keeps a release from succeeding. */
 export function isReleasable({ transfer }: Message, now: number): boolean {
   const waits = transfer?.waits;
-  return waits ? (waits.why !== 'verifier' || !!waits.isConfirmed) && (waits.untilMillis ?? 0) <= now : transfer?.claim === 'delayed';
+  return waits
+    ? (waits.why !== 'verifier' || !!waits.isConfirmed) && (waits.untilMillis ?? 0) <= now
+    : transfer?.claim === 'delayed';
 }
 
 interface Props {
@@ -56,7 +58,9 @@ function Release({ message, onShortfall }: Props): JSX.Element {
       />
       {isRefused && (
         <>
-          <p class="soft">Cancelling is irreversible. If the token accepts the payout after all, the recipient is paid instead.</p>
+          <p class="soft">
+            Cancelling is irreversible. If the token accepts the payout after all, the recipient is paid instead.
+          </p>
           <Ask
             isAside
             label="Cancel the payout"
@@ -75,7 +79,8 @@ function RequestRefund({ message, rejection, onShortfall }: Props): JSX.Element 
   const [isRejected, setRejected] = useState(false);
   const isStale = useIsStale(rejection);
   const again = isRejected || !!rejection.id;
-  const request = async (mallard: Mallard) => noteFollowUp('rejection', message, await mallard.requestRefund(message, { again }));
+  const request = async (mallard: Mallard) =>
+    noteFollowUp('rejection', message, await mallard.requestRefund(message, { again }));
   const onError = ({ contractError, shortfall }: MallardError) => {
     setRejected(isRejected || contractError === 'AlreadyRejected');
     onShortfall(shortfall);
@@ -86,8 +91,8 @@ function RequestRefund({ message, rejection, onShortfall }: Props): JSX.Element 
       {(!rejection.isAlive || isStale) && (
         <>
           <p class="soft">
-            The request is a transaction on {nameOf(deployment, endsOf(message)[1])}, which costs gas and a bridge fee. Any externally
-            owned account (EOA) can send it, but no smart account. The tokens go to the refund address.
+            The request is a transaction on {nameOf(deployment, endsOf(message)[1])}, which costs gas and a bridge fee.
+            Any externally owned account (EOA) can send it, but no smart account. The tokens go to the refund address.
           </p>
           <Ask
             key={rejection.id}

@@ -17,7 +17,12 @@ interface Chosen {
 }
 
 /** Lists the tokens that can cross. The TokenBridge and a route may carry the same token, so they form two groups. */
-export function TokenField({ token, from, to, onChange }: Chosen & { onChange: (token: ListedToken | undefined) => void }): JSX.Element {
+export function TokenField({
+  token,
+  from,
+  to,
+  onChange,
+}: Chosen & { onChange: (token: ListedToken | undefined) => void }): JSX.Element {
   const { deployment } = useCell(bridge);
   const valueOf = (one: ListedToken) => (one.route ? `route:${routeName(one, from)}` : addressOn(one, from));
   const tokens = tokensOf(deployment, from).filter((one) => crosses(one, from, to));
@@ -77,7 +82,13 @@ export function Trust({ route, terms }: { route: TokenRoute; terms: NonNullable<
 
 function Roles({ end: { chain, address, token, issuer, guardian, verifier } }: { end: RouteEnd }): JSX.Element {
   const { deployment } = useCell(bridge);
-  const accounts = { Route: address, Token: token !== zeroAddress && token, Issuer: issuer, Guardian: guardian, Verifier: verifier };
+  const accounts = {
+    Route: address,
+    Token: token !== zeroAddress && token,
+    Issuer: issuer,
+    Guardian: guardian,
+    Verifier: verifier,
+  };
   return (
     <>
       <b>{nameOf(deployment, chain)}</b>

@@ -147,7 +147,8 @@ function Form({ deployment }: { deployment: Deployment }) {
       const message = await bridge.value.withWallet(wallet?.wallet.provider).transfer(request, { onStep, toContract });
       const { id, transaction = '' } = message;
       noteSent(account, id, transaction);
-      if (offer) void buyGasFor({ id, sourceTransaction: transaction }, { from, to, offer, recipient: (payee ?? account) as Address });
+      const purchase = offer && { from, to, offer, recipient: (payee ?? account) as Address };
+      if (purchase) void buyGasFor({ id, sourceTransaction: transaction }, purchase);
       if (route.value.view === 'message' && route.value.name === sentAs)
         replaceRoute(`#/message/${id}?tx=${transaction}`);
     } catch (thrown) {
@@ -189,6 +190,7 @@ function Form({ deployment }: { deployment: Deployment }) {
   const there = nameOf(deployment, to);
   const rounded = units && names ? amountOf(roundDown(units, smallest), names.decimals, true) : '';
   const what = `${rounded} ${names?.symbol ?? ''}`.trim();
+  const isWrapped = !token?.route && token?.home.chain !== to;
   const quoted = (quote?.warnings ?? []).filter(
     ({ code }) => code !== NO_GAS && (units || !AMOUNT_WARNINGS.includes(code)) && (payee || code !== 'recipient-incomplete'),
   );
@@ -283,7 +285,7 @@ function Form({ deployment }: { deployment: Deployment }) {
           <div>
             <dt>Receive (est.)</dt>
             <dd>
-              {token ? `${rounded} ${namesThere?.symbol}${token.route || token.home.chain === to ? '' : ' (wrapped)'} on ${there}`.trim() : '–'}
+              {namesThere ? `${rounded} ${namesThere.symbol}${isWrapped ? ' (wrapped)' : ''} on ${there}`.trim() : '–'}
               {namesThere && quote?.balanceThere && (
                 <small class="soft">Recipient’s balance: {coinsOf(quote.balanceThere, namesThere)}</small>
               )}

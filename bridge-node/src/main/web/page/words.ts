@@ -217,7 +217,9 @@ function tellPurchase(message: Message, source: string, destination: string, why
   if (message.unknown)
     return { mood: 'waits', headline: 'Refund unconfirmed', text: `${why} ${explain(message.id, message.unknown)}` };
   if (message.untakenAnswer) {
-    const text = `${why} The gas pool on ${source} could not refund the price, because of a pause or its daily cap. Any externally owned account can retry.`;
+    const text =
+      `${why} The gas pool on ${source} could not refund the price, as during a pause or above its daily cap. ` +
+      'Any externally owned account can retry.';
     return { mood: 'waits', headline: 'Refund needs a retry', text };
   }
   return stageOf(message, 'receipt')

@@ -51,7 +51,10 @@ function listRoutes([north, south], tokens) {
   ].map(([symbol, token, number]) => ({
     symbol,
     name: `Name of ${symbol}`,
-    at: [end(north, south, number, token, 18, 'lock'), end(south, north, number + 1, address(number + 2), 6, 'erc7802')],
+    at: [
+      end(north, south, number, token, 18, 'lock'),
+      end(south, north, number + 1, address(number + 2), 6, 'erc7802'),
+    ],
   }));
 }
 
@@ -59,13 +62,20 @@ function listRoutes([north, south], tokens) {
 export function fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, tell, logOf }) {
   const abi = { route: readAbi('TokenRoute'), gasPool: readAbi('GasPool') };
   const routes = listRoutes(chains, tokens);
-  const gasPools = chains.map(({ id }, i) => ({ chain: id, address: address(0xa00 + i), sponsor: address(0x157), destinations: [chains[1 - i].id] }));
+  const gasPools = chains.map(({ id }, i) => ({
+    chain: id,
+    address: address(0xa00 + i),
+    sponsor: address(0x157),
+    destinations: [chains[1 - i].id],
+  }));
   const transfers = [];
   /** The calls that routes and pools have executed. */
   const calls = [];
   const otherThan = (chain) => chains.find((one) => one !== chain);
   const endsAt = (chain, contract) => {
-    const at = routes.find((route) => route.at.some((end) => end.chain === chain.id && isSame(end.address, contract)))?.at;
+    const at = routes.find((route) =>
+      route.at.some((end) => end.chain === chain.id && isSame(end.address, contract)),
+    )?.at;
     return at && [at.find((end) => end.chain === chain.id), at.find((end) => end.chain !== chain.id)];
   };
   const abiAt = (chain, contract) =>
@@ -79,21 +89,41 @@ export function fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, 
     const [here, there] = endsAt(chain, contract);
     const whole = amount / 10n ** BigInt(here.decimals);
     const token = { homeChain: chain.id, homeToken: here.token };
-    const transfer = { token, amount: `${amount}`, sender: refundTo, recipient, refundTo, hasCall: false, route: here.address };
+    const transfer = {
+      token,
+      amount: `${amount}`,
+      sender: refundTo,
+      recipient,
+      refundTo,
+      hasCall: false,
+      route: here.address,
+    };
     const own = { whole, transfer, state: 0, payout: whole >= 1000n ? 1n : 0n, isConfirmed: whole !== 2000n };
     const amend = (message) => {
       if (!message.outcome) return { ...message, transfer, status: 'pending' };
       if (own.isCancelled || whole === 13n || whole === 14n) {
-        const error = own.isCancelled ? { name: 'Cancelled', text: 'it was cancelled' } : { name: 'Error', text: 'it says: blocked' };
+        const error = own.isCancelled
+          ? { name: 'Cancelled', text: 'it was cancelled' }
+          : { name: 'Error', text: 'it says: blocked' };
         const ending = own.isCancelled ? { status: 'cancelled' } : { status: 'failed', outcome: 'failed' };
-        const waits = own.claim === 'delayed' ? { why: 'pause', id: '1', chain: here.chain, route: here.address } : undefined;
+        const waits =
+          own.claim === 'delayed' ? { why: 'pause', id: '1', chain: here.chain, route: here.address } : undefined;
         if (own.claim && !own.isCancelled) ending.status = waits ? 'refund-delayed' : 'refunded';
         return { ...message, ...ending, error, transfer: { ...transfer, claim: own.claim, waits } };
       }
       if (!own.payout) return { ...message, transfer, status: 'delivered' };
-      const why = whole === 2000n ? { why: 'verifier', isConfirmed: own.isConfirmed || undefined } : { why: 'limit', untilMillis: 1_000 };
+      const why =
+        whole === 2000n
+          ? { why: 'verifier', isConfirmed: own.isConfirmed || undefined }
+          : { why: 'limit', untilMillis: 1_000 };
       const waits = { ...why, id: '1', chain: there.chain, route: there.address };
-      return { ...message, transfer: { ...transfer, waits }, state: 'delayed', status: 'payout-delayed', isFinal: false };
+      return {
+        ...message,
+        transfer: { ...transfer, waits },
+        state: 'delayed',
+        status: 'payout-delayed',
+        isFinal: false,
+      };
     };
     own.message = post(chain, { sender: here.address, recipient: there.address, amend }, hash, ageMillis);
     const types = ['uint64', 'uint64', 'uint64', 'uint256', 'address', 'address'];
@@ -119,7 +149,8 @@ export function fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, 
       return result([selected?.state ?? 0, selected?.payout ?? 0n]);
     }
     if (functionName.startsWith('release') && !selected.isConfirmed) return revert('NotConfirmed', args);
-    if (functionName === 'release' && selected.whole === 3000n) return revert('Error', ['blocked'], parseAbi(['error Error(string)']));
+    if (functionName === 'release' && selected.whole === 3000n)
+      return revert('Error', ['blocked'], parseAbi(['error Error(string)']));
     if (functionName === 'reject' && selected.state === PAID) return revert('AlreadyPaid', [selected.key]);
     if (functionName === 'buy' && settings.poolError) return revert(...settings.poolError);
     return { result: '0x' };
@@ -130,9 +161,16 @@ export function fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, 
     const amend = (message) => {
       if (!message.outcome) return { ...message, status: 'pending' };
       if (!isPoolEmpty) return { ...message, status: 'delivered' };
-      return { ...message, status: 'failed', outcome: 'failed', error: { name: 'PoolTooSmall', text: 'the gas pool is empty' } };
+      return {
+        ...message,
+        status: 'failed',
+        outcome: 'failed',
+        error: { name: 'PoolTooSmall', text: 'the gas pool is empty' },
+      };
     };
-    const [sender, peer] = [chain, otherThan(chain)].map(({ id }) => gasPools.find((pool) => pool.chain === id).address);
+    const [sender, peer] = [chain, otherThan(chain)].map(
+      ({ id }) => gasPools.find((pool) => pool.chain === id).address,
+    );
     const { id, index } = post(chain, { sender, recipient: peer, payloadBytes: 128, amend }, hash);
     const types = parseAbiParameters('address, uint256, address, uint256');
     detailed.set(id, { payload: encodeAbiParameters(types, [recipient, amount, buyer, price]) });
@@ -152,9 +190,17 @@ export function fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, 
 
   function release(id) {
     const isCancelled = selected.whole === 3000n;
-    Object.assign(selected, { payout: 0n, isCancelled, state: isCancelled ? 0 : PAID, claim: selected.claim && 'refunded' });
+    Object.assign(selected, {
+      payout: 0n,
+      isCancelled,
+      state: isCancelled ? 0 : PAID,
+      claim: selected.claim && 'refunded',
+    });
     tell(selected.message);
-    return [isCancelled ? 'DelayedCancelled' : 'DelayedReleased', { id, recipient: selected.transfer.recipient, token: zeroAddress }];
+    return [
+      isCancelled ? 'DelayedCancelled' : 'DelayedReleased',
+      { id, recipient: selected.transfer.recipient, token: zeroAddress },
+    ];
   }
 
   /** Returns the logs, or nothing if the transaction is for another contract. */

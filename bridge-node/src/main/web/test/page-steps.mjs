@@ -23,7 +23,10 @@ export function awaitState(page, headline) {
 export async function checkLayout(page, name) {
   await page.evaluate(fs.readFileSync(new URL('../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8'));
   const { violations } = await page.evaluate(() => globalThis.axe.run());
-  assert.deepEqual(violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`), []);
+  assert.deepEqual(
+    violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`),
+    [],
+  );
   for (const width of [360, 1180]) {
     await page.setViewportSize({ width, height: 860 });
     const folder = process.env.PICTURES;

@@ -39,7 +39,13 @@ async function connect(responses = {}, url = node.url) {
   return Object.assign(await client.connect(url, { wallet }), { sent });
 }
 
-const over = ({ chain, destinations, token, address }, amount) => ({ from: chain, to: destinations[0], token, route: address, amount });
+const over = ({ chain, destinations, token, address }, amount) => ({
+  from: chain,
+  to: destinations[0],
+  token,
+  route: address,
+  amount,
+});
 const earlier = (mallard, whole) => mallard.message(node.routes.sendEarlier(whole, ME).id);
 const lastCall = () => node.routes.calls.at(-1);
 
@@ -59,7 +65,10 @@ test('a burning route and the native token need no approval', async () => {
   assert.equal(lastCall().args[2], 1_500_001n);
   const native = node.routes.routes[1].at[0];
   await mallard.transfer(over(native, parseEther('1')));
-  assert.deepEqual(mallard.sent.map(({ to }) => to), [mint.address, native.address]);
+  assert.deepEqual(
+    mallard.sent.map(({ to }) => to),
+    [mint.address, native.address],
+  );
   assert.ok(lastCall().value > parseEther('1'));
   const most = await mallard.maxAmount(over(native));
   assert.ok(most % 10n ** 12n === 0n && most > parseEther('4999') && most < parseEther('5000'), `${most}`);
@@ -97,7 +106,9 @@ test('an unlisted route or pool, another token and a call never reach the wallet
   ])
     await assert.rejects(mallard.transfer({ ...request, ...change }), { kind: 'refused', message });
   const purchase = { from: NORTH, to: SOUTH, offer: OFFER };
-  await assert.rejects(mallard.buyGas({ ...purchase, offer: { ...OFFER, pool: ME } }), { message: /lists no gas pool/ });
+  await assert.rejects(mallard.buyGas({ ...purchase, offer: { ...OFFER, pool: ME } }), {
+    message: /lists no gas pool/,
+  });
   await assert.rejects(mallard.buyGas({ ...purchase, offer: undefined }), { message: /no offer/ });
   const { id, transfer } = node.routes.sendEarlier(13, ME);
   transfer.route = ME;
@@ -109,7 +120,9 @@ test('a node without routes is not asked for the quote of one', async (t) => {
   t.after(() => older.close());
   const mallard = await connect({ eth_sendTransaction: refuseSending }, older.url);
   await assert.rejects(mallard.quote(over(lock, 1n)), { message: /lists no token route/ });
-  await assert.rejects(mallard.requestRefund(mallard.message(`${NORTH}-${SOUTH}-2`)), { message: /no transfer of a token route/ });
+  await assert.rejects(mallard.requestRefund(mallard.message(`${NORTH}-${SOUTH}-2`)), {
+    message: /no transfer of a token route/,
+  });
 });
 
 test('a failed transfer is refunded by one rejection, which is never batched', async () => {
@@ -119,7 +132,10 @@ test('a failed transfer is refunded by one rejection, which is never batched', a
   assert.deepEqual([failed.status, client.needsRejection(failed)], ['failed', true]);
   const rejection = await mallard.requestRefund(message);
   const { chain, to, args, value } = lastCall();
-  assert.deepEqual([chain, to, ...args], [SOUTH, mint.address, BigInt(NORTH), BigInt(failed.index), parseEther('13'), ME, ME]);
+  assert.deepEqual(
+    [chain, to, ...args],
+    [SOUTH, mint.address, BigInt(NORTH), BigInt(failed.index), parseEther('13'), ME, ME],
+  );
   assert.ok(value >= REJECTION_FEE);
   await assert.rejects(mallard.requestRefund(failed), { contractError: 'AlreadyRejected' });
   assert.equal((await rejection.outcome()).status, 'delivered');
@@ -131,7 +147,8 @@ test('a failed transfer is refunded by one rejection, which is never batched', a
 });
 
 test('a smart account is told that only an EOA can request a refund or cancel', async () => {
-  const onlyOn = (id) => async (_, signer) => ((await signer.request({ method: 'eth_chainId' })) === numberToHex(id) ? '0x60' : '0x');
+  const onlyOn = (id) => async (_, signer) =>
+    (await signer.request({ method: 'eth_chainId' })) === numberToHex(id) ? '0x60' : '0x';
   for (const id of [NORTH, SOUTH]) {
     const mallard = await connect({ eth_getCode: onlyOn(id), eth_sendTransaction: refuseSending });
     const expected = { contractError: 'OnlyPlainAccount', message: /smart account/ };
@@ -170,7 +187,10 @@ test('gas is bought at no more than the offer’s price', async (t) => {
   const { gas: offer } = await mallard.quote(over(lock, parseEther('1')), ME);
   const purchase = await mallard.buyGas({ from: NORTH, to: SOUTH, offer });
   const { args, value } = lastCall();
-  assert.deepEqual([...args, value], [BigInt(SOUTH), ME, BigInt(OFFER.amount), BigInt(OFFER.price), BigInt(OFFER.value)]);
+  assert.deepEqual(
+    [...args, value],
+    [BigInt(SOUTH), ME, BigInt(OFFER.amount), BigInt(OFFER.price), BigInt(OFFER.value)],
+  );
   assert.equal((await purchase.now()).sender, OFFER.pool);
   for (const [error, message] of [
     [['PriceAbove', [2n, 1n]], /price of gas has risen/],

@@ -44,7 +44,9 @@ async function show(whole, options) {
 test('a route’s token stands apart from the TokenBridge’s, and names whom holders trust', async () => {
   await fill(page, { token: lock.token, amount: '2.0000019' });
   assert.equal(await fact(page, 'Via'), 'The TokenBridge');
-  const options = await tokenField().locator('optgroup').evaluateAll((groups) => groups.map((one) => [...one.children].map(({ text }) => text)));
+  const options = await tokenField()
+    .locator('optgroup')
+    .evaluateAll((groups) => groups.map((one) => [...one.children].map(({ text }) => text)));
   assert.ok(options[0].includes('T31337'));
   assert.deepEqual(options[1], ['T31337 (route)', 'ETH (route)', '<img src=x>?WWWW… (route)']);
   await tokenField().selectOption({ label: 'T31337 (route)' });
@@ -73,7 +75,12 @@ test('a route goes between two chains that both mint, and a link cannot name an 
   await page.route('**/v1/quote?*', (route) => route.fulfill({ json: { warnings: [] } }));
   await fill(page, { from: mint.chain, to: 31339, route: mint.address, amount: '1.239' });
   assert.match(await fact(page, 'Receive (est.)'), /^1\.23 T31337 on Westchain/);
-  for (const link of [{ route: OTHER }, { route: OTHER, token: lock.token }, { route: lock.address, token: OTHER }, { token: mint.token }]) {
+  for (const link of [
+    { route: OTHER },
+    { route: OTHER, token: lock.token },
+    { route: lock.address, token: OTHER },
+    { token: mint.token },
+  ]) {
     await fill(page, { ...link, amount: '1' });
     await page.getByText('The requested token is not supported on this route.').waitFor();
     assert.equal(await tokenField().inputValue(), '');
@@ -107,7 +114,9 @@ test('gas is bought only after a choice, which lapses with another recipient', a
   assert.equal(await page.getByRole('checkbox').count(), 0);
   node.settings.isPoolClosed = false;
   await page.reload();
-  const choice = page.getByRole('checkbox', { name: 'Also buy 0.002 ETH on Southchain for about 0.0033 ETH on Northchain' });
+  const choice = page.getByRole('checkbox', {
+    name: 'Also buy 0.002 ETH on Southchain for about 0.0033 ETH on Northchain',
+  });
   assert.equal(await choice.isChecked(), false);
   await choice.check();
   await press(page, 'Edit');
@@ -124,7 +133,10 @@ test('gas is bought only after a choice, which lapses with another recipient', a
   await checkLayout(page, 'gas-arrived');
   await page.getByRole('link', { name: 'View the gas purchase' }).click();
   await page.getByRole('heading', { name: 'Gas purchase' }).waitFor();
-  assert.deepEqual([await fact(page, 'Gas'), await fact(page, 'Price')], ['0.002 ETH on Southchain', '0.003 ETH on Northchain']);
+  assert.deepEqual(
+    [await fact(page, 'Gas'), await fact(page, 'Price')],
+    ['0.002 ETH on Southchain', '0.003 ETH on Northchain'],
+  );
 });
 
 test('“Max” leaves the cost of the chosen gas', async () => {
@@ -166,8 +178,17 @@ test('a holder without gas buys some, requests the refund, and releases it', asy
   await checkLayout(page, 'route-requested');
   await press(page, 'Release refund');
   await awaitState(page, 'Refunded');
-  assert.deepEqual(node.routes.calls.map(({ functionName, to }) => [functionName, to]).slice(1), [['reject', mint.address], ['release', lock.address]]);
-  assert.deepEqual(await page.locator('.track b').allTextContents(), ['Sent', 'Finalized', 'Relayed', 'Failed', 'Refunded']);
+  assert.deepEqual(node.routes.calls.map(({ functionName, to }) => [functionName, to]).slice(1), [
+    ['reject', mint.address],
+    ['release', lock.address],
+  ]);
+  assert.deepEqual(await page.locator('.track b').allTextContents(), [
+    'Sent',
+    'Finalized',
+    'Relayed',
+    'Failed',
+    'Refunded',
+  ]);
 });
 
 test('a holder whose gas does not cover the request is offered the rest', async () => {
