@@ -1,0 +1,52 @@
+package dev.mallard.testnet.app;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.bridge.family.model.route.RouteMode;
+import dev.mallard.stake.BridgeAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests token routes and gas pools in the web UI and its client, with real chains and nodes. */
+@Tag("system")
+@Tag("daily")
+final class RoutePageTest {
+  private static final long A = 7_381;
+  private static final long B = 7_382;
+
+  @Test
+  void aHolderNeedsOnlyTheBrowser(@TempDir Path folder) throws Exception {
+    BrowserTests tests = new BrowserTests(folder);
+    try (ChainNetwork network = new ChainNetwork(folder);
+        ListedContracts listed = new ListedContracts(network, A, B)) {
+      network.deploy(A, B);
+      List<ChainNetwork.Node> nodes = List.of(network.join(A, B), network.join(B, A));
+      network.asAdmin("connect", network.file(A), network.file(B));
+      ListedContracts.link(
+          listed.route(A, RouteMode.LOCK, BridgeAddress.ZERO, 0),
+          listed.route(B, RouteMode.ERC7802, BridgeAddress.ZERO, 6));
+      listed.pools(A, B);
+      for (ChainNetwork.Node node : nodes) {
+        node.edit(
+            "chain-files = .*",
+            "chain-files = [\"" + network.file(A) + "\", \"" + network.file(B) + "\"]");
+        node.start();
+      }
+      ChainNetwork.Node first = nodes.getFirst();
+      first.await("the route", () -> first.get("/v1/deployment").at("/routes/0/at").size() == 2);
+
+      String output =
+          tests.run(
+              Map.of("MALLARD_NODE", "http://127.0.0.1:" + first.apiPort),
+              "node",
+              "--test",
+              "--test-reporter=tap",
+              "test/routes-real.test.mjs");
+      assertTrue(output.contains("# pass 4\n"), output);
+    }
+  }
+}
