@@ -93,8 +93,12 @@ test('a holder without gas gets the refund of a failed transfer in the browser',
   await press(page, /^Send 2 /);
   await awaitState(page, 'Refund needs a request');
   const failed = (await client.connect(url)).message(/message\/([\d-]+)/.exec(page.url())[1]);
-  const { status, isFinal } = await failed.outcome({ signal: AbortSignal.timeout(60_000) });
+  const { status, isFinal, sourceTransaction } = await failed.outcome({ signal: AbortSignal.timeout(60_000) });
   assert.deepEqual([status, isFinal], ['failed', true]);
+  // A page that is reloaded before the transaction is mined has only its hash.
+  await page.goto(`${url}/#/message/${sourceTransaction}?from=${lock.chain}&account=${holder.address}`);
+  await page.reload();
+  await page.getByText('The route’s rate limit could not pay it within seven days.').waitFor();
   await page.getByRole('button', { name: 'Buy gas' }).waitFor();
   await checkLayout(page, 'real-failed');
   assert.equal(await weiOf(mint, holder.address), 0n);

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests token routes and gas pools in the web UI and its client, with real chains and nodes. */
 @Tag("system")
-@Tag("daily")
 final class RoutePageTest {
   private static final long A = 7_381;
   private static final long B = 7_382;

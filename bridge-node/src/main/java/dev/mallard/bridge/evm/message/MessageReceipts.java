@@ -26,6 +26,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.web3j.protocol.core.methods.response.Log;
 
@@ -91,9 +92,12 @@ public final class MessageReceipts {
   private static Optional<BridgeAddress> transferSender(
       MessageId id, EvmReceipt receipt, DeployedChain source) {
     long to = id.stream().destination().value();
-    return EventLogs.of(
-            receipt.logs(), source.file().bridge(), TokenBridge.TRANSFERSENT_EVENT, to, id.index())
-        .stream()
+    // A route's event has the signature of the TokenBridge's.
+    return Stream.concat(
+            Stream.of(source.file().bridge()), source.file().applications().routes().stream())
+        .flatMap(carrier ->
+            EventLogs.of(receipt.logs(), carrier, TokenBridge.TRANSFERSENT_EVENT, to, id.index())
+                .stream())
         .map(log -> BridgeAddress.fromHex(TokenBridge.getTransferSentEventFromLog(log).sender))
         .findFirst();
   }

@@ -13,7 +13,7 @@ import org.apache.tuweni.bytes.Bytes;
  * store them.
  *
  * @param entry the entry, as the source's Outbox logged it
- * @param transferSender the account that called the TokenBridge, for a token transfer
+ * @param transferSender the account that called the TokenBridge or a listed route, for a transfer
  * @param result the recipient's return data, if the message was executed and requested a response
  * @param keptUntilSeconds the time until which the Inbox accepts a retry, by the destination's
  *     clock; empty if it does not keep the message, {@link Long#MAX_VALUE} for no deadline
