@@ -147,6 +147,8 @@ final class RouteQuoteTest {
 
     Quote quote = quote(lock, mint, ETHER.add(TEN));
     assertEquals(List.of("amount-rounded"), codes(quote));
+    assertFalse(
+        quote.warnings().getFirst().remedy().contains("RT"), "the dust stays on the source");
     assertEquals(
         new Quote.Transfer(ETHER, TEN, DOLLAR, Optional.empty(), Optional.empty()),
         quote.transfer().orElseThrow());

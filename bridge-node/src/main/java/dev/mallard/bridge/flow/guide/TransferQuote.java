@@ -295,10 +295,13 @@ public final class TransferQuote {
     return gas.offer();
   }
 
-  private void warnOfDust(Inbound.Precision precision, BigInteger sent, BigInteger dust) {
+  private void warnOfDust(Inbound.Precision precision, BigInteger sent, BigInteger dust)
+      throws IOException {
+    // A route's token can have another symbol on each chain.
+    String symbol =
+        route.isPresent() ? route.get().source().route().metadata().symbol() : precision.symbol();
     TokenMetadata unit =
-        new TokenMetadata(
-            "", precision.symbol(), OptionalInt.of(precision.decimals() + precision.dropped()));
+        new TokenMetadata("", symbol, OptionalInt.of(precision.decimals() + precision.dropped()));
     String text =
         ("On " + destination.label() + " the token has " + precision.decimals() + " decimals")
             + (", so the amount is rounded down to " + unit.format(sent) + ".");

@@ -105,7 +105,7 @@ public final class RouteDemo {
     demo.mallard(
         ("route deploy --lock " + demo.id(0) + "=" + token.toHex())
             + (" --new " + demo.id(1) + "=6 --new " + demo.id(2))
-            + (" --limit 0 --allow-unverified --verifier ")
+            + " --limit 0 --allow-unverified --verifier "
             + Eip55.checksummed(ValidatorKeys.ofTestAccount(VERIFIER).bridge().address()),
         issuer);
     view.onStep("a sponsor sells gas for the second and the third chain");
