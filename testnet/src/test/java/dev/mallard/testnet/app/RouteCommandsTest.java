@@ -426,6 +426,8 @@ final class RouteCommandsTest {
     String rate = "gas-pool rate --from 71 --to 72 --rate ";
     asIssuer(rate + 2).expect(0, "has this setting already");
     asIssuer(rate + 0.5).expect(1, "--allow-jump");
+    asIssuer("gas-pool rate --from 72 --to 71 --rate 2").expect(1, "check --from and --to");
+    assertEquals(1, status("gas-pool").at("/pools").findValues("offer").size());
     // The chain's clock begins in the past.
     BigInteger lag = ChainTime.now(chains.a.client).subtract(ChainTime.newest(chains.a.client));
     chains.a.advanceTime(Duration.ofHours(13).plusSeconds(lag.longValue()));

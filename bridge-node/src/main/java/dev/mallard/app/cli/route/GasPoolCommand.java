@@ -70,14 +70,18 @@ public final class GasPoolCommand extends CommandGroup {
     RsmId destination = sale.destination(pools.files());
     PoolEnd pool = pools.own(sale.source(pools.files()));
     requireLink(pool, destination);
-    Optional<BigInteger> present = pool.offer(destination).map(PoolEnd.Offer::rate);
-    if (!allowsJump
-        && present
-            .filter(old -> rate.max(old).compareTo(rate.min(old).shiftLeft(1)) > 0)
-            .isPresent()) {
+    // Links go both ways, so swapped chains would otherwise open the opposite sale.
+    BigInteger present =
+        pool.offer(destination)
+            .orElseThrow(() ->
+                new Refusal(
+                    ("the pool " + pool.label() + " does not sell the native token of ")
+                        + chainLabel(destination)
+                        + ": check --from and --to, or set up that sale with `mallard gas-pool deploy`"))
+            .rate();
+    if (!allowsJump && rate.max(present).compareTo(rate.min(present).shiftLeft(1)) > 0) {
       throw new Refusal(
-          ("the rate was not changed, because it is now "
-                  + pool.chain().currency().exact(present.orElseThrow()))
+          ("the rate was not changed, because it is now " + pool.chain().currency().exact(present))
               + ", and the new one is above twice or below half of that: check the price and its direction, or add --allow-jump");
     }
     return pools.apply(pool, pool.setOffer(pools.wallet(pool.id()), destination, rate, validity));
