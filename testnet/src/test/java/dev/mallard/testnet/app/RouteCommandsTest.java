@@ -249,6 +249,7 @@ final class RouteCommandsTest {
     bridge.sendByRoute(tokens(2));
     bridge.deliver(bridge.sendByRoute(tokens(3))).expect(0);
     read("route status").expect(0, "the payout of " + first + " awaits the verifier: 1 CN");
+    read("message " + first).expect(0, "payout: delayed until the route's verifier confirms it");
 
     bridge.run("route pause").expect(1, "only the route's issuer or guardian");
     bridge.run("route cancel " + first).expect(1, "cannot be cancelled");

@@ -89,6 +89,15 @@ record TransferTrace(
           .isPresent();
     }
 
+    private String nextStep(State state, MessageId id) {
+      return routed
+              .flatMap(RoutedTransfer.Stage::waiting)
+              .filter(Payout::awaitsVerifier)
+              .isPresent()
+          ? " until the route's verifier confirms it"
+          : advice(state, id);
+    }
+
     List<String> lines(MessageId id) {
       List<String> lines = new ArrayList<>();
       if (fromBridge) {
@@ -102,8 +111,8 @@ record TransferTrace(
           lines.add(
               "  payout: "
                   + word(state)
-                  + (refund.isEmpty() && !awaitsRejection() ? advice(state, id) : "")));
-      refund.ifPresent(state -> lines.add("  refund: " + word(state) + advice(state, id)));
+                  + (refund.isEmpty() && !awaitsRejection() ? nextStep(state, id) : "")));
+      refund.ifPresent(state -> lines.add("  refund: " + word(state) + nextStep(state, id)));
       switch (routed.orElse(null)) {
         case RoutedTransfer.Unpaid _ ->
             lines.add(MessageLifecycle.unrequestedRefundLine(id.toString()));
