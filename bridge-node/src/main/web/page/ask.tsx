@@ -11,12 +11,14 @@ interface Props {
   label: string;
   done: string;
   isAside?: boolean;
+  /** Whether the account has received gas since an attempt failed for lack of it. That error is then hidden. */
+  isFunded?: boolean;
   act: (mallard: Mallard) => Promise<unknown>;
   onError?: (error: MallardError) => void;
 }
 
 /** A button for an action that the wallet has to confirm. */
-export function Ask({ label, done, isAside, act, onError }: Props): JSX.Element {
+export function Ask({ label, done, isAside, isFunded, act, onError }: Props): JSX.Element {
   const [state, setState] = useState<'busy' | 'done' | MallardError>();
   const wallet = useCell(connected);
   const ask = async () => {
@@ -39,7 +41,7 @@ export function Ask({ label, done, isAside, act, onError }: Props): JSX.Element 
       >
         {state === 'busy' ? 'Confirm in your wallet' : state === 'done' ? done : label}
       </button>
-      {state instanceof Error && (
+      {state instanceof Error && !(isFunded && state.shortfall) && (
         <Notice mood="bad" title={state.message}>
           {state.remedy}
         </Notice>

@@ -180,7 +180,9 @@ function Known({ delivered, now }: { delivered: Message; now: number }) {
       ) : (
         <Help message={message} now={now} />
       )}
-      {message.transfer?.route && <RouteActions message={message} rejection={rejection} onShortfall={setShortfall} now={now} />}
+      {message.transfer?.route && (
+        <RouteActions message={message} rejection={rejection} isFunded={!shortfall} onShortfall={setShortfall} now={now} />
+      )}
       {message.transfer && (
         <GasOnArrival
           message={message}

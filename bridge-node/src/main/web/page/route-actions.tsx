@@ -25,6 +25,8 @@ export function isReleasable({ transfer }: Message, now: number): boolean {
 interface Props {
   message: Message;
   rejection: FollowUp;
+  /** Whether the account is not known to lack gas on the destination. */
+  isFunded: boolean;
   /** Hears the wei that the account lacks on the destination, if an action has failed for that reason. */
   onShortfall: (wei: bigint | undefined) => void;
 }
@@ -46,7 +48,7 @@ export function RouteActions({ now, ...props }: Props & { now: number }): JSX.El
   return isOpen ? <RequestRefund {...props} /> : <Release {...props} />;
 }
 
-function Release({ message, onShortfall }: Props): JSX.Element {
+function Release({ message, isFunded, onShortfall }: Props): JSX.Element {
   const [isRefused, setRefused] = useState(false);
   return (
     <>
@@ -63,6 +65,7 @@ function Release({ message, onShortfall }: Props): JSX.Element {
           </p>
           <Ask
             isAside
+            isFunded={isFunded}
             label="Cancel the payout"
             done="Ended"
             act={(mallard) => mallard.releaseOrCancel(message)}
@@ -74,7 +77,7 @@ function Release({ message, onShortfall }: Props): JSX.Element {
   );
 }
 
-function RequestRefund({ message, rejection, onShortfall }: Props): JSX.Element {
+function RequestRefund({ message, rejection, isFunded, onShortfall }: Props): JSX.Element {
   const { deployment } = useCell(bridge);
   const [isRejected, setRejected] = useState(false);
   const isStale = useIsStale(rejection);
@@ -97,6 +100,7 @@ function RequestRefund({ message, rejection, onShortfall }: Props): JSX.Element 
           <Ask
             key={rejection.id}
             isAside={again}
+            isFunded={isFunded}
             label={again ? 'Request again' : 'Request a refund'}
             done="Requested"
             act={request}

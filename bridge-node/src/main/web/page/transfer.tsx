@@ -405,7 +405,7 @@ function tellTime(quote: Quote | undefined, warnings: QuoteWarning[]): string {
   if (warnings.some(({ code }) => code === 'stream-halted')) return 'unknown: this route is halted';
   if (warnings.some(({ code }) => code === 'overdue')) return 'unknown: earlier messages are overdue';
   if (warnings.some(({ code }) => code === 'no-quorum')) return 'unknown: too few validators are reachable';
-  if (warnings.some(({ code }) => code === 'paused')) return 'unknown: the bridge is paused';
+  if (warnings.some(({ code }) => code === 'paused')) return 'unknown: transfers are paused';
   if (warnings.some(({ code }) => code === 'route-untracked')) return 'unknown: this node does not serve the route';
   if (!quote) return '…';
   const { seconds, limitSeconds } = quote;

@@ -236,7 +236,9 @@ function tellRejection({ status }: Message, destination: string): Omit<Story, 's
 function tellWaiting({ why, untilMillis, isUnpayable, isConfirmed }: Waits, chain: string, refusal: string): Omit<Story, 'steps'> {
   const mood = 'waits';
   if (isConfirmed) {
-    const text = `${refusal} The route’s verifier has confirmed it. Any account can release the tokens to their owner on ${chain}.`;
+    const text =
+      `${refusal} The route’s verifier has confirmed it. ` +
+      `Any account can release the tokens to their owner on ${chain}, unless the route is paused.`;
     return { mood, headline: 'Ready to release', text };
   }
   if (why === 'verifier') {

@@ -201,6 +201,7 @@ test('a holder whose gas does not cover the request is offered the rest', async 
   // The fee with its margin, and three times 200,000 gas at 8 wei, less the balance.
   assert.equal(node.routes.calls[0].args[2], 50_000n + 4_800_000n - 1_000n);
   assert.deepEqual(await buttons(), ['Request a refund']);
+  await page.getByText('The account has too little ETH').waitFor({ state: 'detached' });
   await press(page, 'Request a refund');
   await awaitState(page, 'Refunded');
 });
