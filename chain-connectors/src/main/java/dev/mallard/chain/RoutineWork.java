@@ -62,15 +62,18 @@ public interface RoutineWork {
    * @param paused the remote chains among theirs whose payouts the TokenBridge has paused
    * @param isComplete false if another call would read more at once
    * @param pausedRoutes the same as {@code paused}, for each token route that has paused a chain
+   * @param isBridgeComplete whether the TokenBridge's payouts are complete. A listed address that
+   *     is no genuine route can keep {@code isComplete} false without end
    */
   record Payouts(
       List<DelayedPayout> waiting,
       Set<RsmId> paused,
       boolean isComplete,
-      Map<BridgeAddress, Set<RsmId>> pausedRoutes) {
-    /** Creates a listing in which no route is paused. */
+      Map<BridgeAddress, Set<RsmId>> pausedRoutes,
+      boolean isBridgeComplete) {
+    /** Creates a listing without routes. */
     public Payouts(List<DelayedPayout> waiting, Set<RsmId> paused, boolean isComplete) {
-      this(waiting, paused, isComplete, Map.of());
+      this(waiting, paused, isComplete, Map.of(), isComplete);
     }
 
     /** Returns whether a payout's own contract has paused it. */

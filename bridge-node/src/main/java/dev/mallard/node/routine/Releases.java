@@ -141,7 +141,10 @@ final class Releases {
     return reports;
   }
 
-  /** Returns whether all payouts have been read once. Until then, the reports count too few. */
+  /**
+   * Returns whether all of the TokenBridge's payouts have been read once. Until then, the reports
+   * count too few. Routes do not count, because a faulty one would hide all reports.
+   */
   boolean hasReportedAll() {
     return hasReportedAll;
   }
@@ -393,7 +396,7 @@ final class Releases {
 
   private void publish(Map<RsmId, Report> found) {
     reports = Map.copyOf(found);
-    if (listed.isComplete()) {
+    if (listed.isBridgeComplete()) {
       hasReportedAll = true;
     }
   }

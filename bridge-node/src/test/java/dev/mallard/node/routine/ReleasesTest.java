@@ -66,7 +66,11 @@ final class ReleasesTest {
     public Payouts payouts(ChainHeads heads) {
       listings++;
       return new Payouts(
-          List.copyOf(waiting.values()), Set.copyOf(paused), isComplete, Map.copyOf(pausedRoutes));
+          List.copyOf(waiting.values()),
+          Set.copyOf(paused),
+          isComplete,
+          Map.copyOf(pausedRoutes),
+          isComplete);
     }
 
     @Override

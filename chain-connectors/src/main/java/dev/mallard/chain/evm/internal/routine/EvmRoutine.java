@@ -19,6 +19,7 @@ import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,9 @@ public final class EvmRoutine implements RoutineWork {
 
   /** Each route's last listing, which stands in for one that fails. */
   private final Map<BridgeAddress, Payouts> routeListings = new LinkedHashMap<>();
+
+  /** The routes whose last listing has failed. */
+  private final Set<BridgeAddress> failing = new HashSet<>();
 
   /** The block of each confirmation that no listing has read yet, by the payout's key. */
   private final Map<BigInteger, Long> confirmations = new ConcurrentHashMap<>();
@@ -111,7 +115,7 @@ public final class EvmRoutine implements RoutineWork {
         paused.put(route, listing.paused());
       }
     });
-    return new Payouts(waiting, own.paused(), isComplete, paused);
+    return new Payouts(waiting, own.paused(), isComplete, paused, own.isComplete());
   }
 
   /** Returns whether all listings are complete. A route's failure holds up no other contract. */
@@ -124,9 +128,14 @@ public final class EvmRoutine implements RoutineWork {
         Payouts listing = route.list(heads, confirmed);
         routeListings.put(route.contract(), listing);
         isComplete &= listing.isComplete();
+        failing.remove(route.contract());
       } catch (ChainUnavailableException failed) {
-        LOG.debug(
-            "could not list the payouts of route {}: {}", route.contract(), failed.getMessage());
+        if (failing.add(route.contract())) {
+          LOG.warn(
+              "could not list the payouts of route {}, so the metrics may omit them: {}",
+              route.contract(),
+              failed.getMessage());
+        }
         isComplete = false;
       }
     }
