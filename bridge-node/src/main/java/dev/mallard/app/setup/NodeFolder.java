@@ -11,6 +11,7 @@ import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.picsou.internal.certify.Protection;
 import dev.mallard.picsou.internal.sign.SignatureScheme;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
@@ -279,7 +280,7 @@ public final class NodeFolder {
 
   /**
    * Returns the folder's copy of a chain file, if it exists and its public content differs. Token
-   * routes and gas pools that the operator has added are no difference.
+   * routes and gas pools that only the copy lists are no difference: see {@link #keptListings}.
    */
   public Optional<Path> differingCopy(ChainDescriptor chain) throws IOException {
     Path copy = folder.resolve(nameOf(chain));
@@ -291,6 +292,41 @@ public final class NodeFolder {
             && own.applications().includes(chain.applications())
         ? Optional.empty()
         : Optional.of(copy);
+  }
+
+  /** Describes the listings that the folder's copy of a chain file has beyond the given file's. */
+  public List<String> keptListings(ChainDescriptor given) throws IOException {
+    return keptListings(folder.resolve(nameOf(given)), given);
+  }
+
+  /**
+   * Returns a warning for each route and gas pool that a node's file of the chain lists, but the
+   * given file does not. Either the operator has added it, or the publisher has withdrawn it.
+   */
+  public static List<String> keptListings(Path copy, ChainDescriptor given) throws IOException {
+    if (Files.notExists(copy)) {
+      return List.of();
+    }
+    ChainDescriptor own = Families.read(copy);
+    if (!own.id().equals(given.id())) {
+      return List.of();
+    }
+    return Stream.concat(
+            own.applications().routes().stream()
+                .filter(route -> !given.applications().routes().contains(route))
+                .map(route -> describeKept(copy, own.id(), "route", route)),
+            own.applications().gasPools().stream()
+                .filter(pool -> !given.applications().gasPools().contains(pool))
+                .map(pool -> describeKept(copy, own.id(), "gas-pool", pool)))
+        .toList();
+  }
+
+  private static String describeKept(
+      Path copy, RsmId chain, String command, BridgeAddress address) {
+    return (copy + " still lists the " + command.replace('-', ' ') + " " + address.toHex())
+        + ", which the given file does not. If it was withdrawn, run `mallard "
+        + (command + " unlist " + address.toHex() + " --at " + chain + " --chain " + copy)
+        + "`, and then `mallard reload`";
   }
 
   private static String unlistedText(ChainDescriptor chain) {

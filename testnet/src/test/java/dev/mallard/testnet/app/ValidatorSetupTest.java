@@ -144,6 +144,16 @@ final class ValidatorSetupTest {
   }
 
   @Test
+  void aListingThatTheGivenFileLacksIsNamed() throws IOException {
+    Home home = new Home(alpha, beta);
+    var route = beta.file().inbox();
+    home.node.writeChain(beta.file().with(beta.file().applications().withRoute(route)));
+    assertContains(
+        TestCli.run(home.setup("--dry-run")),
+        "mallard route unlist " + route.toHex() + " --at 31452 --chain ");
+  }
+
+  @Test
   void aPendingPaymentIsNotRepeated() throws Exception {
     Home home = new Home(alpha, beta);
     String account = home.key.address().toHex();

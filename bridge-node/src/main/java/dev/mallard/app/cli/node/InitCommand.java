@@ -35,7 +35,8 @@ public final class InitCommand extends BaseCommand {
     FamilyTexts texts = family.traits().texts();
     NodeFolder node = files.folder();
     BridgeKey key = node.makeKey(SignatureSchemes.fastest(), BridgeKeystore.WORK);
-    files.conflicts().forEach(this::warn);
+    List<String> conflicts = files.conflicts();
+    (conflicts.isEmpty() ? files.keptListings() : conflicts).forEach(this::warn);
     files.copyChains();
     for (ChainDescriptor chain : files.chains()) {
       if (Files.notExists(node.config())) {

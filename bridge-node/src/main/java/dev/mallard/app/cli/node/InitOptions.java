@@ -129,6 +129,15 @@ public final class InitOptions extends CommandSupport {
       }
       return conflicts;
     }
+
+    /** Describes each listing that only the folder's copy of a chain file has. */
+    public List<String> keptListings() throws IOException {
+      List<String> kept = new ArrayList<>();
+      for (ChainDescriptor chain : chains()) {
+        kept.addAll(folder.keptListings(chain));
+      }
+      return kept;
+    }
   }
 
   /** Validates the options, reads the chain files and generates the configuration. */

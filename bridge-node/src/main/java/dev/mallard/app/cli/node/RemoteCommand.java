@@ -126,6 +126,10 @@ public final class RemoteCommand extends CommandGroup {
         warn("api.chain-files is not set, so the web UI and quotes do not know this chain");
       } else if (ChainDescriptor.find(ConfiguredChains.valid(config), chain.id()).isEmpty()) {
         tables.addChainFile(copy(chain));
+      } else {
+        for (Path configured : config.api().chainFiles()) {
+          NodeFolder.keptListings(configured, chain).forEach(this::warn);
+        }
       }
       return summary;
     }
@@ -155,6 +159,7 @@ public final class RemoteCommand extends CommandGroup {
         throw new IOException(
             other.get() + " differs from " + source + ": move it away, or add that file");
       }
+      folder.keptListings(chain).forEach(this::warn);
       CopiedChainFile copy = new CopiedChainFile(folder(), chain.id());
       List<Path> missing = copy.missing();
       folder.copyChain(chain, source);

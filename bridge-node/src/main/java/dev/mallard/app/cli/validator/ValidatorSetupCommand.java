@@ -136,6 +136,7 @@ final class ValidatorSetupCommand extends BaseCommand {
     if (!conflicts.isEmpty()) {
       throw new IOException(String.join("; ", conflicts));
     }
+    files.keptListings().forEach(this::warn);
     Path path = files.folder().config();
     if (update.isEmpty()) {
       if (!isGiven("--rpc")) {
